@@ -63,7 +63,7 @@
 		<jobrunr.version>8.7.0</jobrunr.version>
 		<!-- The newest that runs on Java 17; ahead of the BOM below -->
 		<jooq.version>3.19.39</jooq.version>
-		<jqwik.version>1.10.1</jqwik.version>
+		<jqwik.version>1.9.3</jqwik.version>
 		<modulith.version>2.1.1</modulith.version>
 		<swagger-annotations.version>2.2.55</swagger-annotations.version>
 		<!-- The PostgreSQL that tests and the sample run on when there is no other -->
