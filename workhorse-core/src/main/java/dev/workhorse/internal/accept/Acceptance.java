@@ -11,7 +11,7 @@ import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.TraceContext;
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.RequestOutcome;

@@ -9,8 +9,8 @@ import java.util.UUID;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.internal.accept.Acceptance.Door;
 import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.sql.CallerTransaction;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import dev.workhorse.internal.accept.PostgresRequests.Answer;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.Rounds;
-import dev.workhorse.internal.sql.Session;
+import dev.workhorse.internal.transaction.Session;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.CannotAcquireLockException;

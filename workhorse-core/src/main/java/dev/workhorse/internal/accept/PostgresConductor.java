@@ -14,7 +14,7 @@ import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.UntakenRequests;
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;

@@ -13,7 +13,7 @@ import dev.workhorse.internal.accept.Acceptance.Door;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.UntakenRequests;
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 

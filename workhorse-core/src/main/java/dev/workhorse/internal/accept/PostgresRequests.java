@@ -17,9 +17,9 @@ import dev.workhorse.NonReplaceableReason;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.maintenance.RetentionSettings;
-import dev.workhorse.internal.sql.Session;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.sql.CallerTransaction;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobActivity;
 

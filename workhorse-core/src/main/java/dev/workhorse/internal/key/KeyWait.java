@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueKeyBusyException;
-import dev.workhorse.internal.sql.Session;
+import dev.workhorse.internal.transaction.Session;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;

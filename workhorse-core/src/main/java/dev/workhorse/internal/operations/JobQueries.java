@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.internal.sql.CallerTransaction;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDetails.AttemptError;

@@ -1,5 +1,5 @@
 /**
- * SQL statements as resources, and the connection or transaction they run in.
+ * SQL statements as resources, and their parameters and results.
  */
 @NullMarked
 package dev.workhorse.internal.sql;

@@ -6,7 +6,7 @@ import java.sql.Statement;
 import java.time.Duration;
 
 import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.sql.OwnConnections;
+import dev.workhorse.internal.transaction.OwnConnections;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.sql.OwnConnections;
+import dev.workhorse.internal.transaction.OwnConnections;
 
 /**
  * Tells other nodes of new work by {@code NOTIFY}, after the commit on a connection of

@@ -11,7 +11,7 @@ import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.operations.JobDetails;

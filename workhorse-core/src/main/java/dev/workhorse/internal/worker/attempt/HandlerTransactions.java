@@ -1,6 +1,6 @@
 package dev.workhorse.internal.worker.attempt;
 
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 
 import org.springframework.transaction.PlatformTransactionManager;
 

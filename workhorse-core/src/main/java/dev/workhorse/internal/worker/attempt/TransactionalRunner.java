@@ -2,7 +2,7 @@ package dev.workhorse.internal.worker.attempt;
 
 import java.util.concurrent.Callable;
 
-import dev.workhorse.internal.sql.CallerTransaction;
+import dev.workhorse.internal.transaction.CallerTransaction;
 
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.sql;
+package dev.workhorse.internal.transaction;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.sql;
+package dev.workhorse.internal.transaction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.sql;
+package dev.workhorse.internal.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,6 +8,8 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import dev.workhorse.ReadOnlyTransactionException;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.sql;
+package dev.workhorse.internal.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.sql;
+package dev.workhorse.internal.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import dev.workhorse.internal.sql.SchemaJdbc;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
