@@ -1,13 +1,8 @@
 package dev.workhorse.docs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +14,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaMode;
+import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.TestDatabase;
@@ -118,16 +114,7 @@ class SchemaDocsIntegrationTests {
 	private static void applyByHand(DataSource dataSource) {
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
 		jdbc.execute("create schema workhorse");
-		jdbc.execute(changelog().replace("${schema}", "workhorse"));
-	}
-
-	private static String changelog() {
-		try (InputStream stream = Workhorse.class.getResourceAsStream("/dev/workhorse/db/changelog.sql")) {
-			return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		jdbc.execute(SchemaSql.create("workhorse"));
 	}
 
 	private static String grants() {

@@ -19,6 +19,7 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		hints.resources()
 			.registerPattern("dev/workhorse/db/*.sql")
+			.registerPattern("dev/workhorse/db/upgrade-*/*")
 			.registerPattern("dev/workhorse/internal/**/*.sql")
 			.registerPattern("dev/workhorse/autoconfigure/actuate/page/*");
 		hints.proxies().registerJdkProxy(Connection.class);

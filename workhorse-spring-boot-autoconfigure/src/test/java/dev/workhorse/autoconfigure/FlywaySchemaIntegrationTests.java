@@ -1,16 +1,13 @@
 package dev.workhorse.autoconfigure;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -33,7 +30,7 @@ class FlywaySchemaIntegrationTests {
 	@Test
 	void jobRunsInASchemaOfFlywayWithoutLiquibase(@TempDir Path migrations) throws IOException {
 		Files.writeString(migrations.resolve("V1__workhorse.sql"),
-				"create schema workhorse;\n" + changelog().replace("${schema}", "workhorse"));
+				"create schema workhorse;\n" + SchemaSql.create("workhorse"));
 		TestJobStore.application(this.database)
 			.withConfiguration(AutoConfigurations.of(FlywayAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("liquibase"))
@@ -44,12 +41,6 @@ class FlywaySchemaIntegrationTests {
 				assertThat(TestJobStore.awaitFinished(context, context.getBean(Queue.class).enqueue("greet")).state())
 					.isEqualTo(JobState.SUCCEEDED);
 			});
-	}
-
-	private static String changelog() throws IOException {
-		try (InputStream stream = Workhorse.class.getResourceAsStream("/dev/workhorse/db/changelog.sql")) {
-			return new String(Objects.requireNonNull(stream).readAllBytes(), StandardCharsets.UTF_8);
-		}
 	}
 
 	static class Greeter {

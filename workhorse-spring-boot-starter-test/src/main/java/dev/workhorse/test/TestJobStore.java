@@ -1,8 +1,5 @@
 package dev.workhorse.test;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -14,12 +11,12 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.SchemaSql;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -32,9 +29,6 @@ final class TestJobStore implements DisposableBean {
 	private static final Logger logger = LoggerFactory.getLogger(TestJobStore.class);
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
-
-	/** Run as plain SQL, as Liquibase takes about five times as long. */
-	private static final String CHANGELOG = "dev/workhorse/db/changelog.sql";
 
 	private static final String STOP_CLOCK = """
 			create table ${schema}.test_clock (now timestamptz not null);
@@ -96,7 +90,8 @@ final class TestJobStore implements DisposableBean {
 		this.jdbc.queryForList(FIND_ABANDONED, String.class).forEach(this::drop);
 		this.jdbc.execute("create schema " + schema);
 		this.jdbc.execute("comment on schema %s is '%s'".formatted(schema, Instant.now()));
-		this.jdbc.execute(in(changelog()));
+		// Plain SQL, because Liquibase takes about five times as long.
+		this.jdbc.execute(SchemaSql.create(schema));
 		if (!workers) {
 			this.jdbc.execute(in(STOP_CLOCK));
 		}
@@ -104,15 +99,6 @@ final class TestJobStore implements DisposableBean {
 		this.empty = String.join(";", tables.stream().map((table) -> "delete from " + schema + "." + table).toList())
 				+ ";delete from " + schema + ".recurring_job where declared_by is null" + ";update " + schema
 				+ ".recurring_job set last_at = null, last_job_id = null, skipped = 0, unsuccessful_since = null";
-	}
-
-	private static String changelog() {
-		try {
-			return new ClassPathResource(CHANGELOG).getContentAsString(StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 	private String in(String sql) {

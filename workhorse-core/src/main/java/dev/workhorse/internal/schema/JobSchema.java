@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
 public final class JobSchema {
 
 	/** The version of the schema this code works with. */
-	public static final int VERSION = 1;
+	public static final int VERSION = 2;
 
 	private static final int OLDEST_POSTGRESQL = 15;
 

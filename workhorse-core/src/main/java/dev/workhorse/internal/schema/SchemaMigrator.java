@@ -111,7 +111,8 @@ final class SchemaMigrator {
 			releaseAbandonedLock(jdbc, this.schema);
 			// on the one connection, so that a pool of one is enough
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
-			liquibase(inner, this.schema, "changelog.sql").afterPropertiesSet();
+			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
+			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
 		}
 		else if (found < this.version) {
 			// this transaction has nothing to do but keep the lock

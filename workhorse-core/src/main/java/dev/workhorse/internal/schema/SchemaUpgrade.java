@@ -8,9 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 
 import javax.sql.DataSource;
 
+import liquibase.Scope;
 import liquibase.change.Change;
 import liquibase.changelog.ChangeSet;
 import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.FastCheckService;
 import liquibase.changelog.visitor.AbstractChangeExecListener;
 import liquibase.database.Database;
 import liquibase.database.jvm.JdbcConnection;
@@ -57,8 +59,15 @@ final class SchemaUpgrade {
 
 	void run() throws LiquibaseException {
 		logger.info("Upgrading schema '{}' to version {}", this.schema, this.version);
-		SpringLiquibase liquibase = SchemaMigrator.liquibase(this.dataSource, this.schema,
-				"upgrade-" + this.version + ".sql");
+		for (String file : SchemaScripts.upgradeFiles(this.version)) {
+			apply(file);
+		}
+	}
+
+	private void apply(String file) throws LiquibaseException {
+		// Liquibase remembers applied files by database, and would skip a second schema.
+		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
+		SpringLiquibase liquibase = SchemaMigrator.liquibase(this.dataSource, this.schema, file);
 		liquibase.setCustomizer((update) -> update.setChangeExecListener(new BriefLocks()));
 		for (int tries = 1; !isDone(liquibase, tries); tries++) {
 			pause(PAUSE);

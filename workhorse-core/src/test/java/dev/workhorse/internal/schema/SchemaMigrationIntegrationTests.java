@@ -55,10 +55,10 @@ class SchemaMigrationIntegrationTests {
 		prepare(this.database.dataSource(), "workhorse");
 		this.jdbc
 			.execute("create or replace function workhorse.schema_version() returns integer language sql immutable "
-					+ "as 'select 2'; alter table workhorse.job add column added_by_version_2 text");
+					+ "as 'select 3'; alter table workhorse.job add column added_by_version_3 text");
 		List<Map<String, Object>> before = changes();
 		prepare(this.database.dataSource(), "workhorse");
-		assertThat(this.jdbc.queryForObject("select workhorse.schema_version()", Integer.class)).isEqualTo(2);
+		assertThat(this.jdbc.queryForObject("select workhorse.schema_version()", Integer.class)).isEqualTo(3);
 		assertThat(changes()).isEqualTo(before);
 		assertThat(Workhorse.builder(this.database.dataSource()).build().queue().enqueue("type", 1)).isNotNull();
 	}
@@ -83,7 +83,9 @@ class SchemaMigrationIntegrationTests {
 			blocker.setAutoCommit(false);
 			// the migration gets as far as this table and has to wait
 			statement.execute("create table workhorse.worker (id uuid)");
-			try (ChildJvm node = ChildJvm.of(MigratingJvm.class).args(this.database.jdbcUrl(), "1").start()) {
+			try (ChildJvm node = ChildJvm.of(MigratingJvm.class)
+				.args(this.database.jdbcUrl(), "" + JobSchema.VERSION)
+				.start()) {
 				Await.until("the migration waiting for the table",
 						() -> Boolean.TRUE.equals(this.jdbc.queryForObject("""
 								select exists (
@@ -127,6 +129,17 @@ class SchemaMigrationIntegrationTests {
 		assertComplete("workhorse");
 		prepare(pool, "workhorse");
 		Workhorse.builder(pool).build().queue().enqueue("type", 1, EnqueueOptions.idempotencyKey("one"));
+	}
+
+	@Test
+	void firstStartDoesNotWaitForUnrelatedTransactions() throws SQLException {
+		DataSource impatient = this.database
+			.newDataSource((config) -> config.setConnectionInitSql("set lock_timeout = '5s'"));
+		try (Connection report = this.database.newConnection(); Statement statement = report.createStatement()) {
+			statement.execute("begin isolation level repeatable read; select 1");
+			new SchemaMigrator(impatient, "workhorse", JobSchema.VERSION + 1).migrate();
+		}
+		assertComplete("workhorse");
 	}
 
 	@Test

@@ -28,12 +28,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a schema that is in use to the version of {@code upgrade-2.sql}, which only
- * tests have.
+ * Upgrades a schema that is in use to the next version, which only tests have.
  */
 class SchemaUpgradeIntegrationTests {
 
-	private static final int NEXT = 2;
+	private static final int NEXT = JobSchema.VERSION + 1;
 
 	@AutoClose
 	private final TestDatabase database = TestDatabase.create("core",

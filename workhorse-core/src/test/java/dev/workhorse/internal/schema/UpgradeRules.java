@@ -2,6 +2,7 @@ package dev.workhorse.internal.schema;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,10 +20,15 @@ final class UpgradeRules {
 
 	/** These need a table for themselves, but only for a moment. */
 	private static final Pattern BRIEF = Pattern.compile("alter table " + NAME + " ("
-			+ "add column [a-z_]+ [a-z\\[\\]]+( not null)?( default ('[^']*'|\\d+|true|false))?"
-			+ "|alter column [a-z_]+ (set default ('[^']*'|\\d+|true|false)|drop default|drop not null)"
+			+ "add column (if not exists )?[a-z_]+ [a-z\\[\\]]+( not null)?( default ('[^']*'|\\d+|true|false))?"
+			+ "|alter column [a-z_]+ (set default [^,]+|drop default|drop not null)"
 			+ "|add constraint [a-z_]+ (check|foreign key) .* not valid" + "|validate constraint [a-z_]+"
-			+ "|drop constraint [a-z_]+|set \\(.*\\))");
+			+ "|drop constraint [a-z_]+|set \\(.*\\))|create trigger .*");
+
+	private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("--[^\\n]*|(?:'[^']*')+|(\\$[a-z]*\\$).*?\\1",
+			Pattern.DOTALL);
+
+	private static final Pattern PLAIN_INDEX = Pattern.compile("create (?:unique )?index [a-z_]+ on (\\S+) .*");
 
 	private static final Pattern INDEX = Pattern.compile("drop index concurrently if exists " + NAME
 			+ "(; create (unique )?index concurrently \\1 on " + NAME + " .*)?");
@@ -39,12 +45,16 @@ final class UpgradeRules {
 		List<String> violations = new ArrayList<>();
 		Stream.of(changelog.split("--changeset ")).skip(1).forEach((changeSet) -> {
 			String header = changeSet.lines().findFirst().orElseThrow();
-			String sql = String
-				.join(" ",
-						changeSet.lines().skip(1).filter((line) -> !line.startsWith("--")).map(String::strip).toList())
-				.strip()
-				.replaceFirst(";$", "");
-			String violation = violation(header, sql);
+			String sql = COMMENT_OR_LITERAL.matcher(changeSet.substring(header.length()))
+				.replaceAll((match) -> switch (match.group().charAt(0)) {
+					case '-' -> "";
+					case '$' -> "<body>";
+					default -> "''";
+				})
+				.replaceAll("\\s+", " ")
+				.strip();
+			String violation = (sql.endsWith(";")) ? violation(header, sql.substring(0, sql.length() - 1))
+					: "End the change set with a semicolon";
 			if (violation != null) {
 				violations.add(header + ": " + violation);
 			}
@@ -57,9 +67,11 @@ final class UpgradeRules {
 			return INDEX.matcher(sql).matches() ? null : "Outside of a transaction there is only room for "
 					+ "'drop index concurrently if exists', alone or with 'create index concurrently' of the same index";
 		}
-		List<String> statements = header.contains("splitStatements:false") ? List.of(sql) : List.of(sql.split("; *"));
-		List<String> locking = statements.stream()
-			.filter((statement) -> !HARMLESS.matcher(statement).matches())
+		if (sql.contains("<body>") && !header.contains("splitStatements:false")) {
+			return "A dollar-quoted body needs splitStatements:false";
+		}
+		List<String> locking = Stream.of(sql.split("; *"))
+			.filter((statement) -> !HARMLESS.matcher(statement).matches() && !indexesNewTable(statement, sql))
 			.toList();
 		if (locking.size() > 1) {
 			return "Only one statement may lock a table: the locks of the first would be held while the next waits";
@@ -71,6 +83,11 @@ final class UpgradeRules {
 					+ "a change set of their own")
 			.findFirst()
 			.orElse(null);
+	}
+
+	private static boolean indexesNewTable(String statement, String changeSet) {
+		Matcher index = PLAIN_INDEX.matcher(statement);
+		return index.matches() && changeSet.contains("create table " + index.group(1) + " ");
 	}
 
 }

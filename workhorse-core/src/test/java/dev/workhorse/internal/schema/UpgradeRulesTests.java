@@ -1,14 +1,15 @@
 package dev.workhorse.internal.schema;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,17 +18,44 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class UpgradeRulesTests {
 
-	@Test
-	void everyUpgradeKeepsTheRules() throws IOException {
-		Resource[] upgrades = new PathMatchingResourcePatternResolver()
-			.getResources("classpath*:dev/workhorse/db/upgrade-*.sql");
-		assertThat(upgrades).as("at least the one of the tests").isNotEmpty();
-		for (Resource upgrade : upgrades) {
-			String changelog = upgrade.getContentAsString(StandardCharsets.UTF_8);
-			assertThat(UpgradeRules.violations(changelog)).as(upgrade.toString()).isEmpty();
-			String version = upgrade.getFilename().replaceAll("\\D", "");
-			assertThat(changelog).as("the last change set").endsWith("as 'select " + version + "';\n");
+	/** Includes the next version, which only tests have. */
+	static IntStream rollingVersions() {
+		return IntStream.rangeClosed(2, JobSchema.VERSION + 1);
+	}
+
+	@ParameterizedTest
+	@MethodSource("rollingVersions")
+	void everyUpgradeKeepsTheRulesAndSetsItsVersionLast(int version) {
+		StringBuilder upgrade = new StringBuilder();
+		for (String file : SchemaScripts.upgradeFiles(version)) {
+			String sql = SchemaScripts.read(file);
+			assertThat(sql).as(file).startsWith("--liquibase formatted sql\n").endsWith(";\n");
+			assertThat(UpgradeRules.violations(sql)).as(file).isEmpty();
+			upgrade.append(sql);
 		}
+		assertThat(upgrade).containsOnlyOnce(".schema_version()").endsWith("as 'select " + version + "';\n");
+	}
+
+	@Test
+	void everyFileIsListed() throws IOException {
+		for (int version = 2; version <= JobSchema.VERSION; version++) {
+			String directory = "upgrade-" + version + "/";
+			try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/workhorse/db", directory))) {
+				assertThat(SchemaScripts.upgradeFiles(version)).as(directory + "files.txt")
+					.containsExactlyInAnyOrderElementsOf(files.map((file) -> directory + file.getFileName())
+						.filter((name) -> name.endsWith(".sql"))
+						.toList());
+			}
+		}
+	}
+
+	@Test
+	void functionBodyIsOneStatementAndHidesNoOther() {
+		String function = "create function ${schema}.f() returns void language sql as $$ select 1; select 2; $$;\n";
+		String header = "--changeset workhorse:x splitStatements:false\n";
+		assertThat(UpgradeRules.violations(header + function)).isEmpty();
+		assertThat(UpgradeRules.violations(header + function + "drop table ${schema}.job;")).hasSize(1);
+		assertThat(UpgradeRules.violations("--changeset workhorse:x\n" + function)).hasSize(1);
 	}
 
 	@ParameterizedTest

@@ -1,0 +1,76 @@
+package dev.workhorse.internal.schema;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The SQL files that create and upgrade the schema. Depends on the JDK alone.
+ */
+public final class SchemaScripts {
+
+	/** Creates version 1. */
+	static final String CHANGELOG = "changelog.sql";
+
+	private static final Pattern CONCURRENTLY = Pattern.compile("\\bindex\\s+concurrently\\b");
+
+	private SchemaScripts() {
+	}
+
+	/**
+	 * Return plain SQL that creates the current version in an empty schema.
+	 */
+	public static String create(String schema) {
+		return read(CHANGELOG, schema) + upgradeInOneTransaction(schema, 1, JobSchema.VERSION);
+	}
+
+	/**
+	 * Return plain SQL that upgrades a schema that no node uses. It builds indexes inside
+	 * the transaction, so it is atomic and does not wait for unrelated transactions.
+	 */
+	static String upgradeInOneTransaction(String schema, int from, int to) {
+		StringBuilder sql = new StringBuilder();
+		for (int version = from + 1; version <= to; version++) {
+			for (String file : upgradeFiles(version)) {
+				sql.append('\n').append(read(file, schema));
+			}
+		}
+		return CONCURRENTLY.matcher(sql).replaceAll("index");
+	}
+
+	/**
+	 * Return the files that lead to a version from the previous one, in order. They are
+	 * listed in a file because not every class loader can list a directory.
+	 */
+	static List<String> upgradeFiles(int version) {
+		String directory = "upgrade-" + version + "/";
+		return read(directory + "files.txt").lines().sorted().map((name) -> directory + name).toList();
+	}
+
+	static String read(String file, String schema) {
+		if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
+			throw new IllegalArgumentException(
+					"The schema must be a lower-case identifier of at most 63 characters, but is '%s'"
+						.formatted(schema));
+		}
+		return read(file).replace("${schema}", schema);
+	}
+
+	static String read(String file) {
+		String path = "/dev/workhorse/db/" + file;
+		try (InputStream stream = SchemaScripts.class.getResourceAsStream(path)) {
+			if (stream == null) {
+				throw new IllegalStateException(
+						path + " is not on the class path; package all resources of workhorse-core");
+			}
+			return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+}
