@@ -476,7 +476,7 @@
 						<configuration>
 							<doclint>all</doclint>
 							<failOnWarnings>true</failOnWarnings>
-							<excludePackageNames>dev.workhorse.internal.*</excludePackageNames>
+							<excludePackageNames>dev.workhorse.internal.*:dev.workhorse.autoconfigure.internal</excludePackageNames>
 							<!-- The same pages on every machine and in every year -->
 							<notimestamp>true</notimestamp>
 							<locale>en</locale>

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The documented limits of every request field, and the checks that enforce them before
  * any SQL is sent. Each check returns the value it was given.
+ * <p>
+ * Applications do not need the checks, only the constants. The checks are public so that
+ * the packages of Workhorse can share them.
  */
 public final class Bounds {
 

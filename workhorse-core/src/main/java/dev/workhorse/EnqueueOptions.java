@@ -10,6 +10,20 @@ import org.jspecify.annotations.Nullable;
 public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions> {
 
 	/**
+	 * The default queue.
+	 * @deprecated use {@link JobOptions#DEFAULT_QUEUE}
+	 */
+	@Deprecated(since = "0.1.0")
+	String DEFAULT_QUEUE = JobOptions.DEFAULT_QUEUE;
+
+	/**
+	 * The default priority.
+	 * @deprecated use {@link JobOptions#DEFAULT_PRIORITY}
+	 */
+	@Deprecated(since = "0.1.0")
+	int DEFAULT_PRIORITY = JobOptions.DEFAULT_PRIORITY;
+
+	/**
 	 * Options for a job without a key, so that every request creates a job, or with the
 	 * {@link JobKey} that the payload's class marks.
 	 * @return the options
@@ -79,9 +93,26 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	GivenOptions given();
 
 	/**
+	 * The key and the options that the caller gave.
+	 * @return a view of them
+	 * @deprecated use {@link #given()} and {@link #key}
+	 */
+	@Deprecated(since = "0.1.0")
+	default EnqueueFields fields() {
+		KeyUse key = (this instanceof Schedulable schedulable) ? schedulable.key : ((Debounced) this).key;
+		return new EnqueueFields(key, given());
+	}
+
+	/**
 	 * Options of a job whose time the caller may choose.
 	 */
 	final class Schedulable extends JobOptions.Timed<Schedulable> implements EnqueueOptions {
+
+		/** The default queue. Declared here because both supertypes have one. */
+		public static final String DEFAULT_QUEUE = JobOptions.DEFAULT_QUEUE;
+
+		/** The default priority. Declared here because both supertypes have one. */
+		public static final int DEFAULT_PRIORITY = JobOptions.DEFAULT_PRIORITY;
 
 		private final @Nullable KeyUse key;
 
@@ -115,6 +146,12 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	 * Options of a job that runs when its window is over.
 	 */
 	final class Debounced extends JobOptions<Debounced> implements EnqueueOptions {
+
+		/** The default queue. Declared here because both supertypes have one. */
+		public static final String DEFAULT_QUEUE = JobOptions.DEFAULT_QUEUE;
+
+		/** The default priority. Declared here because both supertypes have one. */
+		public static final int DEFAULT_PRIORITY = JobOptions.DEFAULT_PRIORITY;
 
 		private final Debounce key;
 

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options that a caller gave, as opposed to those that take their default. Immutable.
+ * <p>
+ * Applications do not need this class. It is public so that the packages of Workhorse can
+ * share it.
  */
 public final class GivenOptions {
 
@@ -44,6 +47,18 @@ public final class GivenOptions {
 	 */
 	public Set<JobField> fields() {
 		return Collections.unmodifiableSet(this.values.keySet());
+	}
+
+	/**
+	 * Convert these options for the deprecated {@code job()} methods.
+	 * @return the options without a key and without the delay
+	 * @deprecated use {@link #get}
+	 */
+	@Deprecated(since = "0.1.0")
+	public EnqueueOptions.Schedulable toJob() {
+		Map<JobField, Object> kept = new EnumMap<>(this.values);
+		kept.remove(JobField.DELAY);
+		return EnqueueOptions.withoutKey().with(new GivenOptions(kept));
 	}
 
 	@Override

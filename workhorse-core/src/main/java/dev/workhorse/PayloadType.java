@@ -24,6 +24,9 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Reads the type and the key of jobs off their payload's class, where it is annotated
  * with {@link JobType} and {@link JobKey}.
+ * <p>
+ * Applications do not need this class. It is public so that the packages of Workhorse can
+ * share it.
  */
 public final class PayloadType {
 

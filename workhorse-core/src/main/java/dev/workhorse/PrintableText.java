@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 /**
  * Makes text that callers chose fit for messages and logs: control characters are
  * escaped, so that a line break in a key or a name cannot forge a line of a log.
+ * <p>
+ * Applications do not need this class. It is public so that the packages of Workhorse can
+ * share it.
  */
 public final class PrintableText {
 

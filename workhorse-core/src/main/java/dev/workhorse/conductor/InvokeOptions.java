@@ -4,7 +4,9 @@ import java.time.Duration;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
+import dev.workhorse.JobField;
 import dev.workhorse.JobOptions;
 import dev.workhorse.PayloadType;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +134,46 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	 * @return the given options
 	 */
 	GivenOptions given();
+
+	/**
+	 * The dedupe key.
+	 * @return the key, or {@code null} for none
+	 * @deprecated use {@link #identity()}
+	 */
+	@Deprecated(since = "0.1.0")
+	default @Nullable EnqueueKey dedupeKey() {
+		return identity().dedupeKey();
+	}
+
+	/**
+	 * The slot.
+	 * @return the slot, or {@code null} for none
+	 * @deprecated use {@link #identity()}
+	 */
+	@Deprecated(since = "0.1.0")
+	default @Nullable Slot slot() {
+		return identity().slot();
+	}
+
+	/**
+	 * The delay before the first attempt.
+	 * @return the delay, or {@code null} for none
+	 * @deprecated use {@link #given()}
+	 */
+	@Deprecated(since = "0.1.0")
+	default @Nullable Duration delay() {
+		return given().get(JobField.DELAY, Duration.class);
+	}
+
+	/**
+	 * The options of the job.
+	 * @return the options without a key and without the delay
+	 * @deprecated use {@link #given()}
+	 */
+	@Deprecated(since = "0.1.0")
+	default EnqueueOptions.Schedulable job() {
+		return given().toJob();
+	}
 
 	/**
 	 * The identity of an execution, and what happens when it is invoked again.

@@ -1,11 +1,17 @@
 package dev.workhorse.handler;
 
+import java.time.Duration;
+
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
+import dev.workhorse.JobField;
 import dev.workhorse.JobOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a child is run. A child needs no key, since its parent starts one for each name.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class ChildOptions extends JobOptions.Timed<ChildOptions> {
 
 	private static final ChildOptions DEFAULTS = new ChildOptions(GivenOptions.NONE, false);
@@ -45,6 +51,26 @@ public final class ChildOptions extends JobOptions.Timed<ChildOptions> {
 	 */
 	public boolean isCancelledWithParent() {
 		return this.cancelWithParent;
+	}
+
+	/**
+	 * The delay before the first attempt.
+	 * @return the delay, or {@code null} for none
+	 * @deprecated use {@link #given()}
+	 */
+	@Deprecated(since = "0.1.0")
+	public @Nullable Duration delay() {
+		return given().get(JobField.DELAY, Duration.class);
+	}
+
+	/**
+	 * The options of the job.
+	 * @return the options without a key and without the delay
+	 * @deprecated use {@link #given()}
+	 */
+	@Deprecated(since = "0.1.0")
+	public EnqueueOptions.Schedulable job() {
+		return given().toJob();
 	}
 
 	@Override

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.workhorse.Labeled;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Told what happened, after it is committed. Called on the thread that did the work, so
  * an implementation must be quick; what it throws is logged and ignored.
  */
+@SuppressWarnings("InlineMeSuggester")
 public interface WorkhorseListener {
 
 	/**
@@ -32,6 +34,8 @@ public interface WorkhorseListener {
 	 * @param decided the decision
 	 */
 	default void onInvoke(EnqueueDecided decided) {
+		onInvoke(new InvokeDecided(decided.jobId(), decided.mode().label(), decided.outcome().label(), decided.queue(),
+				decided.type()));
 	}
 
 	/**
@@ -69,6 +73,7 @@ public interface WorkhorseListener {
 	 * @param attempts the number of attempts, at least one
 	 */
 	default void onResultsRecorded(int attempts) {
+		onSettle(attempts);
 	}
 
 	/**
@@ -117,6 +122,24 @@ public interface WorkhorseListener {
 	}
 
 	/**
+	 * An invoke was decided. Not called if you override its replacement.
+	 * @param decided the decision
+	 * @deprecated use {@link #onInvoke(EnqueueDecided)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default void onInvoke(InvokeDecided decided) {
+	}
+
+	/**
+	 * Results were stored together. Not called if you override its replacement.
+	 * @param attempts the number of attempts
+	 * @deprecated use {@link #onResultsRecorded}
+	 */
+	@Deprecated(since = "0.1.0")
+	default void onSettle(int attempts) {
+	}
+
+	/**
 	 * A decision on a request that enqueues or invokes.
 	 *
 	 * @param jobId the job that stands for the request, {@code null} for an invoke that
@@ -127,6 +150,20 @@ public interface WorkhorseListener {
 	 * @param type the job type of the request
 	 */
 	record EnqueueDecided(@Nullable UUID jobId, RequestMode mode, RequestOutcome outcome, String queue, String type) {
+
+		/**
+		 * Create a decision from labels.
+		 * @param jobId the job
+		 * @param mode the label of the mode
+		 * @param outcome the label of the outcome
+		 * @param queue the queue
+		 * @param type the job type
+		 * @deprecated use the canonical constructor
+		 */
+		@Deprecated(since = "0.1.0")
+		public EnqueueDecided(@Nullable UUID jobId, String mode, String outcome, String queue, String type) {
+			this(jobId, Labeled.of(RequestMode.class, mode), Labeled.of(RequestOutcome.class, outcome), queue, type);
+		}
 
 	}
 
@@ -151,6 +188,18 @@ public interface WorkhorseListener {
 	 * @param outcome {@link RequestOutcome#EMITTED} or {@link RequestOutcome#REPEATED}
 	 */
 	record EmitDecided(UUID eventId, String event, RequestOutcome outcome) {
+
+		/**
+		 * Create a decision from a label.
+		 * @param eventId the event id
+		 * @param event the event
+		 * @param outcome the label of the outcome
+		 * @deprecated use the canonical constructor
+		 */
+		@Deprecated(since = "0.1.0")
+		public EmitDecided(UUID eventId, String event, String outcome) {
+			this(eventId, event, Labeled.of(RequestOutcome.class, outcome));
+		}
 
 	}
 
@@ -179,6 +228,45 @@ public interface WorkhorseListener {
 	 */
 	record AttemptEnded(UUID jobId, String queue, String type, int attempt, AttemptOutcome outcome, Duration duration) {
 
+		/**
+		 * Create an ended attempt from a label.
+		 * @param jobId the job
+		 * @param queue the queue
+		 * @param type the job type
+		 * @param attempt the number of the attempt
+		 * @param end the label of the outcome
+		 * @param duration the duration
+		 * @deprecated use the canonical constructor
+		 */
+		@Deprecated(since = "0.1.0")
+		public AttemptEnded(UUID jobId, String queue, String type, int attempt, String end, Duration duration) {
+			this(jobId, queue, type, attempt, Labeled.of(AttemptOutcome.class, end), duration);
+		}
+
+		/**
+		 * How the attempt ended.
+		 * @return the label of the outcome
+		 * @deprecated use {@link #outcome()}
+		 */
+		@Deprecated(since = "0.1.0")
+		public String end() {
+			return this.outcome.label();
+		}
+
+	}
+
+	/**
+	 * A decision on an invoke.
+	 *
+	 * @param jobId the job
+	 * @param mode the label of the mode
+	 * @param outcome the label of the outcome
+	 * @param queue the queue
+	 * @param type the job type
+	 * @deprecated use {@link EnqueueDecided}
+	 */
+	@Deprecated(since = "0.1.0")
+	record InvokeDecided(@Nullable UUID jobId, String mode, String outcome, String queue, String type) {
 	}
 
 }

@@ -22,8 +22,28 @@ import org.jspecify.annotations.Nullable;
  * @param newerJob the newer job that has taken its dedupe or debounce key, {@code null}
  * for none; with one it cannot be run again, as that would undo the newer request
  */
+@SuppressWarnings("InlineMeSuggester")
 public record DeadLetter(UUID id, String queue, String type, List<String> tags, int attempt, Instant failedAt,
 		@Nullable String errorType, @Nullable String errorMessage, @Nullable UUID redriveOf, List<UUID> redrivenAs,
 		@Nullable UUID newerJob) {
+
+	/**
+	 * Create a dead letter without tags and without a newer job.
+	 * @param id the job
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param attempt how many attempts it had
+	 * @param failedAt when it failed
+	 * @param errorType the class of the last exception
+	 * @param errorMessage its message, bounded
+	 * @param redriveOf the dead letter it was itself to run again, {@code null} for none
+	 * @param redrivenAs the jobs that run it again, oldest first
+	 * @deprecated use the canonical constructor
+	 */
+	@Deprecated(since = "0.1.0")
+	public DeadLetter(UUID id, String queue, String type, int attempt, Instant failedAt, @Nullable String errorType,
+			@Nullable String errorMessage, @Nullable UUID redriveOf, List<UUID> redrivenAs) {
+		this(id, queue, type, List.of(), attempt, failedAt, errorType, errorMessage, redriveOf, redrivenAs, null);
+	}
 
 }

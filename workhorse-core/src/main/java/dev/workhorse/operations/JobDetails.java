@@ -80,6 +80,51 @@ public interface JobDetails extends JobSummary {
 	List<AttemptError> errors();
 
 	/**
+	 * Copy the job with other errors.
+	 * @param errors the errors
+	 * @return the copy
+	 * @deprecated use {@link Jobs#find}, which includes the errors
+	 */
+	@Deprecated(since = "0.1.0")
+	default JobDetails withErrors(List<AttemptError> errors) {
+		return new JobValues.Details(id(), queue(), type(), state(), priority(), attempt(), maxAttempts(), tags(),
+				createdAt(), runAt(), startedAt(), finishedAt(), payload(), result(), redriveOf(), parentId(),
+				progress(), errors, redrivenAs(), newerJob(), key());
+	}
+
+	/**
+	 * Create details, in place of the constructor of the former record.
+	 * @param id the job
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param state the state
+	 * @param priority the priority
+	 * @param attempt the number of the attempt
+	 * @param maxAttempts the max number of attempts
+	 * @param tags the tags
+	 * @param createdAt when it was accepted
+	 * @param runAt when it is due
+	 * @param startedAt when its last attempt started
+	 * @param finishedAt when it finished
+	 * @param payload the payload
+	 * @param result the result
+	 * @param redriveOf the dead letter it runs again
+	 * @param parentId the parent id
+	 * @param progress the progress
+	 * @param errors the errors
+	 * @return the details
+	 * @deprecated use {@link Jobs#find}, or a mock in tests
+	 */
+	@Deprecated(since = "0.1.0")
+	static JobDetails of(UUID id, String queue, String type, JobState state, int priority, int attempt, int maxAttempts,
+			List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
+			@Nullable Instant finishedAt, String payload, @Nullable String result, @Nullable UUID redriveOf,
+			@Nullable UUID parentId, @Nullable String progress, List<AttemptError> errors) {
+		return new JobValues.Details(id, queue, type, state, priority, attempt, maxAttempts, tags, createdAt, runAt,
+				startedAt, finishedAt, payload, result, redriveOf, parentId, progress, errors, List.of(), null, null);
+	}
+
+	/**
 	 * The error of one attempt.
 	 *
 	 * @param attempt the number of the attempt

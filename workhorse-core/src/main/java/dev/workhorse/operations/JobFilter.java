@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceptedFrom accepted at this time or later
  * @param acceptedUntil accepted before this time
  */
+@SuppressWarnings("InlineMeSuggester")
 public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable JobState state, @Nullable String tag,
 		@Nullable Instant acceptedFrom, @Nullable Instant acceptedUntil) {
 
@@ -37,6 +38,19 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 		}
 		acceptedFrom = time("acceptedFrom", acceptedFrom);
 		acceptedUntil = time("acceptedUntil", acceptedUntil);
+	}
+
+	/**
+	 * Create a filter without a time range.
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param state where the job stands
+	 * @param tag one of its tags
+	 * @deprecated use the canonical constructor
+	 */
+	@Deprecated(since = "0.1.0")
+	public JobFilter(@Nullable String queue, @Nullable String type, @Nullable JobState state, @Nullable String tag) {
+		this(queue, type, state, tag, null, null);
 	}
 
 	static void name(String field, @Nullable String value) {

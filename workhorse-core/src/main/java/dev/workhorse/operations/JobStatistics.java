@@ -15,7 +15,25 @@ import java.util.Map;
  * @param deadLetters dead letters that are left, by queue and type
  * @param nodes living nodes that run jobs
  */
+@SuppressWarnings("InlineMeSuggester")
 public record JobStatistics(Instant takenAt, List<QueueCount> jobs, Map<String, Instant> oldestReady,
 		Map<String, Long> keys, List<UnhandledType> unhandled, List<DeadLetterCount> deadLetters, long nodes) {
+
+	/**
+	 * Create statistics without dead letters and nodes.
+	 * @param takenAt when they were taken
+	 * @param jobs live jobs by queue and state
+	 * @param oldestReady since when the longest waiting due job of a queue is due, by
+	 * queue
+	 * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT}
+	 * on
+	 * @param unhandled due jobs that no living node would take
+	 * @deprecated use the canonical constructor
+	 */
+	@Deprecated(since = "0.1.0")
+	public JobStatistics(Instant takenAt, List<QueueCount> jobs, Map<String, Instant> oldestReady,
+			Map<String, Long> keys, List<UnhandledType> unhandled) {
+		this(takenAt, jobs, oldestReady, keys, unhandled, List.of(), 0);
+	}
 
 }

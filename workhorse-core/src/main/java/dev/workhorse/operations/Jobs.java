@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * something note who did it and why, and join the caller's transaction. Reads are
  * committed data as of the call; inside a transaction on the same {@code DataSource} they
  * see its own writes. Safe for use by any number of threads.
+ * <p>
+ * If you implement this interface, override every method that takes an {@link Audit}, or
+ * its deprecated overload: by default, each calls the other.
  */
 public interface Jobs {
 
@@ -42,7 +45,9 @@ public interface Jobs {
 	 * @param jobId the job
 	 * @return the steps in order; none for an ordinary handler
 	 */
-	List<JobStep> steps(UUID jobId);
+	default List<JobStep> steps(UUID jobId) {
+		throw notImplemented("steps");
+	}
 
 	/**
 	 * List jobs, the latest first.
@@ -57,7 +62,9 @@ public interface Jobs {
 	 * Tell how many jobs were accepted, succeeded and failed in the last hour.
 	 * @return the numbers of each minute, for all nodes together
 	 */
-	JobActivity lastHour();
+	default JobActivity lastHour() {
+		throw notImplemented("lastHour");
+	}
 
 	/**
 	 * Count the live jobs by queue and state.
@@ -70,7 +77,9 @@ public interface Jobs {
 	 * Tell since when the longest waiting due job of each queue is due.
 	 * @return the times by queue; queues without a due job are absent
 	 */
-	Map<String, Instant> oldestReady();
+	default Map<String, Instant> oldestReady() {
+		throw notImplemented("oldestReady");
+	}
 
 	/**
 	 * Count the finished jobs that are still stored.
@@ -126,7 +135,9 @@ public interface Jobs {
 	 * not kept
 	 * @return whether the job has that key and nobody has taken it over
 	 */
-	boolean holdsKey(UUID jobId, String key);
+	default boolean holdsKey(UUID jobId, String key) {
+		throw notImplemented("holdsKey");
+	}
 
 	/**
 	 * Find who holds a key, whichever way it was used.
@@ -135,14 +146,18 @@ public interface Jobs {
 	 * @return the keys that are held; dedupe keys are found in queues that a node works
 	 * on
 	 */
-	List<LiveKey> findKeys(String place, String key);
+	default List<LiveKey> findKeys(String place, String key) {
+		throw notImplemented("findKeys");
+	}
 
 	/**
 	 * Find held keys by a digest, for those who do not know the key.
 	 * @param digest the first 12 hex characters of the hash, or more
 	 * @return the key, nothing if it is free, or two of the keys with that digest
 	 */
-	List<LiveKey> findKeysByDigest(String digest);
+	default List<LiveKey> findKeysByDigest(String digest) {
+		throw notImplemented("findKeysByDigest");
+	}
 
 	/**
 	 * Free an enqueue key at once: the next request with it is accepted. The job that
@@ -152,7 +167,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether the key was held
 	 */
-	boolean release(String scope, String key, Audit audit);
+	default boolean release(String scope, String key, Audit audit) {
+		return release(scope, key, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Free the enqueue key that a job holds, for those who do not know the key.
@@ -160,7 +177,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether it held a key
 	 */
-	boolean releaseKeyOf(UUID jobId, Audit audit);
+	default boolean releaseKeyOf(UUID jobId, Audit audit) {
+		return releaseKeyOf(jobId, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Free the enqueue key with a digest, for those who do not know the key.
@@ -169,7 +188,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether the key was held, and is the only one with that digest
 	 */
-	boolean releaseDigest(String scope, String digest, Audit audit);
+	default boolean releaseDigest(String scope, String digest, Audit audit) {
+		return releaseDigest(scope, digest, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Cancel a job, and with it the children that are to be cancelled with their parent.
@@ -181,7 +202,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return what became of it
 	 */
-	CancelOutcome cancel(UUID jobId, Audit audit);
+	default CancelOutcome cancel(UUID jobId, Audit audit) {
+		return cancel(jobId, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Cancel a job as {@link #cancel(UUID, Audit)} does, and interrupt the thread of a
@@ -190,7 +213,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return what became of it
 	 */
-	CancelOutcome cancelAndInterrupt(UUID jobId, Audit audit);
+	default CancelOutcome cancelAndInterrupt(UUID jobId, Audit audit) {
+		return cancelAndInterrupt(jobId, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Make a scheduled job due at once. A debounced job gives up its key. A suspended job
@@ -199,7 +224,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether the job was scheduled or suspended
 	 */
-	boolean runNow(UUID jobId, Audit audit);
+	default boolean runNow(UUID jobId, Audit audit) {
+		return runNow(jobId, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Remove all jobs of a queue that wait to run or are suspended, with the keys they
@@ -209,7 +236,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return how many jobs were removed
 	 */
-	long purge(String queue, Audit audit);
+	default long purge(String queue, Audit audit) {
+		return purge(queue, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Pause a queue: running jobs go on, none is claimed until it is resumed. Jobs are
@@ -218,7 +247,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether it was not paused before
 	 */
-	boolean pause(String queue, Audit audit);
+	default boolean pause(String queue, Audit audit) {
+		return pause(queue, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Resume a paused queue.
@@ -248,7 +279,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason
 	 * @return whether there was such a subscription and it had not ended
 	 */
-	boolean endSubscription(String event, String type, Audit audit);
+	default boolean endSubscription(String event, String type, Audit audit) {
+		return endSubscription(event, type, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Count the due jobs that no living node would take.
@@ -271,7 +304,9 @@ public interface Jobs {
 	 * @return the groups, the one that failed last first; the latest 10,000 dead letters
 	 * are looked at
 	 */
-	List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter);
+	default List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
+		throw notImplemented("deadLetterGroups");
+	}
 
 	/**
 	 * Run a dead letter again as a new job with the same payload and options but for the
@@ -289,7 +324,9 @@ public interface Jobs {
 	 * @throws dev.workhorse.EnqueueIdempotencyConflictException if the request id was
 	 * used for another job
 	 */
-	Redrive redrive(UUID jobId, String requestId, Audit audit);
+	default Redrive redrive(UUID jobId, String requestId, Audit audit) {
+		return redrive(jobId, requestId, audit.by(), audit.reason());
+	}
 
 	/**
 	 * Run all dead letters of a filter again that have not been run again yet and whose
@@ -301,6 +338,162 @@ public interface Jobs {
 	 * @param dryRun whether to count only
 	 * @return how many were, or would be, run again
 	 */
-	long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun);
+	default long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		return redriveAll(filter, requestId, audit.by(), audit.reason(), dryRun);
+	}
+
+	/**
+	 * Release an enqueue key.
+	 * @param scope the scope
+	 * @param key the key
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether the key was held
+	 * @deprecated use {@link #release(String, String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean release(String scope, String key, String by, String reason) {
+		return release(scope, key, new Audit(by, reason));
+	}
+
+	/**
+	 * Release the key that a job holds.
+	 * @param jobId the job
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether it held a key
+	 * @deprecated use {@link #releaseKeyOf(UUID, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean releaseKeyOf(UUID jobId, String by, String reason) {
+		return releaseKeyOf(jobId, new Audit(by, reason));
+	}
+
+	/**
+	 * Release a key by its digest.
+	 * @param scope the scope
+	 * @param digest the digest
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether the key was held, and is the only one with that digest
+	 * @deprecated use {@link #releaseDigest(String, String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean releaseDigest(String scope, String digest, String by, String reason) {
+		return releaseDigest(scope, digest, new Audit(by, reason));
+	}
+
+	/**
+	 * Cancel a job.
+	 * @param jobId the job
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return what became of it
+	 * @deprecated use {@link #cancel(UUID, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default CancelOutcome cancel(UUID jobId, String by, String reason) {
+		return cancel(jobId, new Audit(by, reason));
+	}
+
+	/**
+	 * Cancel a job and interrupt its handler.
+	 * @param jobId the job
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return what became of it
+	 * @deprecated use {@link #cancelAndInterrupt(UUID, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default CancelOutcome cancelAndInterrupt(UUID jobId, String by, String reason) {
+		return cancelAndInterrupt(jobId, new Audit(by, reason));
+	}
+
+	/**
+	 * Make a job due at once.
+	 * @param jobId the job
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether the job was scheduled or suspended
+	 * @deprecated use {@link #runNow(UUID, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean runNow(UUID jobId, String by, String reason) {
+		return runNow(jobId, new Audit(by, reason));
+	}
+
+	/**
+	 * Remove the waiting jobs of a queue.
+	 * @param queue the queue
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return how many jobs were removed
+	 * @deprecated use {@link #purge(String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default long purge(String queue, String by, String reason) {
+		return purge(queue, new Audit(by, reason));
+	}
+
+	/**
+	 * Pause a queue.
+	 * @param queue the queue
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether it was not paused before
+	 * @deprecated use {@link #pause(String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean pause(String queue, String by, String reason) {
+		return pause(queue, new Audit(by, reason));
+	}
+
+	/**
+	 * End a subscription.
+	 * @param event the event
+	 * @param type the job type
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return whether there was such a subscription and it had not ended
+	 * @deprecated use {@link #endSubscription(String, String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default boolean endSubscription(String event, String type, String by, String reason) {
+		return endSubscription(event, type, new Audit(by, reason));
+	}
+
+	/**
+	 * Run a dead letter again as a new job.
+	 * @param jobId the job
+	 * @param requestId identifies the request
+	 * @param by the actor
+	 * @param reason the reason
+	 * @return the new job
+	 * @deprecated use {@link #redrive(UUID, String, Audit)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default Redrive redrive(UUID jobId, String requestId, String by, String reason) {
+		return redrive(jobId, requestId, new Audit(by, reason));
+	}
+
+	/**
+	 * Run dead letters again as new jobs.
+	 * @param filter the filter
+	 * @param requestId identifies the request
+	 * @param by the actor
+	 * @param reason the reason
+	 * @param dryRun whether to count only
+	 * @return how many were, or would be, run again
+	 * @deprecated use {@link #redriveAll(DeadLetterFilter, String, Audit, boolean)}
+	 */
+	@Deprecated(since = "0.1.0")
+	default long redriveAll(DeadLetterFilter filter, String requestId, String by, String reason, boolean dryRun) {
+		return redriveAll(filter, requestId, new Audit(by, reason), dryRun);
+	}
+
+	private UnsupportedOperationException notImplemented(String method) {
+		return new UnsupportedOperationException(
+				"%s does not implement Jobs.%s; override that method".formatted(getClass().getName(), method));
+	}
 
 }

@@ -30,6 +30,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * it is allowed to, acts on them. A key is shown by its preview and digest only.
  */
 @Endpoint(id = "workhorse", defaultAccess = Access.READ_ONLY)
+@SuppressWarnings("InlineMeSuggester")
 public final class WorkhorseEndpoint {
 
 	private static final int KEYS_SHOWN = 100;
@@ -98,9 +99,30 @@ public final class WorkhorseEndpoint {
 			@Nullable String type, @Nullable String state, @Nullable String tag, @Nullable String errorType,
 			@Nullable Instant from, @Nullable Instant until, @Nullable String scope, @Nullable String digest,
 			@Nullable String after, @Nullable Integer size) {
-		return list(
+		return Extended.unwrap(list(
 				new Listing(collection, queue, type, state, tag, errorType, from, until, scope, digest, after, size),
-				values());
+				values()));
+	}
+
+	/**
+	 * List a collection without a time range or a digest.
+	 * @param collection the collection
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param state the state
+	 * @param tag the tag
+	 * @param errorType the error type
+	 * @param scope the scope
+	 * @param after the cursor of the previous page
+	 * @param size the page size
+	 * @return the page, or {@code null} if there is no such collection
+	 * @deprecated use the overload that takes them
+	 */
+	@Deprecated(since = "0.1.0")
+	public @Nullable OperationResponseBody list(String collection, @Nullable String queue, @Nullable String type,
+			@Nullable String state, @Nullable String tag, @Nullable String errorType, @Nullable String scope,
+			@Nullable String after, @Nullable Integer size) {
+		return list(collection, queue, type, state, tag, errorType, null, null, scope, null, after, size);
 	}
 
 	@Nullable OperationResponseBody list(Listing listing, Values values) {
@@ -131,7 +153,7 @@ public final class WorkhorseEndpoint {
 	@ReadOperation
 	public @Nullable OperationResponseBody show(@Selector String collection, @Selector String name,
 			@Nullable String after, @Nullable Integer size) {
-		return show(collection, name, after, size, values());
+		return Extended.unwrap(show(collection, name, after, size, values()));
 	}
 
 	@Nullable OperationResponseBody show(String collection, String name, @Nullable String after, @Nullable Integer size,

@@ -24,6 +24,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * shown to those who may see them, and actions are noted under the name of the principal.
  */
 @EndpointWebExtension(endpoint = WorkhorseEndpoint.class)
+@SuppressWarnings("InlineMeSuggester")
 public final class WorkhorseEndpointWebExtension {
 
 	private final WorkhorseEndpoint endpoint;
@@ -80,6 +81,29 @@ public final class WorkhorseEndpointWebExtension {
 		return this.endpoint.list(
 				new Listing(collection, queue, type, state, tag, errorType, from, until, scope, digest, after, size),
 				values(securityContext));
+	}
+
+	/**
+	 * List a collection without a time range or a digest.
+	 * @param securityContext the security context
+	 * @param collection the collection
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param state the state
+	 * @param tag the tag
+	 * @param errorType the error type
+	 * @param scope the scope
+	 * @param after the cursor of the previous page
+	 * @param size the page size
+	 * @return the page, or {@code null} if there is no such collection
+	 * @deprecated use the overload that takes them
+	 */
+	@Deprecated(since = "0.1.0")
+	public @Nullable OperationResponseBody list(SecurityContext securityContext, String collection,
+			@Nullable String queue, @Nullable String type, @Nullable String state, @Nullable String tag,
+			@Nullable String errorType, @Nullable String scope, @Nullable String after, @Nullable Integer size) {
+		return list(securityContext, collection, queue, type, state, tag, errorType, null, null, scope, null, after,
+				size);
 	}
 
 	/**

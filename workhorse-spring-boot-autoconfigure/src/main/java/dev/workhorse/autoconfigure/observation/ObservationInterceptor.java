@@ -3,18 +3,19 @@ package dev.workhorse.autoconfigure.observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.autoconfigure.internal.TagNames;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.observation.EmitCall;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseInterceptor;
-import dev.workhorse.observation.WorkhorseListener.EmitDecided;
-import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
+import dev.workhorse.observation.WorkhorseListener;
 import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
@@ -27,7 +28,7 @@ import io.micrometer.observation.transport.SenderContext;
  * Observes requests and attempts. With tracing, the context of a request is stored with
  * its job, and the attempts of the job go on in the same trace.
  */
-final class ObservationInterceptor implements WorkhorseInterceptor {
+final class ObservationInterceptor implements WorkhorseInterceptor, WorkhorseListener {
 
 	private static final String REQUEST = "workhorse.request";
 
@@ -35,8 +36,15 @@ final class ObservationInterceptor implements WorkhorseInterceptor {
 
 	private final ObservationRegistry registry;
 
+	private final TagNames types = new TagNames();
+
 	ObservationInterceptor(ObservationRegistry registry) {
 		this.registry = registry;
+	}
+
+	@Override
+	public void onStart(Set<String> queues, Set<String> types) {
+		this.types.addAll(types);
 	}
 
 	@Override
@@ -92,7 +100,8 @@ final class ObservationInterceptor implements WorkhorseInterceptor {
 		return Observation.createNotStarted(REQUEST, () -> context, this.registry)
 			.contextualName(operation + " " + type)
 			.lowCardinalityKeyValue("queue", queue)
-			// no tag of the meter: nothing keeps an application from making types up
+			// the meter gets a bounded number of types, the span always the real one
+			.lowCardinalityKeyValue("type", this.types.tag(type))
 			.highCardinalityKeyValue("type", type);
 	}
 

@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.metrics;
+package dev.workhorse.autoconfigure.internal;
 
 import java.util.Collection;
 import java.util.Set;
@@ -8,22 +8,35 @@ import java.util.concurrent.ConcurrentHashMap;
  * Names that become tags. An application may make them up, so all that come after the
  * first 200 share one tag, and the number of series stays bounded.
  */
-final class TagNames {
+public final class TagNames {
 
-	static final String OTHER = "other";
+	/** The tag of all names over the limit. */
+	public static final String OTHER = "other";
 
 	private static final int MOST = 200;
 
 	private final Set<String> names = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Let names be tags, however many there are.
+	 * Start without names.
 	 */
-	void addAll(Collection<String> names) {
+	public TagNames() {
+	}
+
+	/**
+	 * Let names be tags, however many there are.
+	 * @param names the names
+	 */
+	public void addAll(Collection<String> names) {
 		this.names.addAll(names);
 	}
 
-	String tag(String name) {
+	/**
+	 * Find the tag for a name.
+	 * @param name the name
+	 * @return the name, or {@link #OTHER}
+	 */
+	public String tag(String name) {
 		if (this.names.size() < MOST) {
 			this.names.add(name);
 		}
