@@ -1,14 +1,21 @@
 package dev.workhorse.payload;
 
+import java.io.IOException;
+import java.io.StringWriter;
 import java.lang.reflect.Type;
+import java.util.List;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
@@ -53,6 +60,14 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		// a generic application event tells Spring its type, which is no part of its
 		// content
 		copy.configOverride(ResolvableType.class).setIsIgnoredType(true);
+		if (!copy.getDeserializationConfig().hasExplicitTimeZone()) {
+			copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+		}
+		// Workhorse checked its own bounds when it accepted the JSON
+		copy.getFactory()
+			.setStreamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build());
+		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes()));
+		copy.addHandler(new Jackson2Spellings());
 		this.mapper = copy;
 	}
 
@@ -68,6 +83,25 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			throw new PayloadException("Cannot write %s as JSON: %s; give it properties that Jackson can write"
 				.formatted((value != null) ? value.getClass().getName() : "null", ex.getOriginalMessage()), ex);
 		}
+	}
+
+	@Override
+	public List<String> writeEquivalents(Object value) {
+		ObjectWriter writer = this.mapper.writer();
+		return List.of(writeMarkingSets(writer, value),
+				writeMarkingSets(writer.withAttribute(Jackson2ErasedTypes.OMIT, true), value));
+	}
+
+	private static String writeMarkingSets(ObjectWriter writer, Object value) {
+		StringWriter json = new StringWriter();
+		try (JsonGenerator generator = new Jackson2SetMarker(writer.createGenerator(json))) {
+			writer.writeValue(generator, value);
+		}
+		catch (IOException ex) {
+			throw new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
+				.formatted(value.getClass().getName()), ex);
+		}
+		return json.toString();
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package dev.workhorse.payload;
 
 import java.lang.reflect.Type;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,12 @@ import org.jspecify.annotations.Nullable;
  * type counts. It must be safe for use by several threads.
  */
 public interface PayloadCodec {
+
+	/**
+	 * The first element of an array that {@link #writeEquivalents} marks as a set. No
+	 * payload contains this text, because PostgreSQL cannot store it.
+	 */
+	String SET_MARKER = "\0set";
 
 	/**
 	 * Write a value as JSON. Numbers that JSON does not have, such as {@code NaN}, may be
@@ -29,5 +36,19 @@ public interface PayloadCodec {
 	 * @throws PayloadException if the JSON does not fit the type
 	 */
 	@Nullable Object read(String json, Type type);
+
+	/**
+	 * Write the other forms in which an equal value may have been stored, by another JVM
+	 * or an earlier version of the codec. Workhorse calls this only before it refuses a
+	 * request as a conflict, and treats the request as a repeat if one form matches. An
+	 * array that starts with {@link #SET_MARKER} matches its remaining elements in any
+	 * order.
+	 * @param value the value
+	 * @return the JSON texts, by default none
+	 * @throws PayloadException if the value cannot be written
+	 */
+	default List<String> writeEquivalents(Object value) {
+		return List.of();
+	}
 
 }

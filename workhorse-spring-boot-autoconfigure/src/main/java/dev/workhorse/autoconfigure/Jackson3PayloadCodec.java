@@ -1,6 +1,8 @@
 package dev.workhorse.autoconfigure;
 
+import java.io.StringWriter;
 import java.lang.reflect.Type;
+import java.util.List;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.Jackson2PayloadCodec;
@@ -9,10 +11,21 @@ import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadTooDeepException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.TokenBuffer;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
@@ -23,6 +36,12 @@ import org.springframework.core.ResolvableType;
  * tree's getters.
  */
 final class Jackson3PayloadCodec implements PayloadCodec {
+
+	/** Parses all JSON that Workhorse accepts. */
+	private static final JsonFactory STORED = JsonFactory.builder()
+		.streamReadConstraints(
+				StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNestingDepth(1_000).build())
+		.build();
 
 	private final JsonMapper mapper;
 
@@ -46,7 +65,15 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			// a generic application event tells Spring its type, which is no part of its
 			// content
 			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
+			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+					adjustsToOwnZone(mapper.deserializationConfig()))
+			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes()))
+			.addHandler(new Jackson3Spellings())
 			.build();
+	}
+
+	private static boolean adjustsToOwnZone(DeserializationConfig config) {
+		return config.hasExplicitTimeZone() && config.isEnabled(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
 	}
 
 	@Override
@@ -67,16 +94,56 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	}
 
 	@Override
+	public List<String> writeEquivalents(Object value) {
+		if (value instanceof JsonNode) {
+			return this.jackson2.writeEquivalents(value);
+		}
+		ObjectWriter writer = this.mapper.writer();
+		return List.of(writeMarkingSets(writer, value),
+				writeMarkingSets(writer.withAttribute(Jackson3ErasedTypes.OMIT, true), value));
+	}
+
+	private static String writeMarkingSets(ObjectWriter writer, Object value) {
+		StringWriter json = new StringWriter();
+		try (JsonGenerator generator = new Jackson3SetMarker(writer.createGenerator(json))) {
+			writer.writeValue(generator, value);
+		}
+		catch (JacksonException ex) {
+			throw new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
+				.formatted(value.getClass().getName()), ex);
+		}
+		return json.toString();
+	}
+
+	@Override
 	public @Nullable Object read(String json, Type type) {
 		if (type instanceof Class<?> declared && JsonNode.class.isAssignableFrom(declared)) {
 			return this.jackson2.read(json, type);
 		}
 		try {
-			return this.mapper.readValue(json, this.mapper.constructType(type));
+			return readStored(json, this.mapper.constructType(type));
 		}
 		catch (JacksonException ex) {
 			throw new PayloadException("Cannot read the payload as %s: %s; make the type tolerant of what is stored"
 				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
+		}
+	}
+
+	private @Nullable Object readStored(String json, JavaType type) {
+		try {
+			return this.mapper.readValue(json, type);
+		}
+		catch (JacksonException ex) {
+			if (!(NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException)) {
+				throw ex;
+			}
+			// a copy of a mapper cannot be given other parser limits
+			try (JsonParser parser = STORED.createParser(ObjectReadContext.empty(), json);
+					TokenBuffer tokens = TokenBuffer.forBuffering(parser, ObjectReadContext.empty())) {
+				parser.nextToken();
+				tokens.copyCurrentStructure(parser);
+				return this.mapper.readValue(tokens, type);
+			}
 		}
 	}
 

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 import dev.workhorse.JobField;
 import dev.workhorse.KeyMode;
@@ -33,10 +34,26 @@ final class RequestContent {
 
 	private final RunOptions options;
 
+	private final String payload;
+
+	private final Predicate<String> equivalent;
+
 	/**
-	 * The content of a job whose key is held in a mode. Its priority does not count.
+	 * The content of a stored request.
 	 */
 	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis) {
+		this(job, canonicalizer, mode, windowMillis, (stored) -> false);
+	}
+
+	/**
+	 * The content of a job whose key is held in a mode. Its priority does not count.
+	 * @param equivalent tells whether different JSON is the same payload, such as a set
+	 * in another order
+	 */
+	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
+			Predicate<String> equivalent) {
+		this.payload = job.payload();
+		this.equivalent = equivalent;
 		this.options = job.options();
 		for (JobField field : JobField.values()) {
 			put(field, this.options.value(field));
@@ -81,6 +98,7 @@ final class RequestContent {
 		return Arrays.stream(JobField.values())
 			.filter((field) -> !Objects.equals(this.values.get(field), other.values.get(field)))
 			.filter((field) -> isGiven(field) || other.isGiven(field))
+			.filter((field) -> field != JobField.PAYLOAD || !this.equivalent.test(other.payload))
 			// how long a key is held says nothing across modes
 			.filter((field) -> sameMode || (field != JobField.TTL && field != JobField.WINDOW))
 			.map(JobField::label)

@@ -20,6 +20,7 @@ import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.json.JsonCanonicalizer;
+import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.sql.TimeOrderedIds;
@@ -39,6 +40,8 @@ public final class RequestReader {
 
 	private final JsonCanonicalizer canonicalizer;
 
+	private final JsonEquivalence equivalence;
+
 	private final KeyHasher hasher;
 
 	private final TimeOrderedIds ids = new TimeOrderedIds();
@@ -47,6 +50,7 @@ public final class RequestReader {
 		this.settings = settings;
 		this.jobs = new JobReader(settings, codec);
 		this.canonicalizer = new JsonCanonicalizer("payload", settings.maxPayloadBytes());
+		this.equivalence = new JsonEquivalence(codec);
 		this.hasher = hasher;
 	}
 
@@ -60,7 +64,8 @@ public final class RequestReader {
 			return request(job, null, null);
 		}
 		long window = window(use).toMillis();
-		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window);
+		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
+				(stored) -> this.equivalence.matches(payload, job.payload(), stored));
 		return request(job, key(use, window), content);
 	}
 

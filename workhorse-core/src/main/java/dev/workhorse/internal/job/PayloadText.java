@@ -2,6 +2,7 @@ package dev.workhorse.internal.job;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.json.JsonCanonicalizer;
+import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadTooDeepException;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,11 @@ public final class PayloadText {
 
 	private final JsonCanonicalizer canonicalizer;
 
+	private final RoundTripCheck roundTrip;
+
 	public PayloadText(PayloadCodec codec, int maxBytes) {
 		this.codec = codec;
+		this.roundTrip = new RoundTripCheck(codec);
 		this.canonicalizer = new JsonCanonicalizer("payload", maxBytes);
 	}
 
@@ -26,7 +30,9 @@ public final class PayloadText {
 	 */
 	String write(@Nullable Object payload) {
 		try {
-			return this.codec.write(payload);
+			String json = this.codec.write(payload);
+			this.roundTrip.checkPayload(payload, json);
+			return json;
 		}
 		catch (PayloadTooDeepException ex) {
 			InvalidRequestException invalid = new InvalidRequestException("payload",

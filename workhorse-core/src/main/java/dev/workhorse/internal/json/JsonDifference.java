@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  */
 public final class JsonDifference {
 
-	private static final JsonMapper MAPPER = JsonMapper.builder(CheckedTokens.FACTORY.copy())
+	static final JsonMapper MAPPER = JsonMapper.builder(CheckedTokens.FACTORY.copy())
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.USE_BIG_INTEGER_FOR_INTS)
 		.build();
 

@@ -1,0 +1,146 @@
+package dev.workhorse.internal.json;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares stored JSON with a form of {@link PayloadCodec#writeEquivalents}. Stored JSON
+ * does not say which arrays are sets, so their places are taken from the marked form.
+ */
+public final class JsonEquivalence {
+
+	/** Jackson writes this member for a Hibernate proxy, but not for its entity. */
+	private static final String PROXY_MEMBER = "hibernateLazyInitializer";
+
+	private final PayloadCodec codec;
+
+	public JsonEquivalence(PayloadCodec codec) {
+		this.codec = codec;
+	}
+
+	/**
+	 * Whether stored JSON is the given payload, although that was written differently.
+	 */
+	public boolean matches(@Nullable Object payload, String written, String stored) {
+		try {
+			return payload != null && this.codec.writeEquivalents(payload)
+				.stream()
+				.distinct()
+				.anyMatch((form) -> matches(form, stored))
+			// an iterator is empty after its first use
+					&& this.codec.write(payload).equals(written);
+		}
+		catch (PayloadException ex) {
+			// a stream can be written only once, so the difference stands
+			return false;
+		}
+	}
+
+	private static boolean matches(String marked, String stored) {
+		try {
+			JsonNode request = JsonDifference.MAPPER.readTree(marked);
+			Place root = new Place(false);
+			root.findSets(request);
+			return root.normalize(request).equals(root.normalize(JsonDifference.MAPPER.readTree(stored)));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static boolean isMarked(JsonNode array) {
+		return PayloadCodec.SET_MARKER.equals(array.path(0).textValue());
+	}
+
+	/**
+	 * A place in a payload. Within a set, indexes identify nothing, so all elements of an
+	 * array share one place. If a place has both lists and sets, order counts.
+	 */
+	private static final class Place {
+
+		private static final int ANY_INDEX = -1;
+
+		private final Map<Object, Place> children = new HashMap<>();
+
+		private final boolean withinSet;
+
+		private boolean hasSet;
+
+		private boolean hasList;
+
+		Place(boolean withinSet) {
+			this.withinSet = withinSet;
+		}
+
+		void findSets(JsonNode value) {
+			if (value.isArray()) {
+				this.hasSet |= isMarked(value);
+				this.hasList |= !isMarked(value);
+				for (int i = 0; i < value.size(); i++) {
+					child(index(i), value.get(i)).findSets(value.get(i));
+				}
+			}
+			for (Map.Entry<String, JsonNode> member : value.properties()) {
+				child(member.getKey(), member.getValue()).findSets(member.getValue());
+			}
+		}
+
+		/**
+		 * Return a text that is equal for equivalent values.
+		 */
+		String normalize(JsonNode value) {
+			if (!value.isContainerNode()) {
+				return (value.isNumber()) ? value.decimalValue().stripTrailingZeros().toString() : value.toString();
+			}
+			List<String> parts = (value.isArray()) ? elements(value) : members(value);
+			if (value.isObject() || (this.hasSet && !this.hasList)) {
+				Collections.sort(parts);
+			}
+			return (value.isArray()) ? "[" + String.join(",", parts) + "]" : "{" + String.join(",", parts) + "}";
+		}
+
+		private List<String> elements(JsonNode array) {
+			List<String> elements = new ArrayList<>();
+			for (int i = (isMarked(array)) ? 1 : 0; i < array.size(); i++) {
+				elements.add(child(index(i), array.get(i)).normalize(array.get(i)));
+			}
+			return elements;
+		}
+
+		private List<String> members(JsonNode object) {
+			List<String> members = new ArrayList<>();
+			for (Map.Entry<String, JsonNode> member : object.properties()) {
+				String name = member.getKey();
+				if (!name.equals(PROXY_MEMBER)) {
+					members
+						.add(name.length() + ":" + name + child(name, member.getValue()).normalize(member.getValue()));
+				}
+			}
+			return members;
+		}
+
+		private int index(int index) {
+			return (this.withinSet || this.hasSet) ? ANY_INDEX : index;
+		}
+
+		private Place child(Object step, JsonNode value) {
+			if (!value.isContainerNode()) {
+				// a scalar is the same at any place
+				return this;
+			}
+			return this.children.computeIfAbsent(step, (key) -> new Place(this.withinSet || this.hasSet));
+		}
+
+	}
+
+}

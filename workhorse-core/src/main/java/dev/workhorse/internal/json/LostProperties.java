@@ -1,0 +1,103 @@
+package dev.workhorse.internal.json;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Finds the properties that a value has and its copy from JSON lacks.
+ */
+final class LostProperties {
+
+	private static final int MAX_OBJECTS = 200;
+
+	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	private final Set<Loss> losses = new LinkedHashSet<>();
+
+	private final Consumer<Object> unpaired;
+
+	private LostProperties(Consumer<Object> unpaired) {
+		this.unpaired = unpaired;
+	}
+
+	/**
+	 * Compare a value with its copy.
+	 * @param unpaired receives nested values that have no counterpart to compare with:
+	 * sets, and objects that were read as untyped JSON
+	 */
+	static Set<Loss> between(Object given, @Nullable Object copy, Consumer<Object> unpaired) {
+		LostProperties comparison = new LostProperties(unpaired);
+		comparison.compare(given.getClass().getSimpleName(), given, copy);
+		return comparison.losses;
+	}
+
+	private void compare(String path, @Nullable Object given, @Nullable Object copy) {
+		if (given == null || copy == null || isScalar(given) || this.visited.size() >= MAX_OBJECTS
+				|| !this.visited.add(given)) {
+			return;
+		}
+		if (given instanceof List<?> elements && copy instanceof List<?> copies) {
+			for (int i = 0; i < Math.min(MAX_OBJECTS, Math.min(elements.size(), copies.size())); i++) {
+				compare(path + "[]", elements.get(i), copies.get(i));
+			}
+		}
+		else if (given instanceof Object[] elements && copy instanceof Object[] copies) {
+			compare(path, Arrays.asList(elements), Arrays.asList(copies));
+		}
+		else if (given instanceof Optional<?> content && copy instanceof Optional<?> copied) {
+			compare(path, content.orElse(null), copied.orElse(null));
+		}
+		else if (given instanceof Collection || given instanceof Map || !copy.getClass().isInstance(given)) {
+			this.unpaired.accept(given);
+		}
+		else {
+			compareFields(path, given, copy);
+		}
+	}
+
+	private void compareFields(String path, Object given, Object copy) {
+		for (StateField state : StateField.of(given.getClass())) {
+			String place = path + "." + state.field().getName();
+			Object value = state.read(given);
+			// a subclass may have been read as its declared superclass
+			Object copied = (state.field().getDeclaringClass().isInstance(copy)) ? state.read(copy) : null;
+			if (state.writeOnly() || (isUnset(copied) && !isUnset(value))) {
+				this.losses.add(new Loss(place, state.fluent()));
+			}
+			else {
+				compare(place, value, copied);
+			}
+		}
+	}
+
+	private static boolean isScalar(Object value) {
+		return value instanceof CharSequence || value instanceof Number || value instanceof Enum;
+	}
+
+	private static boolean isUnset(@Nullable Object value) {
+		return ObjectUtils.isEmpty(value) || Boolean.FALSE.equals(value)
+				|| (value instanceof Number number && number.doubleValue() == 0);
+	}
+
+	/**
+	 * A lost property.
+	 *
+	 * @param path the names of the fields that lead to it
+	 * @param fluent whether it has an accessor that Jackson overlooks
+	 */
+	record Loss(String path, boolean fluent) {
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.workhorse.internal.json;
+
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.internal.json.LostProperties.Loss;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Reads the first value of each class back from its JSON and reports what did not
+ * survive. Most findings are warnings, because a handler may read the JSON as another
+ * class or may not need the property. Messages never contain values.
+ */
+public final class RoundTripCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private static final String CURE = "Add a getter or @JsonProperty (without WRITE_ONLY or READ_ONLY) to each "
+			+ "property that the handler needs, and mark the others @JsonIgnore or transient";
+
+	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+
+	private final PayloadCodec codec;
+
+	public RoundTripCheck(PayloadCodec codec) {
+		this.codec = codec;
+	}
+
+	/**
+	 * Check a payload that was written as the given JSON.
+	 * @throws PayloadException if it has accessors, but nothing of it is stored
+	 */
+	public void checkPayload(@Nullable Object payload, String json) {
+		if (payload != null && (json.equals("{}") || json.equals("{ }"))) {
+			refuseLostAccessors(payload, json);
+		}
+		warnOnce(payload);
+	}
+
+	private void refuseLostAccessors(Object payload, String json) {
+		if (!StateField.hasFluentAccessors(payload.getClass())) {
+			return;
+		}
+		Object copy;
+		try {
+			copy = this.codec.read(json, payload.getClass());
+		}
+		catch (RuntimeException ex) {
+			// warnOnce reports an unreadable class
+			return;
+		}
+		List<String> lost = LostProperties.between(payload, copy, this::warnOnce)
+			.stream()
+			.filter(Loss::fluent)
+			.map(Loss::path)
+			.toList();
+		if (!lost.isEmpty()) {
+			throw new PayloadException("%s is written as {}, so its handler would not get %s. %s"
+				.formatted(payload.getClass().getName(), lost, CURE), null);
+		}
+	}
+
+	/**
+	 * Log what a value loses, unless its class has been checked. For a collection or map,
+	 * check the class of its first element.
+	 */
+	public void warnOnce(@Nullable Object value) {
+		Object sample = (value instanceof Map<?, ?> map) ? map.values() : value;
+		if (sample instanceof Collection<?> elements) {
+			Iterator<?> iterator = elements.iterator();
+			sample = (iterator.hasNext()) ? iterator.next() : null;
+		}
+		if (sample != null && !this.checked.contains(sample.getClass()) && this.checked.add(sample.getClass())
+				&& !StateField.of(sample.getClass()).isEmpty()) {
+			warn(sample);
+		}
+	}
+
+	private void warn(Object value) {
+		String name = value.getClass().getName();
+		try {
+			Object copy = this.codec.read(this.codec.write(value), value.getClass());
+			List<String> lost = LostProperties.between(value, copy, this::warnOnce).stream().map(Loss::path).toList();
+			if (!lost.isEmpty()) {
+				logger.warn("{} loses {} when it is stored as JSON and read back. {}", name, lost, CURE);
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.warn("{} cannot be read back from its JSON ({}), so a handler that takes this class will fail. "
+					+ "Give it and the classes of its properties a @JsonCreator (with Lombok's @Builder, @Jacksonized), "
+					+ "and annotate abstract types with @JsonTypeInfo", name, reason(ex));
+		}
+	}
+
+	private static String reason(RuntimeException ex) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+		String kind = cause.getClass().getSimpleName();
+		// both Jacksons name the class at fault like this; other messages may quote
+		// values
+		String message = String.valueOf(cause.getMessage());
+		String start = "Cannot construct instance of `";
+		return (message.startsWith(start)) ? message.substring(0, message.indexOf('`', start.length()) + 1) : kind;
+	}
+
+}

@@ -1,0 +1,117 @@
+package dev.workhorse.payload;
+
+import java.io.IOException;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
+import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
+import com.fasterxml.jackson.databind.util.NameTransformer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
+ * declared type from Jackson, as in a payload {@code List<Shape>} or
+ * {@code Envelope<Shape>}. Wrappers are not added: they would move the members that a
+ * handler of untyped JSON reads.
+ */
+final class Jackson2ErasedTypes extends BeanSerializerModifier {
+
+	/** Set this attribute to write the form that earlier releases stored. */
+	static final Object OMIT = new Object();
+
+	@Override
+	public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
+			JsonSerializer<?> serializer) {
+		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
+			.findPolymorphicTypeInfo(config, bean.getClassInfo());
+		if (typeInfo != null && typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
+				&& serializer instanceof BeanSerializerBase plain) {
+			return new TypedSerializer(plain, bean.getType(), null);
+		}
+		return serializer;
+	}
+
+	private static boolean isErased(@Nullable BeanProperty property) {
+		if (property == null || property.getMember() == null) {
+			return true;
+		}
+		JavaType type = property.getType();
+		while (type.getContentType() != null) {
+			type = type.getContentType();
+		}
+		return type.isJavaLangObject() && property.getMember().getDeclaringClass().getTypeParameters().length > 0;
+	}
+
+	/**
+	 * Adds the type property when Jackson asks for a value without it.
+	 */
+	private static final class TypedSerializer extends JsonSerializer<Object>
+			implements ContextualSerializer, ResolvableSerializer {
+
+		private final BeanSerializerBase plain;
+
+		private final JavaType type;
+
+		private final @Nullable TypeSerializer typeId;
+
+		TypedSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
+			this.plain = plain;
+			this.type = type;
+			this.typeId = typeId;
+		}
+
+		@Override
+		public void resolve(SerializerProvider context) throws JsonMappingException {
+			this.plain.resolve(context);
+		}
+
+		@Override
+		public JsonSerializer<?> createContextual(SerializerProvider context, @Nullable BeanProperty property)
+				throws JsonMappingException {
+			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
+			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
+				return new TypedSerializer(bean, this.type, context.findTypeSerializer(this.type));
+			}
+			return contextual;
+		}
+
+		@Override
+		public void serialize(Object value, JsonGenerator generator, SerializerProvider context) throws IOException {
+			if (this.typeId == null || context.getAttribute(OMIT) != null) {
+				this.plain.serialize(value, generator, context);
+			}
+			else {
+				this.plain.serializeWithType(value, generator, context, this.typeId);
+			}
+		}
+
+		@Override
+		public void serializeWithType(Object value, JsonGenerator generator, SerializerProvider context,
+				TypeSerializer declared) throws IOException {
+			this.plain.serializeWithType(value, generator, context, declared);
+		}
+
+		@Override
+		public JsonSerializer<Object> unwrappingSerializer(NameTransformer names) {
+			return this.plain.unwrappingSerializer(names);
+		}
+
+		@Override
+		public boolean usesObjectId() {
+			return this.plain.usesObjectId();
+		}
+
+	}
+
+}

@@ -1,0 +1,36 @@
+package dev.workhorse.payload;
+
+import java.io.IOException;
+import java.util.Set;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the array of each {@link Set} with {@link PayloadCodec#SET_MARKER}.
+ */
+final class Jackson2SetMarker extends JsonGeneratorDelegate {
+
+	Jackson2SetMarker(JsonGenerator generator) {
+		super(generator, false);
+	}
+
+	@Override
+	public void writeStartArray(@Nullable Object value) throws IOException {
+		super.writeStartArray(value);
+		mark(value);
+	}
+
+	@Override
+	public void writeStartArray(@Nullable Object value, int size) throws IOException {
+		writeStartArray(value);
+	}
+
+	private void mark(@Nullable Object value) throws IOException {
+		if (value instanceof Set) {
+			writeString(PayloadCodec.SET_MARKER);
+		}
+	}
+
+}

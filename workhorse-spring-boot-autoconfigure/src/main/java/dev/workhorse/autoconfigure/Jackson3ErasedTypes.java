@@ -1,0 +1,110 @@
+package dev.workhorse.autoconfigure;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.util.NameTransformer;
+
+/**
+ * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
+ * declared type from Jackson, as in a payload {@code List<Shape>} or
+ * {@code Envelope<Shape>}. Wrappers are not added: they would move the members that a
+ * handler of untyped JSON reads.
+ */
+final class Jackson3ErasedTypes extends ValueSerializerModifier {
+
+	/** Set this attribute to write the form that earlier releases stored. */
+	static final Object OMIT = new Object();
+
+	@Override
+	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
+			ValueSerializer<?> serializer) {
+		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
+			.findPolymorphicTypeInfo(config, bean.getClassInfo());
+		if (typeInfo != null && typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
+				&& serializer instanceof BeanSerializerBase plain) {
+			return new TypedSerializer(plain, bean.getType(), null);
+		}
+		return serializer;
+	}
+
+	private static boolean isErased(@Nullable BeanProperty property) {
+		if (property == null || property.getMember() == null) {
+			return true;
+		}
+		JavaType type = property.getType();
+		while (type.getContentType() != null) {
+			type = type.getContentType();
+		}
+		return type.isJavaLangObject() && property.getMember().getDeclaringClass().getTypeParameters().length > 0;
+	}
+
+	/**
+	 * Adds the type property when Jackson asks for a value without it.
+	 */
+	private static final class TypedSerializer extends ValueSerializer<Object> {
+
+		private final BeanSerializerBase plain;
+
+		private final JavaType type;
+
+		private final @Nullable TypeSerializer typeId;
+
+		TypedSerializer(BeanSerializerBase plain, JavaType type, @Nullable TypeSerializer typeId) {
+			this.plain = plain;
+			this.type = type;
+			this.typeId = typeId;
+		}
+
+		@Override
+		public void resolve(SerializationContext context) {
+			this.plain.resolve(context);
+		}
+
+		@Override
+		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
+			ValueSerializer<?> contextual = this.plain.createContextual(context, property);
+			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
+				return new TypedSerializer(bean, this.type, context.findTypeSerializer(this.type));
+			}
+			return contextual;
+		}
+
+		@Override
+		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
+			if (this.typeId == null || context.getAttribute(OMIT) != null) {
+				this.plain.serialize(value, generator, context);
+			}
+			else {
+				this.plain.serializeWithType(value, generator, context, this.typeId);
+			}
+		}
+
+		@Override
+		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
+				TypeSerializer declared) {
+			this.plain.serializeWithType(value, generator, context, declared);
+		}
+
+		@Override
+		public ValueSerializer<Object> unwrappingSerializer(NameTransformer names) {
+			return this.plain.unwrappingSerializer(names);
+		}
+
+		@Override
+		public boolean usesObjectId() {
+			return this.plain.usesObjectId();
+		}
+
+	}
+
+}
