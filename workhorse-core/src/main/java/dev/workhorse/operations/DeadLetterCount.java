@@ -1,8 +1,8 @@
 package dev.workhorse.operations;
 
 /**
- * How many dead letters of a job type are left: neither run again nor replaced by a newer
- * job.
+ * How many dead letters of a job type are left: neither dismissed, run again nor replaced
+ * by a newer job.
  *
  * @param queue the queue
  * @param type the job type

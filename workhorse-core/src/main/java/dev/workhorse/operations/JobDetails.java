@@ -56,10 +56,20 @@ public interface JobDetails extends JobSummary {
 	List<UUID> redrivenAs();
 
 	/**
-	 * The newer job that has taken the dedupe or debounce key of this one.
+	 * The newer job that has taken the dedupe or debounce key of this one or, for a dead
+	 * letter, the work of a failed ancestor.
 	 * @return its id, {@code null} for none
 	 */
 	@Nullable UUID newerJob();
+
+	/**
+	 * Return whether the job is a dead letter that was {@linkplain Jobs#dismiss
+	 * dismissed}.
+	 * @return {@code true} from the dismissal until the job is retried
+	 */
+	default boolean isDismissed() {
+		return false;
+	}
 
 	/**
 	 * The key that the job holds.

@@ -218,7 +218,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Make a scheduled job due at once. A debounced job gives up its key. A suspended job
+	 * Make a scheduled job due at once. A debounced job ends its window. A suspended job
 	 * goes on, too: its sleep is over, while it waits on for a child or an event.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
@@ -290,7 +290,7 @@ public interface Jobs {
 	List<UnhandledType> unhandledTypes();
 
 	/**
-	 * List dead letters, the latest first.
+	 * List the dead letters that were not dismissed, the latest first.
 	 * @param filter which ones
 	 * @param after the {@code next} of the page before, {@code null} for the first page
 	 * @param most how many to list at the most, 1 to 1,000
@@ -309,11 +309,72 @@ public interface Jobs {
 	}
 
 	/**
-	 * Run a dead letter again as a new job with the same payload and options but for the
-	 * deadline. The dead letter stays as it is, and so does an idempotency key that it
-	 * holds. A dedupe or debounce key passes on to the new job. If a newer job has taken
-	 * such a key since, the dead letter is not run again, as that would undo the newer
-	 * request.
+	 * Run a dead letter again under its own id. It continues at the step that failed:
+	 * finished steps, received events and succeeded children stay, and a wait that timed
+	 * out starts again. Attempts count from 1 again, and a deadline that has passed is
+	 * dropped.
+	 * <p>
+	 * A parent that failed because of a child is retried together with its failed
+	 * children, whichever of them you name. If the handler caught a timeout or a child's
+	 * failure and went on to other steps, that wait or child stays as it is.
+	 * @param jobId the dead letter
+	 * @param requestId makes the call safe to repeat: a job is retried once per request
+	 * id, even if it fails again; 1 to 512 UTF-8 bytes
+	 * @param audit the actor and the reason
+	 * @return the jobs that were retried
+	 * @throws NotADeadLetterException if the job has not failed, or if a newer request or
+	 * a redrive has taken over its work
+	 */
+	default Retry retry(UUID jobId, String requestId, Audit audit) {
+		throw notImplemented("retry");
+	}
+
+	/**
+	 * {@linkplain #retry Retry} the dead letters that match a filter, oldest first. Skips
+	 * those that were dismissed, redriven or replaced by a newer job. Outside a
+	 * transaction each retry commits by itself.
+	 * @param filter selects the dead letters
+	 * @param requestId makes the call safe to repeat: a repeat skips the jobs that this
+	 * id has retried; 1 to 512 UTF-8 bytes
+	 * @param audit the actor and the reason
+	 * @param dryRun whether to count only
+	 * @return how many jobs were, or would be, retried, including parents and children
+	 * outside the filter
+	 */
+	default long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		throw notImplemented("retryAll");
+	}
+
+	/**
+	 * Take a dead letter out of the lists, counts and bulk actions of dead letters. The
+	 * job stays failed and keeps its key. You can still find and retry it by its id.
+	 * @param jobId the dead letter
+	 * @param audit the actor and the reason
+	 * @return {@code false} if the job is not a dead letter or was already dismissed
+	 */
+	default boolean dismiss(UUID jobId, Audit audit) {
+		throw notImplemented("dismiss");
+	}
+
+	/**
+	 * {@linkplain #dismiss Dismiss} the dead letters that match a filter and were neither
+	 * redriven nor replaced by a newer job.
+	 * @param filter selects the dead letters
+	 * @param audit the actor and the reason
+	 * @param dryRun whether to count only
+	 * @return how many were, or would be, dismissed
+	 */
+	default long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
+		throw notImplemented("dismissAll");
+	}
+
+	/**
+	 * Start a dead letter over as a new job with the same payload and options, but no
+	 * deadline. <strong>Effects can happen twice</strong>: the new job has another id and
+	 * repeats all steps and children. Prefer {@link #retry}.
+	 * <p>
+	 * The dead letter stays as it is and keeps an idempotency key. A dedupe or debounce
+	 * key passes to the new job.
 	 * @param jobId the dead letter
 	 * @param requestId identifies this request for at least 14 days: the same id answers
 	 * with the same new job; 1 to 512 UTF-8 bytes
@@ -329,9 +390,10 @@ public interface Jobs {
 	}
 
 	/**
-	 * Run all dead letters of a filter again that have not been run again yet and whose
-	 * place no newer job has taken. Each is a request of its own, so a repeat with the
-	 * same request id goes on where it ended.
+	 * {@linkplain #redrive(UUID, String, Audit) Start over} the dead letters that match a
+	 * filter, oldest first. Skips those that were dismissed, redriven or replaced by a
+	 * newer job, and children whose parent starts over. A repeat with the same request id
+	 * continues where it ended. Prefer {@link #retryAll}.
 	 * @param filter which ones
 	 * @param requestId identifies this request, 1 to 256 UTF-8 bytes
 	 * @param audit the actor and the reason

@@ -19,7 +19,7 @@ public class NotADeadLetterException extends WorkhorseException {
 	 * @param jobId the job
 	 */
 	public NotADeadLetterException(UUID jobId) {
-		super(("Job %s is no dead letter: it has not failed, or retention has removed it; "
+		super(("Job %s is not a dead letter: it has not failed, or retention has removed it; "
 				+ "look at its state with Jobs.find")
 			.formatted(jobId));
 		this.newerJob = null;
@@ -31,8 +31,8 @@ public class NotADeadLetterException extends WorkhorseException {
 	 * @param newerJob the newer job
 	 */
 	public NotADeadLetterException(UUID jobId, UUID newerJob) {
-		super(("Job %s is not run again: the newer job %s has taken its place, and would be undone; "
-				+ "redrive that one if it has failed")
+		super(("Job %s cannot run again: the newer job %s has taken over its work; "
+				+ "retry that one if it has failed")
 			.formatted(jobId, newerJob));
 		this.newerJob = newerJob;
 	}

@@ -56,7 +56,7 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, boolean 
 	/**
 	 * Throw the failures of children that did not succeed.
 	 */
-	static void requireSuccess(List<AwaitedChild> children) {
+	static void requireSuccess(List<AwaitedChild> children, FailedWaits failedWaits) {
 		List<ChildFailedException> failures = children.stream()
 			.map(AwaitedChild::child)
 			.filter((child) -> !JobState.SUCCEEDED.label().equals(child.end()))
@@ -64,7 +64,8 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, boolean 
 			.toList();
 		if (!failures.isEmpty()) {
 			failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
-			throw failures.get(0);
+			List<String> names = failures.stream().map((failure) -> failure.child().name()).toList();
+			throw failedWaits.add(StepKind.CHILD, names, failures.get(0));
 		}
 	}
 

@@ -41,6 +41,8 @@ public abstract class StepContext implements JobContext {
 
 	private final StepRecord record;
 
+	private final FailedWaits failedWaits = new FailedWaits();
+
 	private boolean working;
 
 	private @Nullable Suspension suspension;
@@ -61,6 +63,10 @@ public abstract class StepContext implements JobContext {
 	 */
 	public final @Nullable Suspension suspension() {
 		return this.suspension;
+	}
+
+	public final FailedWaits failedWaits() {
+		return this.failedWaits;
 	}
 
 	@Override
@@ -161,7 +167,7 @@ public abstract class StepContext implements JobContext {
 
 	private <T extends @Nullable Object> List<T> awaitChildren(Collection<String> names, Class<T> type,
 			@Nullable Duration timeout) {
-		names.forEach(this::begin);
+		names.forEach(this::prepare);
 		for (String name : names) {
 			if (this.record.reach(name, StepKind.CHILD) == null) {
 				throw new IllegalArgumentException(
@@ -172,13 +178,13 @@ public abstract class StepContext implements JobContext {
 		List<String> late = children.stream().filter(AwaitedChild::late).map((child) -> child.child().name()).toList();
 		if (!late.isEmpty()) {
 			this.durable.endWaits(this.lease, late);
-			throw new WaitTimeoutException(late.get(0));
+			throw this.failedWaits.add(StepKind.CHILD, List.copyOf(names), new WaitTimeoutException(late.get(0)));
 		}
 		List<AwaitedChild> live = children.stream().filter(AwaitedChild::live).distinct().toList();
 		if (!live.isEmpty()) {
 			throw suspend(AwaitedChild.request(live, timeout));
 		}
-		AwaitedChild.requireSuccess(children);
+		AwaitedChild.requireSuccess(children, this.failedWaits);
 		List<T> results = new ArrayList<>();
 		children.forEach((child) -> results
 			.add(this.durable.read("the result of child '%s'".formatted(child.child().name()), child.result(), type)));
@@ -202,7 +208,7 @@ public abstract class StepContext implements JobContext {
 			step = decide(name, this.durable.awaited(match), step, time);
 		}
 		if (step.event() == null) {
-			throw new WaitTimeoutException(name);
+			throw this.failedWaits.add(StepKind.EVENT, List.of(name), new WaitTimeoutException(name));
 		}
 		return this.durable.read("the event of step '%s'".formatted(name), step.value(), type);
 	}
@@ -232,6 +238,11 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private void begin(String name) {
+		prepare(name);
+		this.failedWaits.moveOn();
+	}
+
+	private void prepare(String name) {
 		Bounds.name("name", name);
 		if (this.suspension != null) {
 			throw this.suspension;

@@ -4,37 +4,22 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 
-import dev.workhorse.Bounds;
-import dev.workhorse.EnqueueIdempotencyConflictException;
-import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
-import dev.workhorse.EnqueueKey;
-import dev.workhorse.internal.key.KeyDigest;
-import dev.workhorse.internal.key.KeyHasher;
-import dev.workhorse.internal.key.KeySpace;
-import dev.workhorse.internal.key.Rounds;
-import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
-import dev.workhorse.internal.sql.TimeOrderedIds;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
-import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Page;
-import dev.workhorse.operations.Redrive;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Listing dead letters and running them again.
+ * Lists and dismisses dead letters.
  */
 final class DeadLetters {
 
@@ -43,28 +28,12 @@ final class DeadLetters {
 	private static final SqlStatement GROUP_DEAD_LETTERS = SqlStatement.load(DeadLetters.class,
 			"group-dead-letters.sql");
 
-	private static final SqlStatement LOCK_JOB = SqlStatement.load(DeadLetters.class, "lock-job.sql");
-
-	private static final SqlStatement REDRIVE_JOB = SqlStatement.load(DeadLetters.class, "redrive-job.sql");
-
-	private static final SqlStatement PASS_KEY_ON = SqlStatement.load(DeadLetters.class, "pass-key-on.sql");
-
-	private static final String SCOPE = "redrive";
-
-	private static final int PAGE = 500;
+	private static final SqlStatement DISMISS_JOB = SqlStatement.load(DeadLetters.class, "dismiss-job.sql");
 
 	private final CallerTransaction transaction;
 
-	private final KeyHasher hasher;
-
-	private final WakeUps wakeUps;
-
-	private final TimeOrderedIds ids = new TimeOrderedIds();
-
-	DeadLetters(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
+	DeadLetters(CallerTransaction transaction) {
 		this.transaction = transaction;
-		this.hasher = hasher;
-		this.wakeUps = wakeUps;
 	}
 
 	Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int most) {
@@ -80,7 +49,7 @@ final class DeadLetters {
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
 	}
 
-	private static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {
+	static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {
 		return values.addValue("queue", filter.queue(), Types.VARCHAR)
 			.addValue("type", filter.type(), Types.VARCHAR)
 			.addValue("error_type", filter.errorType(), Types.VARCHAR)
@@ -92,7 +61,7 @@ final class DeadLetters {
 		DeadLetter letter = new DeadLetter(row.getObject("id", UUID.class), row.getString("queue"),
 				row.getString("type"), SqlValues.texts(row, "tags"), row.getInt("attempt"),
 				SqlValues.instant(row, "finished_at"), row.getString("error_type"), row.getString("error_message"),
-				row.getObject("redrive_of", UUID.class), redrivenAs(row), row.getObject("newer_id", UUID.class));
+				row.getObject("redrive_of", UUID.class), redrivenAs(row), row.getObject("successor_id", UUID.class));
 		return Listed.of(row, letter, letter.failedAt(), letter.id());
 	}
 
@@ -100,105 +69,16 @@ final class DeadLetters {
 		return List.of((UUID[]) row.getArray("redriven_as").getArray());
 	}
 
-	long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		Bounds.name("requestId", requestId);
-		long redriven = 0;
-		String after = null;
-		do {
-			Page<DeadLetter> page = list(filter, after, PAGE);
-			for (DeadLetter letter : page.items()) {
-				if (letter.redrivenAs().isEmpty() && letter.newerJob() == null) {
-					redriven += (dryRun || isRedriven(letter.id(), requestId, audit)) ? 1 : 0;
-				}
-			}
-			after = page.next();
-		}
-		while (after != null);
-		return redriven;
-	}
-
-	private boolean isRedriven(UUID jobId, String requestId, Audit audit) {
-		try {
-			return redrive(jobId, requestId + "/" + jobId, audit, true).created();
-		}
-		catch (NotADeadLetterException ex) {
-			// replaced by a newer job, run again or removed by retention since it was
-			// listed
-			return false;
-		}
-	}
-
-	/**
-	 * Run a dead letter again.
-	 * @param once whether to refuse if another request has done so
-	 */
-	Redrive redrive(UUID jobId, String requestId, Audit audit, boolean once) {
-		EnqueueKey request = new EnqueueKey(SCOPE, Bounds.key("requestId", requestId));
-		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
-		MapSqlParameterSource values = AuditValues.of(audit)
-			.addValue("id", jobId)
-			.addValue("new_id", this.ids.next())
-			.addValue("request", digest.bytes(), Types.BINARY)
-			.addValue("once", once);
-		Answer answer = this.transaction.write("redrive a job", (session) -> {
-			session.begin();
-			return decide(session.jdbc(), jobId, values, once);
+	boolean dismiss(UUID jobId, Audit audit) {
+		return this.transaction.write("dismiss a dead letter", (session) -> {
+			RecoveryLock.acquire(session, jobId);
+			return session.jdbc().update(DISMISS_JOB, AuditValues.of(audit).addValue("id", jobId)) > 0;
 		});
-		UUID job = Objects.requireNonNull(answer.job());
-		if (!jobId.equals(answer.redriveOf())) {
-			throw new EnqueueIdempotencyConflictException(new Conflict(SCOPE, request.preview(), digest.text(),
-					request.length(), job, List.of("jobId"), List.of()), null);
-		}
-		String queue = answer.queue();
-		if (queue != null) {
-			this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0));
-		}
-		return new Redrive(job, queue != null);
 	}
 
-	private static Answer decide(SchemaJdbc jdbc, UUID jobId, MapSqlParameterSource values, boolean once) {
-		// a statement of its own, so that the next one sees what was done while this one
-		// waited
-		jdbc.query(LOCK_JOB, values, (row, index) -> row.getObject("id"));
-		for (int round = 0; round < Rounds.MOST; round++) {
-			Answer answer = jdbc.query(REDRIVE_JOB, values, Answer::read).get(0);
-			if (answer.job() != null) {
-				if (answer.passesKey()) {
-					jdbc.update(PASS_KEY_ON, values);
-				}
-				return answer;
-			}
-			if (answer.newer() != null) {
-				throw new NotADeadLetterException(jobId, answer.newer());
-			}
-			if (!answer.dead() || once) {
-				throw new NotADeadLetterException(jobId);
-			}
-		}
-		throw new CannotAcquireLockException("Dead letter %s changed hands; try again".formatted(jobId));
-	}
-
-	/**
-	 * The answer of one statement.
-	 *
-	 * @param job the new job, or the one that the same request has made before;
-	 * {@code null} for neither
-	 * @param queue the queue of a new job, otherwise {@code null}
-	 * @param redriveOf the dead letter that the job was made of
-	 * @param passesKey whether the dead letter holds a key that is to pass on to the new
-	 * job
-	 * @param dead whether the dead letter is one
-	 * @param newer the newer job that has taken its place, {@code null} for none
-	 */
-	private record Answer(@Nullable UUID job, @Nullable String queue, @Nullable UUID redriveOf, boolean passesKey,
-			boolean dead, @Nullable UUID newer) {
-
-		static Answer read(ResultSet row, int index) throws SQLException {
-			return new Answer(row.getObject("job_id", UUID.class), row.getString("queue"),
-					row.getObject("redrive_of", UUID.class), row.getBoolean("passes_key"), row.getBoolean("dead"),
-					row.getObject("newer_id", UUID.class));
-		}
-
+	long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
+		return new OpenLetters(this.transaction).forEach(filter,
+				(letter) -> (dryRun || dismiss(letter.id(), audit)) ? 1 : 0);
 	}
 
 }

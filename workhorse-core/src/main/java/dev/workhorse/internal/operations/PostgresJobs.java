@@ -30,6 +30,7 @@ import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.Redrive;
+import dev.workhorse.operations.Retry;
 import dev.workhorse.operations.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,10 @@ public final class PostgresJobs extends JobQueries {
 
 	private final DeadLetters deadLetters;
 
+	private final Retries retries;
+
+	private final Redrives redrives;
+
 	private final JobCounts counts;
 
 	private final PostgresActivity activity;
@@ -75,7 +80,9 @@ public final class PostgresJobs extends JobQueries {
 		super(transaction);
 		this.wakeUps = wakeUps;
 		this.keys = new KeyControl(transaction, hasher);
-		this.deadLetters = new DeadLetters(transaction, hasher, wakeUps);
+		this.deadLetters = new DeadLetters(transaction);
+		this.retries = new Retries(transaction, hasher, wakeUps);
+		this.redrives = new Redrives(transaction, hasher, wakeUps);
 		this.counts = new JobCounts(transaction);
 		this.activity = activity;
 	}
@@ -242,13 +249,33 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
+	public Retry retry(UUID jobId, String requestId, Audit audit) {
+		return this.retries.retry(jobId, requestId, audit);
+	}
+
+	@Override
+	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		return this.retries.retryAll(filter, requestId, audit, dryRun);
+	}
+
+	@Override
+	public boolean dismiss(UUID jobId, Audit audit) {
+		return this.deadLetters.dismiss(jobId, audit);
+	}
+
+	@Override
+	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
+		return this.deadLetters.dismissAll(filter, audit, dryRun);
+	}
+
+	@Override
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
-		return this.deadLetters.redrive(jobId, requestId, audit, false);
+		return this.redrives.redrive(jobId, requestId, audit, false);
 	}
 
 	@Override
 	public long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		return this.deadLetters.redriveAll(filter, requestId, audit, dryRun);
+		return this.redrives.redriveAll(filter, requestId, audit, dryRun);
 	}
 
 }

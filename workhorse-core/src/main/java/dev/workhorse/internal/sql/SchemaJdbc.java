@@ -75,7 +75,19 @@ public final class SchemaJdbc {
 	 */
 	public boolean tryLock(String work) {
 		return Boolean.TRUE.equals(this.jdbc.queryForObject("select pg_try_advisory_xact_lock(hashtextextended(?, 0))",
-				Boolean.class, "workhorse %s of %s".formatted(work, this.schema)));
+				Boolean.class, lockName(work)));
+	}
+
+	/**
+	 * Wait for the holder of {@link #tryLock}, then keep that work from starting until
+	 * the transaction ends. Callers of this method do not wait for each other.
+	 */
+	public void holdOff(String work) {
+		this.jdbc.queryForList("select pg_advisory_xact_lock_shared(hashtextextended(?, 0))", lockName(work));
+	}
+
+	private String lockName(String work) {
+		return "workhorse %s of %s".formatted(work, this.schema);
 	}
 
 	/**

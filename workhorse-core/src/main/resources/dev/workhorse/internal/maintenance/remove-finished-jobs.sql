@@ -19,6 +19,12 @@ finished as materialized (
         or job.key_expires_at <= (select moment.at from moment)
       )
       and (job.parent_id is null or (select true from workhorse.job_run where job_run.job_id = job.parent_id) is null)
+      -- A retry of a failed parent needs its children.
+      and (
+        job.parent_id is null
+        or (select parent.state from workhorse.job_outcome as parent where parent.job_id = job.parent_id)
+          is distinct from 'failed'
+      )
       and (job.redrive_request is null or job.created_at < (select moment.at from moment) - interval '14 days')
       and (
         job.occurrence is null
@@ -50,6 +56,12 @@ kept as materialized (
         or job.key_expires_at <= (select moment.at from moment)
       )
       and (job.parent_id is null or (select true from workhorse.job_run where job_run.job_id = job.parent_id) is null)
+      -- A retry of a failed parent needs its children.
+      and (
+        job.parent_id is null
+        or (select parent.state from workhorse.job_outcome as parent where parent.job_id = job.parent_id)
+          is distinct from 'failed'
+      )
       and (job.redrive_request is null or job.created_at < (select moment.at from moment) - interval '14 days')
       and (
         job.occurrence is null

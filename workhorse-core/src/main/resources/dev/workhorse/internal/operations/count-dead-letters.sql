@@ -1,4 +1,4 @@
--- Counts dead letters that were neither run again nor replaced by a newer job, by queue and type, looking at no more
+-- Counts dead letters that nobody has dismissed, redriven or replaced, by queue and type, looking at no more
 -- than the given number of them, the latest. The limit of one keeps the planner from reading whole tables for a join.
 -- Locks nothing. Indexes: job_outcome_failed_idx, job_pk, job_event_pk.
 select dead.queue, dead.type, count(*) as jobs
@@ -6,11 +6,12 @@ from (
   select job_outcome.job_id
   from workhorse.job_outcome
   where job_outcome.state = 'failed'
+    and not job_outcome.dismissed
   order by job_outcome.finished_at desc, job_outcome.job_id desc
   limit :looked
 ) as looked
 cross join lateral (
-  select job.queue, job.type, job.newer_id
+  select job.queue, job.type, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as newer_id
   from workhorse.job
   where job.id = looked.job_id
   limit 1

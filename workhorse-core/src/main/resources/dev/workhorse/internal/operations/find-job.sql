@@ -22,7 +22,10 @@ select
   coalesce(job_run.started_at, job_outcome.started_at) as started_at,
   job_outcome.finished_at,
   job_outcome.result,
-  job.redrive_of, job.newer_id, job.parent_id,
+  job.redrive_of, job.parent_id, job_outcome.dismissed,
+  coalesce(
+    job.newer_id, case when job_outcome.state = 'failed' then workhorse.successor(job.parent_id) end
+  ) as newer_id,
   array(
     select cast(job_event.details ->> 'as' as uuid)
     from workhorse.job_event

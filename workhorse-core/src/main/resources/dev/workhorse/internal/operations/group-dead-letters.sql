@@ -1,11 +1,12 @@
 -- Groups failed jobs that pass a filter by type and class of the last exception, the group that failed last first.
--- Leaves out those that were run again or replaced. Looks at a bounded number of them, the latest; the limits of one
+-- Skips dismissed, redriven and replaced ones. Looks at a bounded number of them, the latest; the limits of one
 -- keep the planner from reading whole tables for a join. Locks nothing.
 -- Indexes: job_outcome_failed_idx, job_pk, job_event_pk.
 with looked as materialized (
   select job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type
   from workhorse.job_outcome
   where job_outcome.state = 'failed'
+    and not job_outcome.dismissed
     and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
     and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
     and (cast(:error_type as text) is null or job_outcome.error_type = :error_type)
@@ -19,7 +20,7 @@ grouped as (
     (array_agg(looked.job_id order by looked.finished_at desc))[1] as latest_id
   from looked
   cross join lateral (
-    select job.queue, job.type, job.newer_id
+    select job.queue, job.type, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as newer_id
     from workhorse.job
     where job.id = looked.job_id
     limit 1

@@ -1,14 +1,13 @@
--- Makes a new job of a dead letter that the caller has locked, unless this request has done so before, a newer job has
--- taken its key or, if it is to run only once, another request was faster. The new job knows the old one, and the old
--- one notes the new. The deadline is not taken over, it would most likely have passed. The new one of the last job of a
--- recurring job is the last one from then on. A superseded job is no dead letter, and is looked at only to name the
--- newer one. Waits for an open transaction with the same request. Indexes: job_pk, job_redrive_request_uq,
--- job_event_pk, recurring_job_pk.
+-- Starts a dead letter over as a new job without a deadline, and links the two. Creates nothing if this request has
+-- already done so, or if another job has taken its key or the work of a failed ancestor. A bulk action (once) also
+-- skips what was redriven or dismissed. The new job replaces the old one as the last job of a schedule. A superseded
+-- job is read only to name the newer one. The caller has locked the lineage; waits for an open transaction with the
+-- same request. Indexes: job_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 dead as materialized (
-  select job.*
+  select job.*, job_outcome.dismissed, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as successor_id
   from workhorse.job
   join workhorse.job_outcome on job_outcome.job_id = job.id
   where job.id = :id
@@ -26,18 +25,13 @@ accepted as (
   )
   select
     :new_id, dead.queue, dead.type, dead.payload, dead.priority, dead.concurrency_key, dead.tags,
-    dead.options - array['deadline', 'delay'], moment.at,
+    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts'], moment.at,
     dead.id, :request, dead.trace_context, dead.event, dead.occurrence
   from dead
   cross join moment
-  where dead.newer_id is null
+  where dead.successor_id is null
     and not exists (select from held)
-    and not (
-      :once
-      and (
-        select true from workhorse.job_event where job_event.job_id = dead.id and job_event.kind = 'redriven' limit 1
-      ) is not null
-    )
+    and not (:once and (dead.dismissed or workhorse.successor(dead.id) is not null))
   on conflict (redrive_request) where redrive_request is not null do nothing
   returning id, queue, type, priority, concurrency_key, created_at, redrive_of
 ),
@@ -64,8 +58,9 @@ event as (
 select
   coalesce(accepted.id, held.id) as job_id, accepted.queue,
   coalesce(accepted.redrive_of, held.redrive_of) as redrive_of,
-  accepted.id is not null and dead.key_hash is not null and dead.key_mode in ('dedupe', 'debounce') as passes_key,
-  dead.id is not null as dead, dead.newer_id
+  accepted.id is not null and dead.key_hash is not null
+    and dead.key_mode in ('dedupe', 'debounce', 'debounce-slot') as passes_key,
+  dead.id is not null as dead, dead.successor_id as newer_id
 from moment
 left join dead on true
 left join accepted on true

@@ -1,6 +1,6 @@
--- Makes a scheduled job ready, and a suspended one, which ends its sleep; a debounced one gives up its key, since its
--- window is no longer what decides. One that waits behind a started job is due at once, but still waits for that to
--- end, and keeps its key until then. Locks the job, then its run. Indexes: job_pk, job_run_pk.
+-- Makes a scheduled or suspended job ready, which ends its sleep. A job behind a started one becomes due but still
+-- waits for it. A debounced job ends its window and keeps the expired key, so that the next request follows it or is
+-- known to be newer. Locks the job, then its run. Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -11,7 +11,7 @@ locked as materialized (
   for no key update
 ),
 run as materialized (
-  select job_run.job_id, job_run.state
+  select job_run.job_id, job_run.state, locked.key_mode
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
   for update of job_run
@@ -20,6 +20,8 @@ moved as (
   update workhorse.job_run
   set state = case when job_run.after_id is null then 'ready' else 'waiting' end,
       run_at = moment.at,
+      -- With a fence it no longer counts as pending, so a debounced request without follow-up gets a job of its own.
+      fence = greatest(job_run.fence, case when run.key_mode = 'debounce' and job_run.after_id is null then 1 end),
       worker = null,
       started_at = null,
       lease_until = null
@@ -27,12 +29,11 @@ moved as (
   cross join moment
   where job_run.job_id = run.job_id
     and run.state in ('scheduled', 'waiting')
-  returning job_run.job_id, job_run.queue, job_run.after_id
+  returning job_run.job_id, job_run.queue
 ),
-freed as (
+expired as (
   update workhorse.job
-  set key_hash = case when moved.after_id is not null then job.key_hash end,
-      key_expires_at = moment.at
+  set key_expires_at = moment.at
   from moved
   cross join moment
   where job.id = moved.job_id

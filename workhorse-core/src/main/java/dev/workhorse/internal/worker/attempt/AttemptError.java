@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.durable.FailedWaits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -34,12 +36,21 @@ final class AttemptError {
 		return json(error.getClass().getName(), message(error), stack(error));
 	}
 
+	static String json(Throwable error, FailedWaits failedWaits) {
+		ObjectNode json = object(error.getClass().getName(), message(error), stack(error));
+		failedWaits.describe(error, json);
+		return json.toString();
+	}
+
 	static String json(String type, @Nullable String message, @Nullable String stack) {
+		return object(type, message, stack).toString();
+	}
+
+	private static ObjectNode object(String type, @Nullable String message, @Nullable String stack) {
 		return JsonNodeFactory.instance.objectNode()
 			.put("type", storable(type, LONGEST_MESSAGE))
 			.put("message", storable(message, LONGEST_MESSAGE))
-			.put("stack", storable(stack, LONGEST_STACK))
-			.toString();
+			.put("stack", storable(stack, LONGEST_STACK));
 	}
 
 	/**

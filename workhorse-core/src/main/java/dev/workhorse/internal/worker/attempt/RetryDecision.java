@@ -27,7 +27,7 @@ final class RetryDecision {
 
 	static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
 		attempt.fail(error);
-		String json = AttemptError.json(error);
+		String json = AttemptError.json(error, attempt.failedWaits());
 		if (isPermanent(error, attempt)) {
 			log(Level.WARN, "Failed for good", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);

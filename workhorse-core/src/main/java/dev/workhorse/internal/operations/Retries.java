@@ -1,0 +1,180 @@
+package dev.workhorse.internal.operations;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.Retry;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Retries dead letters in place. A dead letter and the relatives that failed with it form
+ * a group, which is retried in one transaction.
+ */
+final class Retries {
+
+	private static final SqlStatement FIND_RETRY_STATE = SqlStatement.load(Retries.class, "find-retry-state.sql");
+
+	private static final SqlStatement FIND_RETRY_GROUP = SqlStatement.load(Retries.class, "find-retry-group.sql");
+
+	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql");
+
+	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql");
+
+	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql");
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	private final WakeUps wakeUps;
+
+	private final OpenLetters openLetters;
+
+	Retries(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.hasher = hasher;
+		this.wakeUps = wakeUps;
+		this.openLetters = new OpenLetters(transaction);
+	}
+
+	Retry retry(UUID jobId, String requestId, Audit audit) {
+		Request request = request(requestId, audit);
+		return announce(this.transaction.write("retry a job", (session) -> {
+			RecoveryLock.acquire(session, jobId);
+			State state = state(session.jdbc(), jobId, request);
+			if (state.repeated()) {
+				return Retried.NONE;
+			}
+			state.requireDeadLetter(jobId);
+			return retryGroup(session.jdbc(), jobId, request);
+		}));
+	}
+
+	long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		Request request = request(requestId, audit);
+		if (dryRun) {
+			Set<UUID> counted = new HashSet<>();
+			return this.openLetters.forEach(filter, (letter) -> count(letter.id(), request, counted));
+		}
+		return this.openLetters.forEach(filter, (letter) -> retryIfOpen(letter.id(), request).jobIds().size());
+	}
+
+	private Request request(String requestId, Audit audit) {
+		List<String> parts = List.of("retry", Bounds.key("requestId", requestId));
+		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
+	}
+
+	/**
+	 * Count the jobs that a retry would add.
+	 * @param counted the members of the groups of several jobs that were counted so far
+	 */
+	private long count(UUID jobId, Request request, Set<UUID> counted) {
+		if (counted.contains(jobId)) {
+			return 0;
+		}
+		List<UUID> group = this.transaction.execute((session) -> state(session.jdbc(), jobId, request).isOpen()
+				? group(session.jdbc(), jobId) : List.<UUID>of());
+		long added = group.stream().filter((member) -> !counted.contains(member)).count();
+		if (group.size() > 1) {
+			counted.addAll(group);
+		}
+		return added;
+	}
+
+	private Retry retryIfOpen(UUID jobId, Request request) {
+		return announce(this.transaction.write("retry a job", (session) -> {
+			RecoveryLock.acquire(session, jobId);
+			return state(session.jdbc(), jobId, request).isOpen() ? retryGroup(session.jdbc(), jobId, request)
+					: Retried.NONE;
+		}));
+	}
+
+	private static State state(SchemaJdbc jdbc, UUID jobId, Request request) {
+		return jdbc.queryOne(FIND_RETRY_STATE, request.values().addValue("id", jobId), State::read);
+	}
+
+	private static List<UUID> group(SchemaJdbc jdbc, UUID jobId) {
+		return jdbc.query(FIND_RETRY_GROUP, new MapSqlParameterSource("id", jobId),
+				(row, index) -> row.getObject("id", UUID.class));
+	}
+
+	private static Retried retryGroup(SchemaJdbc jdbc, UUID jobId, Request request) {
+		List<UUID> group = group(jdbc, jobId);
+		MapSqlParameterSource values = request.values().addValue("ids", SqlArrays.uuid(group));
+		jdbc.update(RESTART_WAITS, values);
+		jdbc.update(RESUME_PARENTS, values);
+		List<String> queues = jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue"));
+		return new Retried(List.copyOf(group), Set.copyOf(queues));
+	}
+
+	private Retry announce(Retried retried) {
+		if (!retried.queues().isEmpty()) {
+			this.transaction.afterCommit(() -> {
+				retried.queues().forEach((queue) -> this.wakeUps.accepted(queue, 0));
+				this.wakeUps.scheduled(Duration.ZERO);
+			});
+		}
+		return retried;
+	}
+
+	private record Request(String digest, Audit audit) {
+
+		MapSqlParameterSource values() {
+			return AuditValues.of(this.audit).addValue("request", this.digest);
+		}
+
+	}
+
+	private record State(boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor) {
+
+		static State read(ResultSet row, int index) throws SQLException {
+			return new State(row.getBoolean("dead"), row.getBoolean("dismissed"), row.getBoolean("repeated"),
+					row.getObject("successor_id", UUID.class));
+		}
+
+		boolean isOpen() {
+			return this.dead && !this.dismissed && !this.repeated && this.successor == null;
+		}
+
+		void requireDeadLetter(UUID jobId) {
+			if (this.successor != null) {
+				throw new NotADeadLetterException(jobId, this.successor);
+			}
+			if (!this.dead) {
+				throw new NotADeadLetterException(jobId);
+			}
+		}
+
+	}
+
+	private record Retried(List<UUID> jobIds, Set<String> queues) implements Retry {
+
+		static final Retried NONE = new Retried(List.of(), Set.of());
+
+		@Override
+		public boolean isRepeat() {
+			return this.jobIds.isEmpty();
+		}
+
+	}
+
+}

@@ -1,0 +1,13 @@
+-- Tells whether a job can be retried, and whether this request has already retried it. Locks nothing.
+-- Indexes: job_outcome_pk, job_event_pk, job_pk.
+select
+  exists (select from workhorse.job_outcome where job_id = :id and state = 'failed') as dead,
+  exists (select from workhorse.job_outcome where job_id = :id and dismissed) as dismissed,
+  exists (
+    select
+    from workhorse.job_event
+    where job_event.job_id = :id
+      and job_event.kind = 'retried'
+      and job_event.details ->> 'request' = :request
+  ) as repeated,
+  workhorse.successor(:id) as successor_id

@@ -1,0 +1,34 @@
+-- Lets the live parents of retried children wait for them again with a full timeout. A parent whose last attempt failed
+-- at a child does not sit out its backoff. Locks the parents' runs and skips locked ones: their next attempt finds the
+-- child anyway. Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
+with parent as materialized (
+  select job_run.job_id, job_run.state, job_run.fence
+  from workhorse.job_run
+  where job_run.job_id = any (array(
+      select job.parent_id from workhorse.job where job.id = any (cast(:ids as uuid[]))
+    ))
+    and job_run.state <> 'running'
+  for no key update skip locked
+),
+restarted as (
+  delete from workhorse.job_wait
+  using parent
+  where job_wait.job_id = parent.job_id
+    and job_wait.child_id = any (cast(:ids as uuid[]))
+    and job_wait.ended_at is null
+    and job_wait.fence <> parent.fence
+)
+update workhorse.job_run
+set run_at = least(job_run.run_at, workhorse.clock())
+from parent
+where job_run.job_id = parent.job_id
+  and parent.state = 'scheduled'
+  and job_run.attempt > 0
+  and workhorse.failed_at_child((
+    select job_event.details
+    from workhorse.job_event
+    where job_event.job_id = parent.job_id
+      and job_event.kind = 'attempt-failed'
+    order by job_event.id desc
+    limit 1
+  ))

@@ -1,0 +1,56 @@
+-- Makes dead letters live again under their own ids, with no attempt used and without a deadline that has passed. The
+-- caller has locked their lineage. Indexes: job_outcome_pk, job_pk, job_wait_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+dead as (
+  delete from workhorse.job_outcome
+  where job_outcome.job_id = any (cast(:ids as uuid[]))
+    and job_outcome.state = 'failed'
+  returning job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type
+),
+revived as (
+  update workhorse.job
+  -- The last fence was deleted with the run. Fences are times in microseconds and run ahead of the clock by at most
+  -- one per claim or recovery, so the margin puts this one above them all, even if the clock stands still.
+  set retry_fence = 100000 + greatest(
+        job.retry_fence, cast(extract(epoch from greatest(moment.at, dead.finished_at)) * 1000000 as bigint)
+      ),
+      -- Repeats of an idempotency key are still compared with the deadline of the request.
+      options = case
+        when cast(job.options ->> 'deadline' as timestamptz) <= moment.at
+        then job.options - 'deadline' || jsonb_build_object('passedDeadline', job.options -> 'deadline')
+        else job.options
+      end - 'minAttempts'
+  from dead
+  cross join moment
+  where job.id = dead.job_id
+  returning
+    job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, dead.error_type,
+    -- A job with a concurrency key returns to its place before the later jobs of that key.
+    least(moment.at, case when job.concurrency_key is not null then workhorse.first_due_at(job) end) as due_at
+),
+event as (
+  insert into workhorse.job_event (job_id, at, kind, details)
+  select
+    revived.id, moment.at, 'retried', cast(:details as jsonb) || jsonb_build_object('request', cast(:request as text))
+  from revived
+  cross join moment
+)
+insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, fence)
+select
+  revived.id, revived.queue, revived.type, case when sleep.until > moment.at then 'scheduled' else 'ready' end,
+  revived.priority, revived.concurrency_key, greatest(revived.due_at, sleep.until), revived.retry_fence
+from revived
+cross join moment
+-- A job whose deadline cut a sleep short sleeps for the rest of it.
+left join lateral (
+  select case when job_wait.kind = 'sleep' then job_wait.until end as until
+  from workhorse.job_wait
+  where job_wait.job_id = revived.id
+    and revived.error_type = 'deadline-passed'
+  order by job_wait.fence desc
+  limit 1
+) as sleep on true
+order by revived.id
+returning job_run.queue
