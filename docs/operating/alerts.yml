@@ -29,7 +29,7 @@ groups:
           severity: warning
         annotations:
           summary: "Jobs of type {{ $labels.type }} have failed for good"
-          description: "Repair the cause, then redrive the dead letters at /actuator/workhorse."
+          description: "Repair the cause, then retry or dismiss the dead letters at /actuator/workhorse."
 
       - alert: WorkhorseNoWorker
         expr: max(workhorse_nodes) == 0 or absent(workhorse_nodes)

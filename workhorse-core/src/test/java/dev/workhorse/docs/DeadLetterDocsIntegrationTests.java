@@ -9,10 +9,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.Redrive;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Await;
 import org.junit.jupiter.api.AfterAll;
@@ -50,17 +48,11 @@ class DeadLetterDocsIntegrationTests {
 	@Test
 	void deadLetterIsRunAgain() {
 		UUID jobId = deadLetter();
-		// tag::redrive[]
-		// letter.errors(): one of each attempt
-		JobDetails letter = this.jobs.find(jobId).orElseThrow();
-		Redrive again = this.jobs.redrive(letter.id(), "ticket-4711", new Audit("ada", "The provider is back"));
-		// again.jobId(): a new job with the same payload and options
-		// end::redrive[]
-		assertThat(letter.errors()).hasSize(1);
-		assertThat(again.created()).isTrue();
-		assertThat(this.jobs.redrive(jobId, "ticket-4711", new Audit("ada", "Repeated")))
-			.isEqualTo(new Redrive(again.jobId(), false));
-		awaitFailure(again.jobId());
+		// tag::retry[]
+		this.jobs.retry(jobId, "ticket-4711", new Audit("ada", "The provider is back"));
+		// end::retry[]
+		awaitFailure(jobId);
+		assertThat(this.jobs.find(jobId).orElseThrow().errors()).hasSize(2);
 	}
 
 	@Test
@@ -68,13 +60,13 @@ class DeadLetterDocsIntegrationTests {
 		Instant from = Instant.now().minusSeconds(60);
 		Instant until = Instant.now().plusSeconds(60);
 		deadLetter();
-		// tag::redrive-all[]
+		// tag::retry-all[]
 		DeadLetterFilter outage = DeadLetterFilter.all().ofType("charge").failedBetween(from, until);
-		long would = this.jobs.redriveAll(outage, "outage-1", new Audit("ada", "The provider is back"), true);
-		long were = this.jobs.redriveAll(outage, "outage-1", new Audit("ada", "The provider is back"), false);
-		// end::redrive-all[]
+		long would = this.jobs.retryAll(outage, "outage-1", new Audit("ada", "The provider is back"), true);
+		long were = this.jobs.retryAll(outage, "outage-1", new Audit("ada", "The provider is back"), false);
+		// end::retry-all[]
 		assertThat(would).isPositive();
-		assertThat(were).isGreaterThanOrEqualTo(would);
+		assertThat(were).isEqualTo(would);
 		Await.until("all have failed again", () -> database.count("job_run") == 0);
 	}
 

@@ -12,8 +12,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param action the action
  * @param outcome what became of it
  * @param by who is noted to have done it
- * @param jobId the new job of a redrive
- * @param jobs how many jobs a purge removed, or a redrive of many ran again
+ * @param jobId the retried job, the new job of a redrive, or the newer job that prevents
+ * either
+ * @param jobs how many jobs a retry or a bulk action affected
  */
 public record ActionDescriptor(String action, String outcome, String by, @Nullable UUID jobId,
 		@Nullable Long jobs) implements OperationResponseBody {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param action the action
  * @param by who
  * @param reason why
- * @param requestId identifies a redrive, {@code null} for the one of that dead letter
+ * @param requestId identifies a retry or a redrive, {@code null} for the default
  * @param interrupt whether a cancelled handler is interrupted
  * @param digest the digest of a key
  */

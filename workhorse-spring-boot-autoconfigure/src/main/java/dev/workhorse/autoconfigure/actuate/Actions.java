@@ -1,15 +1,11 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.util.Objects;
 import java.util.UUID;
 
-import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.PrintableText;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.NotADeadLetterException;
-import dev.workhorse.operations.Redrive;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -21,13 +17,13 @@ final class Actions {
 
 	private static final String NOTHING = "nothing-to-do";
 
-	/** One request for each dead letter, whether it is run again alone or with others. */
-	private static final String REQUEST = "endpoint";
-
 	private final Jobs jobs;
+
+	private final DeadLetterActions deadLetters;
 
 	Actions(Jobs jobs) {
 		this.jobs = jobs;
+		this.deadLetters = new DeadLetterActions(jobs);
 	}
 
 	/**
@@ -43,8 +39,10 @@ final class Actions {
 			case "run-now" -> outcome(request, (this.jobs.runNow(job, request.audit())) ? "made-ready" : NOTHING);
 			case "release-key" ->
 				outcome(request, (this.jobs.releaseKeyOf(job, request.audit())) ? "released" : NOTHING);
-			case "redrive" -> redrive(job, request);
-			default -> throw unknown(request, "cancel, run-now, release-key or redrive");
+			case "retry" -> this.deadLetters.retry(job, request);
+			case "redrive" -> this.deadLetters.redrive(job, request);
+			case "dismiss" -> outcome(request, (this.jobs.dismiss(job, request.audit())) ? "dismissed" : NOTHING);
+			default -> throw unknown(request, "cancel, run-now, release-key, retry, redrive or dismiss");
 		};
 	}
 
@@ -53,29 +51,8 @@ final class Actions {
 				: this.jobs.cancel(job, request.audit());
 	}
 
-	private ActionDescriptor redrive(UUID job, ActionRequest request) {
-		String requestId = Objects.requireNonNullElse(request.requestId(), REQUEST + "/" + job);
-		try {
-			Redrive redrive = this.jobs.redrive(job, requestId, request.audit());
-			return new ActionDescriptor(request.action(), (redrive.created()) ? "created" : "repeated", request.by(),
-					redrive.jobId(), null);
-		}
-		catch (NotADeadLetterException ex) {
-			return new ActionDescriptor(request.action(), (ex.newerJob() != null) ? "newer-job" : "not-a-dead-letter",
-					request.by(), ex.newerJob(), null);
-		}
-		catch (EnqueueIdempotencyConflictException ex) {
-			return outcome(request, "request-id-of-another-job");
-		}
-	}
-
 	ActionDescriptor onDeadLetters(DeadLetterFilter filter, ActionRequest request, boolean dryRun) {
-		if (!"redrive".equals(request.action())) {
-			throw unknown(request, "redrive");
-		}
-		long jobs = this.jobs.redriveAll(filter, Objects.requireNonNullElse(request.requestId(), REQUEST),
-				request.audit(), dryRun);
-		return new ActionDescriptor(request.action(), (dryRun) ? "counted" : "created", request.by(), null, jobs);
+		return this.deadLetters.onAll(filter, request, dryRun);
 	}
 
 	ActionDescriptor onQueue(String queue, ActionRequest request) {
@@ -99,11 +76,11 @@ final class Actions {
 		return outcome(request, (released) ? "released" : NOTHING);
 	}
 
-	private static ActionDescriptor outcome(ActionRequest request, String outcome) {
+	static ActionDescriptor outcome(ActionRequest request, String outcome) {
 		return new ActionDescriptor(request.action(), outcome, request.by(), null, null);
 	}
 
-	private static InvalidEndpointRequestException unknown(ActionRequest request, String known) {
+	static InvalidEndpointRequestException unknown(ActionRequest request, String known) {
 		return new InvalidEndpointRequestException("Unknown action '" + PrintableText.of(request.action()) + "'",
 				"'action' must be " + known);
 	}

@@ -51,9 +51,10 @@ final class JobStoreView {
 		return PageDescriptor.of(this.jobs.liveKeys(scope, after, size), (key) -> key);
 	}
 
-	@Nullable JobDescriptor job(UUID id, Values values) {
+	@Nullable Extended job(UUID id, Values values) {
 		return this.jobs.find(id)
-			.map((job) -> JobDescriptor.of(job, this.jobs.steps(id), this.jobs.timeline(id), values))
+			.map((job) -> new Extended(JobDescriptor.of(job, this.jobs.steps(id), this.jobs.timeline(id), values))
+				.with("dismissed", job.isDismissed()))
 			.orElse(null);
 	}
 

@@ -172,12 +172,12 @@ public final class WorkhorseEndpoint {
 	 * Act on a job, a queue or a key.
 	 * @param collection one of "jobs", "dead-letters", "keys" and "queues"
 	 * @param name the id of the job, the queue or the scope of the key
-	 * @param action what to do: {@code cancel}, {@code run-now}, {@code release-key} or
-	 * {@code redrive} for a job, {@code pause}, {@code resume} or {@code purge} for a
-	 * queue, {@code release-key} for a scope
+	 * @param action what to do: {@code cancel}, {@code run-now}, {@code release-key},
+	 * {@code retry}, {@code dismiss} or {@code redrive} for a job, {@code pause},
+	 * {@code resume} or {@code purge} for a queue, {@code release-key} for a scope
 	 * @param by who does it
 	 * @param reason why
-	 * @param requestId identifies a redrive, which is then safe to repeat
+	 * @param requestId identifies a retry or a redrive, which is then safe to repeat
 	 * @param interrupt whether the handler of a cancelled job is interrupted
 	 * @param digest the digest of the key to release
 	 * @return what became of it, or {@code null} if there is no such thing
@@ -200,9 +200,9 @@ public final class WorkhorseEndpoint {
 	}
 
 	/**
-	 * Run all dead letters of a filter again, see {@code Jobs.redriveAll}.
+	 * Retry, redrive or dismiss all dead letters of a filter, see {@code Jobs.retryAll}.
 	 * @param collection "dead-letters"
-	 * @param action {@code redrive}
+	 * @param action {@code retry}, {@code redrive} or {@code dismiss}
 	 * @param queue only those of a queue
 	 * @param type only those of a type
 	 * @param errorType only those whose last exception was of a class

@@ -36,6 +36,11 @@ public final class WorkhorseEndpointAutoConfiguration {
 	}
 
 	@Bean
+	StrictActionsAdvisor workhorseStrictActionsAdvisor() {
+		return new StrictActionsAdvisor();
+	}
+
+	@Bean
 	OutcomeCounts workhorseOutcomeCounts() {
 		return new OutcomeCounts();
 	}

@@ -129,7 +129,7 @@ public final class WorkhorseEndpointWebExtension {
 	 * @param action what to do
 	 * @param by who does it, if the request has no principal
 	 * @param reason why
-	 * @param requestId identifies a redrive
+	 * @param requestId identifies a retry or a redrive
 	 * @param interrupt whether the handler of a cancelled job is interrupted
 	 * @param digest the digest of the key to release
 	 * @return what became of it
@@ -143,10 +143,11 @@ public final class WorkhorseEndpointWebExtension {
 	}
 
 	/**
-	 * Run all dead letters of a filter again, see {@link WorkhorseEndpoint}.
+	 * Retry, redrive or dismiss all dead letters of a filter, see
+	 * {@link WorkhorseEndpoint}.
 	 * @param securityContext who does it
 	 * @param collection "dead-letters"
-	 * @param action {@code redrive}
+	 * @param action {@code retry}, {@code redrive} or {@code dismiss}
 	 * @param queue only those of a queue
 	 * @param type only those of a type
 	 * @param errorType only those whose last exception was of a class

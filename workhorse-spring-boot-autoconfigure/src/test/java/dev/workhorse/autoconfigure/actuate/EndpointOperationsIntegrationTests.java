@@ -56,6 +56,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * The parts of the endpoint in two applications that share a job store: one as it is by
@@ -81,8 +82,8 @@ class EndpointOperationsIntegrationTests {
 		closed = application("workhorse.worker.enabled=false");
 		open = application("management.endpoint.workhorse.access=unrestricted",
 				"management.endpoint.workhorse.show-values=when-authorized",
-				"management.endpoint.workhorse.roles=operator", "spring.jmx.enabled=true",
-				"management.endpoints.jmx.exposure.include=workhorse");
+				"management.endpoint.workhorse.roles=operator", "spring.web.error.include-message=always",
+				"spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=workhorse");
 	}
 
 	@AfterAll
@@ -209,6 +210,53 @@ class EndpointOperationsIntegrationTests {
 		assertThat(refused.at("/outcome").asText()).isEqualTo("newer-job");
 		assertThat(refused.at("/jobId").asText()).isEqualTo(String.valueOf(newer));
 		TestJobStore.awaitFinished(open, newer);
+	}
+
+	@Test
+	void deadLetterIsRetriedAndDismissedByThoseWhoMayWrite() throws Exception {
+		UUID dead = this.queue.enqueue("fails", 1);
+		TestJobStore.awaitFinished(open, dead);
+		String path = "/dead-letters/" + dead;
+		Map<String, Object> retry = Map.of("action", "retry", "requestId", "ticket");
+		assertThat(send(closed, path, retry, "ada").statusCode()).isEqualTo(405);
+		assertThat(post(path, retry, "ada").at("/outcome").asText()).isEqualTo("retried");
+		TestJobStore.awaitFinished(open, dead);
+		assertThat(post(path, retry, "ada").at("/outcome").asText()).isEqualTo("repeated");
+		String failedAt = get(path).at("/finishedAt").asText();
+		assertThat(post("/dead-letters", Map.of("action", "dismiss", "from", failedAt), "bob").at("/jobs").asInt())
+			.isPositive();
+		assertThat(post(path, Map.of("action", "dismiss"), "bob").at("/outcome").asText()).isEqualTo("nothing-to-do");
+		assertThat(get(path).at("/dismissed").asBoolean()).isTrue();
+		assertThat(this.jobs.timeline(dead)).filteredOn((entry) -> entry.by() != null)
+			.extracting(TimelineEntry::kind, TimelineEntry::by)
+			.containsExactly(tuple("retried", "ada"), tuple("dismissed", "bob"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			/queues/strict, purge, dryRun, true
+			/queues/strict, purge, type, other
+			/queues/strict, purge, digest, 0123456789ab
+			/queues/strict, pause, type, other
+			/dead-letters, redrive, dry-run, true
+			/dead-letters, redrive, error_type, other
+			/dead-letters, retry, name, other
+			/dead-letters, retry, dryRun, ''
+			/dead-letters, dismiss, until, ''
+			/dead-letters?tag=other, dismiss, reason, tidying
+			/jobs/{id}, cancel, dry_run, true
+			""")
+	void actionRefusesWhatItWouldIgnore(String path, String action, String member, String value) throws Exception {
+		UUID waiting = this.queue.enqueue("strict", 1, EnqueueOptions.defaults().queue("strict"));
+		UUID dead = this.queue.enqueue("fails", 1);
+		TestJobStore.awaitFinished(open, dead);
+		HttpResponse<String> response = send(open, path.replace("{id}", waiting.toString()),
+				Map.of("action", action, member, value), "ada");
+		assertThat(response.statusCode()).isEqualTo(400);
+		assertThat(response.body()).contains(path.contains("?") ? "'tag'" : "'" + member + "'");
+		assertThat(this.jobs.timeline(dead)).allMatch((entry) -> entry.by() == null);
+		assertThat(post("/queues/strict", Map.of("action", "purge", "dryRun", false), "ada").at("/jobs").asInt())
+			.isOne();
 	}
 
 	@Test

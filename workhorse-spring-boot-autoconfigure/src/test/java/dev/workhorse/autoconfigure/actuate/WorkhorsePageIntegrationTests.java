@@ -94,9 +94,10 @@ class WorkhorsePageIntegrationTests {
 		browser.click("Run again");
 		browser.awaitText("2 jobs run again.");
 		for (UUID job : new UUID[] { first, second }) {
-			assertThat(this.jobs.timeline(job)).last()
+			assertThat(this.jobs.timeline(job)).filteredOn((entry) -> entry.by() != null)
+				.singleElement()
 				.extracting(TimelineEntry::kind, TimelineEntry::by, TimelineEntry::reason)
-				.containsExactly("redriven", "ada", "the bank is back");
+				.containsExactly("retried", "ada", "the bank is back");
 		}
 	}
 

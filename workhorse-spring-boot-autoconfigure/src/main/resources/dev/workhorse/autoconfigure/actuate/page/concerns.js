@@ -5,7 +5,7 @@ import { count, many, number, since, simpleName } from './format.js';
 import { link } from './route.js';
 import { Time } from './parts.js';
 import { Resume } from './queue.js';
-import { RunAllAgain } from './redrive.js';
+import { RunAgain, onGroup } from './recover.js';
 
 /** A queue is late once a job has been due for so long. */
 const LATE = 10000;
@@ -30,7 +30,7 @@ function failed(group) {
     level: 'bad',
     what: html`<strong>${number(jobs)} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <code>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`,
     details: jobs > 1 && html`the last one at <${Time} at=${latestAt} />`,
-    buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAllAgain} filter=${{ type, errorType }} jobs=${jobs} />`],
+    buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAgain} jobs=${jobs} run=${onGroup(group)} />`],
   };
 }
 

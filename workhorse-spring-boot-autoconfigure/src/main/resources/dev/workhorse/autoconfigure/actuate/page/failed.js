@@ -6,7 +6,7 @@ import { many, number, simpleName } from './format.js';
 import { link } from './route.js';
 import { HowToAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
-import { RunAllAgain, RunSomeAgain } from './redrive.js';
+import { Dismiss, RunAgain, StartOver, onGroup, onPicked } from './recover.js';
 
 export const title = () => 'Failed';
 
@@ -19,19 +19,22 @@ export async function load({ filter }) {
 const ErrorText = ({ errorType, errorMessage }) => html`
   <code title=${errorType}>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`;
 
+/** @param {{ jobs: number, run: import('./recover.js').Run }} props */
+const Choices = (props) => html`<${RunAgain} ...${props} /> <${StartOver} ...${props} /> <${Dismiss} ...${props} />`;
+
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
   { name: 'type', cell: ({ type, errorType }) => html`<a href=${link('failed', null, { type, errorType })}>${type}</a>` },
   { name: 'latest error', kind: 'main', cell: ErrorText },
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
-  { name: '', kind: 'buttons', cell: ({ type, errorType, jobs }) => errorType && html`
-    <${RunAllAgain} filter=${{ ...filter, type, errorType }} jobs=${jobs} />` },
+  { name: '', kind: 'buttons', cell: (group) => group.errorType && html`
+    <${Choices} jobs=${group.jobs} run=${onGroup(group, filter)} />` },
   ];
 
 const became = ({ redrivenAs, newerJob }) => {
   const next = redrivenAs.at(-1) ?? newerJob;
-  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'run again'}<//>` : 'nothing yet';
+  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : 'nothing yet';
 };
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
@@ -64,7 +67,7 @@ export function View({ route: { filter }, data: { failures, letters } }) {
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorType}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
-    <p class="selection">${ids.length > 0 ? html`<${RunSomeAgain} ids=${ids} type=${filter.type} />` : `${many(letters.items.length, 'job')}`}</p>
+    <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} run=${onPicked(ids, filter.type)} />` : `${many(letters.items.length, 'job')}`}</p>
     <${Table} label="Failed jobs" columns=${columns} rows=${letters.items.map((letter) => ({ key: letter.id, ...letter }))}
       empty="No job has failed for good." />
     <${Next} view="failed" filter=${filter} page=${letters} />`;

@@ -2,11 +2,12 @@
 
 import { html } from './preact.js';
 import { get, post } from './api.js';
-import { duration, since } from './format.js';
+import { duration, many, since } from './format.js';
 import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Release } from './keys.js';
+import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { Timeline } from './timeline.js';
 
 const MASKED = '******';
@@ -32,7 +33,7 @@ export const View = ({ data: job }) => html`
     </div>
   </div>`;
 
-function stands({ state, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob }) {
+function stands({ state, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
     case 'scheduled': return html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
@@ -44,12 +45,12 @@ function stands({ state, attempt, maxAttempts, runAt, startedAt, finishedAt, red
     default:
   }
   if (newerJob) {
-    return html`A <${JobLink} id=${newerJob}>newer job<//> of the same key has taken its place.`;
+    return html`A <${JobLink} id=${newerJob}>newer job<//> has taken over its work.`;
   }
   if (redrivenAs.length) {
-    return html`It failed for good, and <${JobLink} id=${redrivenAs.at(-1)}>was run again<//>.`;
+    return html`It failed for good, and <${JobLink} id=${redrivenAs.at(-1)}>was started over<//>.`;
   }
-  return html`It failed for good at <${Time} at=${finishedAt} />, after ${attempt} of ${maxAttempts} attempts.`;
+  return html`It failed for good at <${Time} at=${finishedAt} />, after ${attempt} of ${maxAttempts} attempts${dismissed && ', and was dismissed'}.`;
 }
 
 /** What the endpoint answers, for people. */
@@ -58,22 +59,29 @@ const OUTCOMES = {
   requested: 'Its handler is told within seconds.',
   'already-finished': 'The job had finished before.',
   'made-ready': 'The job is due now.',
+  dismissed: 'The job is dismissed.',
   'nothing-to-do': 'There was nothing to do.',
   'not-a-dead-letter': 'The job has not failed for good.',
 };
 
-function Actions({ job: { id, type, state, newerJob, errors } }) {
+function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, errors } }) {
   const run = (action, options) => async (audit) => {
-    const { outcome, jobId } = await post(`jobs/${id}`, { action, ...options, ...audit });
+    const { outcome, jobId, jobs } = await post(`jobs/${id}`, { action, ...options, ...audit });
+    if (outcome === 'retried') {
+      return jobs > 1 ? `The job runs again with ${many(jobs - 1, 'related job')}.` : 'The job runs again.';
+    }
     return jobId ? html`<${JobLink} id=${jobId}>${outcome === 'newer-job' ? 'A newer job has taken its place' : 'It runs again as a new job'}<//>.`
       : OUTCOMES[outcome];
   };
+  /** @type {import('./recover.js').Run} */
+  const recover = (action, audit) => run(action)(audit);
+  const isOpen = state === 'failed' && !newerJob && redrivenAs.length === 0;
   const errorType = errors.at(-1)?.type;
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
   return html`
     <div class="buttons">
-      ${state === 'failed' && !newerJob && html`<${Act} primary label="Run again…" title="Run the job again?" confirm="Run again"
-        text="A new job with the same payload takes its place." run=${run('redrive')} />`}
+      ${isOpen && html`<${RunAgain} run=${recover} /><${StartOver} run=${recover} />`}
+      ${isOpen && !dismissed && html`<${Dismiss} run=${recover} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="It is due at once instead of at its time." run=${run('run-now')} />`}
       ${isLive && html`<${Act} label="Cancel…" title="Cancel the job?" confirm="Cancel the job"

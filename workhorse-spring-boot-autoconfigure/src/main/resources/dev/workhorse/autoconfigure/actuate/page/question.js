@@ -11,8 +11,8 @@ export const mayAct = actions === 'true';
 let ask;
 
 /**
- * Ask before something is done. It has a title, a text that says what happens, the label of the button, and
- * run({ by, reason }), which does it and returns a message.
+ * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
+ * button, and run({ by, reason }), which does it and returns a message.
  */
 export const act = (action) => ask(action);
 
@@ -60,6 +60,7 @@ export function Question() {
         <form onSubmit=${run}>
           <h2 id="question">${action.title}</h2>
           <p>${action.text}</p>
+          ${action.warning && html`<p class="warning">${action.warning}</p>`}
           ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
           <label>Why?<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
           <p class="hint">Kept in the timeline${who && `, with your name ${who}`}.</p>

@@ -1,0 +1,182 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * An operator recovers failed jobs in a real browser. Leaves screenshots in
+ * {@code target/screenshots}.
+ */
+@EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
+		disabledReason = "Chromium is not installed")
+class RecoveryPageIntegrationTests {
+
+	private static final List<Integer> ROWS = IntStream.range(0, 40).boxed().toList();
+
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.migratedDatabase();
+
+	@AutoClose
+	private static Browser browser;
+
+	private static ConfigurableApplicationContext shop;
+
+	private final Queue queue = shop.getBean(Queue.class);
+
+	private final Jobs jobs = shop.getBean(Jobs.class);
+
+	private final Application handlers = shop.getBean(Application.class);
+
+	@BeforeAll
+	static void start() throws Exception {
+		browser = new Browser();
+		browser.look(1200, 700, false);
+		shop = new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
+			.properties(TestJobStore.properties(database))
+			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
+					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.show-values=always")
+			.run();
+	}
+
+	@AfterAll
+	static void stop() {
+		shop.close();
+	}
+
+	@AfterEach
+	void browserLoggedNoErrors() throws Exception {
+		browser.open("about:blank");
+		this.handlers.down = true;
+		this.handlers.imported.clear();
+		assertThat(browser.takeComplaints()).isEmpty();
+	}
+
+	@Test
+	void importWithOneFailedChildEndsWithEachRowOnceAndOneMail() throws Exception {
+		UUID job = this.queue.enqueue("import", null);
+		TestJobStore.awaitState(shop, job, JobState.FAILED);
+		assertThat(this.handlers.imported).hasSize(39);
+		this.handlers.down = false;
+		open("failed", "ChildFailedException");
+		screenshot("failed");
+		open("", "1 × import failed");
+		browser.click("Run 1 again…");
+		confirm("continues at the step that failed", "retry");
+		browser.awaitText("2 jobs run again.");
+		TestJobStore.awaitState(shop, job, JobState.SUCCEEDED);
+		assertThat(this.handlers.imported).containsExactlyInAnyOrderElementsOf(ROWS);
+		assertThat(this.handlers.mails).containsExactly(job);
+		assertThat(this.jobs.deadLetterGroups(DeadLetterFilter.all())).isEmpty();
+	}
+
+	@Test
+	void startingOverWarnsAndMakesANewJob() throws Exception {
+		UUID job = failedRow();
+		open("job/" + job, "It failed for good");
+		browser.click("Start over…");
+		confirm("can happen twice", "start-over");
+		browser.awaitText("It runs again as a new job");
+		TestJobStore.awaitState(shop, this.jobs.find(job).orElseThrow().redrivenAs().get(0), JobState.SUCCEEDED);
+	}
+
+	@Test
+	void dismissedJobLeavesTheListAndCanStillRunAgain() throws Exception {
+		UUID job = failedRow();
+		open("failed", "nothing yet");
+		browser.run("document.querySelector('[type=checkbox]').click()");
+		await().until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
+		browser.run("document.querySelector('.selection button:last-child').click()");
+		confirm("no longer needs attention", "dismiss");
+		browser.awaitText("1 job dismissed.");
+		browser.awaitText("Nothing waits to be run again.");
+		open("job/" + job, "was dismissed");
+		browser.click("Run again…");
+		confirm("Run the job again?", "retry-dismissed");
+		browser.awaitText("Attempt 1 succeeded");
+		screenshot("timeline");
+		assertThat(this.handlers.imported).containsExactly(17);
+	}
+
+	private UUID failedRow() {
+		UUID job = this.queue.enqueue("import.row", 17);
+		TestJobStore.awaitState(shop, job, JobState.FAILED);
+		this.handlers.down = false;
+		return job;
+	}
+
+	private static void open(String view, String text) throws Exception {
+		browser.open(WorkhorsePageIntegrationTests.address(shop, view));
+		browser.awaitText(text);
+	}
+
+	private static void confirm(String text, String screenshot) throws Exception {
+		browser.awaitText(text);
+		browser.type("by", "ada");
+		browser.type("reason", "ticket 4711");
+		screenshot(screenshot);
+		browser.run("document.querySelector('dialog .primary').click()");
+	}
+
+	private static void screenshot(String name) throws Exception {
+		browser.picture(Files.createDirectories(Path.of("target", "screenshots")).resolve(name + ".png"));
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+		final List<Integer> imported = new CopyOnWriteArrayList<>();
+
+		final List<UUID> mails = new CopyOnWriteArrayList<>();
+
+		volatile boolean down = true;
+
+		@JobHandler(value = "import", maxAttempts = 1)
+		void importFile(JobContext job) {
+			ROWS.forEach((row) -> job.invokeChild("row-" + row, "import.row", row));
+			job.awaitAll(ROWS.stream().map((row) -> "row-" + row).toList(), Object.class);
+			this.mails.add(job.jobId());
+		}
+
+		@JobHandler("import.row")
+		void importRow(int row) {
+			if (row == 17 && this.down) {
+				throw new PermanentFailureException("Unknown currency");
+			}
+			this.imported.add(row);
+		}
+
+	}
+
+}
