@@ -11,7 +11,7 @@ public enum SchemaMode {
 	/** Check that it is up to date, and fail otherwise. */
 	VALIDATE,
 
-	/** Nothing. */
+	/** Leave it alone. The start fails only if it exists and is too old or too new. */
 	NONE
 
 }

@@ -1,5 +1,8 @@
 package dev.workhorse.runtime;
 
+import java.util.List;
+
+import dev.workhorse.internal.schema.SchemaExport;
 import dev.workhorse.internal.schema.SchemaScripts;
 
 /**
@@ -19,6 +22,15 @@ public final class SchemaSql {
 	 */
 	public static String create(String schema) {
 		return SchemaScripts.create(schema);
+	}
+
+	/**
+	 * Export the SQL that creates or upgrades the schema. Needs only this jar:
+	 * {@code java -cp workhorse-core.jar dev.workhorse.runtime.SchemaSql --help}.
+	 * @param args the options that {@code --help} lists
+	 */
+	public static void main(String[] args) {
+		System.exit(SchemaExport.run(List.of(args), System.out, System.err));
 	}
 
 }

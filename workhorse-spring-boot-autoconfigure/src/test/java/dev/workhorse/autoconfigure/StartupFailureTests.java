@@ -107,8 +107,7 @@ class StartupFailureTests {
 			application.exitCode(Await.DEFAULT_TIMEOUT);
 			assertThat(application.lines()).contains(
 					"Schema 'workhorse' cannot be created or updated without Liquibase, which is not on the class path.")
-				.anyMatch((line) -> line
-					.startsWith("Add org.liquibase:liquibase-core, or apply dev/workhorse/db/changelog.sql"));
+				.anyMatch((line) -> line.startsWith("Add org.liquibase:liquibase-core, or apply the SQL that"));
 		}
 	}
 

@@ -1,12 +1,8 @@
 package dev.workhorse.internal.key;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Supplier;
-
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 import dev.workhorse.EnqueueKey;
 
@@ -16,16 +12,25 @@ import dev.workhorse.EnqueueKey;
  */
 public final class KeyHasher {
 
-	private static final String HMAC = "HmacSHA256";
-
-	private final Supplier<byte[]> secret;
+	private final HashScheme scheme;
 
 	/**
-	 * Create a hasher.
+	 * Create a hasher that hashes as the schema requires.
+	 */
+	public KeyHasher(KeySecret secret) {
+		this((text) -> secret.scheme().hash(text));
+	}
+
+	/**
+	 * Create a hasher that needs no schema.
 	 * @param secret finds the secret, asked for each key
 	 */
 	public KeyHasher(Supplier<byte[]> secret) {
-		this.secret = secret;
+		this((text) -> HashScheme.hmac(secret.get()).hash(text));
+	}
+
+	KeyHasher(HashScheme scheme) {
+		this.scheme = scheme;
 	}
 
 	/**
@@ -59,18 +64,7 @@ public final class KeyHasher {
 	public KeyDigest digest(KeySpace space, List<String> parts) {
 		// no part can contain NUL, so the parts cannot run into each other
 		String text = space.label() + '\0' + String.join("\0", parts);
-		return new KeyDigest(hash(this.secret.get(), text.getBytes(StandardCharsets.UTF_8)));
-	}
-
-	static byte[] hash(byte[] secret, byte[] text) {
-		try {
-			Mac mac = Mac.getInstance(HMAC);
-			mac.init(new SecretKeySpec(secret, HMAC));
-			return mac.doFinal(text);
-		}
-		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has HMAC-SHA-256", ex);
-		}
+		return new KeyDigest(this.scheme.hash(text.getBytes(StandardCharsets.UTF_8)));
 	}
 
 }

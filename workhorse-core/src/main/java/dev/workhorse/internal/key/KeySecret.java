@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.function.Supplier;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -22,7 +21,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * that the schema keeps. It is read when it is needed first, since the schema may be
  * created later than this object. The schema also tells whether all nodes have the same.
  */
-public final class KeySecret implements Supplier<byte[]> {
+public final class KeySecret {
 
 	private static final Logger logger = LoggerFactory.getLogger(KeySecret.class);
 
@@ -34,6 +33,9 @@ public final class KeySecret implements Supplier<byte[]> {
 	private static final Duration FRESH = Duration.ofSeconds(1);
 
 	private static final byte[] CHECKED_TEXT = "secret".getBytes(StandardCharsets.UTF_8);
+
+	private static final String REBIND = ". If the first node after the upgrade from version 0 had the wrong pepper, "
+			+ "run \"update %1$s.key_secret set check_value = ''\" instead, which keeps the old keys";
 
 	private final CallerTransaction transaction;
 
@@ -58,28 +60,27 @@ public final class KeySecret implements Supplier<byte[]> {
 	 */
 	public void check() {
 		try {
-			get();
+			scheme();
 		}
 		catch (DataAccessException ex) {
 			DatabaseFailure.log(logger, "The secret of keys cannot be checked yet", ex);
 		}
 	}
 
-	@Override
-	public byte[] get() {
+	HashScheme scheme() {
 		Known known = this.known;
 		if (known != null && (known.noted() || (known.isFresh() && this.transaction.isActive()))) {
-			return known.secret();
+			return known.scheme();
 		}
 		return load();
 	}
 
 	// Without a lock: a thread that waited here could hold the connection that the other
 	// one waits for.
-	private byte[] load() {
+	private HashScheme load() {
 		Stored stored = find();
-		byte[] secret = (this.pepper != null) ? this.pepper : stored.generated();
-		byte[] checkValue = checkValue(secret);
+		HashScheme scheme = stored.scheme(this.pepper);
+		byte[] checkValue = scheme.hash(CHECKED_TEXT);
 		if (stored.checkValue() == null && !this.transaction.isActive()) {
 			bind(checkValue);
 			stored = find();
@@ -90,30 +91,27 @@ public final class KeySecret implements Supplier<byte[]> {
 		if (noted && !Arrays.equals(stored.checkValue(), checkValue)) {
 			throw new KeySecretException(("The keys in schema '%1$s' are hashed with %2$s; give every node the same "
 					+ "workhorse.keys.pepper. To change it, stop all nodes and run \"update %1$s.key_secret set "
-					+ "generated = default, check_value = null\", which forgets all live keys")
+					+ "generated = default, check_value = null\", which forgets all live keys"
+					+ ((stored.wraps()) ? REBIND : ""))
 				.formatted(this.transaction.jdbc().schema(), difference(stored)));
 		}
-		this.known = new Known(secret, noted, System.nanoTime());
-		return secret;
+		this.known = new Known(scheme, noted, System.nanoTime());
+		return scheme;
 	}
 
 	private String difference(Stored stored) {
 		if (this.pepper == null) {
 			return "a workhorse.keys.pepper, but this node has none";
 		}
-		return (Arrays.equals(stored.checkValue(), checkValue(stored.generated())))
+		return (Arrays.equals(stored.checkValue(), stored.scheme(null).hash(CHECKED_TEXT)))
 				? "the secret that the schema keeps, but this node has a workhorse.keys.pepper"
 				: "another workhorse.keys.pepper than this node has";
 	}
 
-	private static byte[] checkValue(byte[] secret) {
-		return KeyHasher.hash(secret, CHECKED_TEXT);
-	}
-
 	private Stored find() {
-		Stored stored = DataAccessUtils
-			.singleResult(this.transaction.query(FIND_KEY_SECRET, new MapSqlParameterSource(),
-					(row, index) -> new Stored(row.getBytes("generated"), row.getBytes("check_value"))));
+		Stored stored = DataAccessUtils.singleResult(this.transaction.query(FIND_KEY_SECRET,
+				new MapSqlParameterSource(), (row, index) -> new Stored(row.getBytes("generated"),
+						row.getBytes("check_value"), row.getBoolean("wraps"))));
 		if (stored == null) {
 			throw new KeySecretException(
 					("Schema '%1$s' has lost the secret that its keys are hashed with; restore the "
@@ -131,12 +129,11 @@ public final class KeySecret implements Supplier<byte[]> {
 	/**
 	 * The secret as this node knows it.
 	 *
-	 * @param secret the secret
+	 * @param scheme hashes with the secret
 	 * @param noted whether the schema tells other nodes that it is in use
 	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
 	 */
-	@SuppressWarnings("ArrayRecordComponent")
-	private record Known(byte[] secret, boolean noted, long since) {
+	private record Known(HashScheme scheme, boolean noted, long since) {
 
 		boolean isFresh() {
 			return System.nanoTime() - this.since < FRESH.toNanos();
@@ -149,9 +146,15 @@ public final class KeySecret implements Supplier<byte[]> {
 	 *
 	 * @param generated the secret that it keeps
 	 * @param checkValue shows which secret is in use, {@code null} if none is yet
+	 * @param wraps whether the schema began as version 0
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Stored(byte[] generated, byte @Nullable [] checkValue) {
+	private record Stored(byte[] generated, byte @Nullable [] checkValue, boolean wraps) {
+
+		HashScheme scheme(byte @Nullable [] pepper) {
+			return (this.wraps) ? HashScheme.wrapped(this.generated, pepper)
+					: HashScheme.direct(this.generated, pepper);
+		}
 
 	}
 

@@ -6,7 +6,10 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.sql.DatabaseFailure;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -19,6 +22,8 @@ public final class JobSchema {
 
 	/** The version of the schema this code works with. */
 	public static final int VERSION = 2;
+
+	private static final Logger logger = LoggerFactory.getLogger(JobSchema.class);
 
 	private static final int OLDEST_POSTGRESQL = 15;
 
@@ -66,30 +71,67 @@ public final class JobSchema {
 		if (!ClassUtils.isPresent("liquibase.integration.spring.SpringLiquibase", getClass().getClassLoader())) {
 			throw new SchemaException(
 					("Schema '%s' cannot be created or updated without Liquibase, which is not on the "
-							+ "class path; add org.liquibase:liquibase-core, or apply dev/workhorse/db/changelog.sql from the "
-							+ "workhorse-core jar yourself, with ${schema} replaced by %1$s, and set workhorse.schema.mode=validate")
-						.formatted(this.name),
+							+ "class path; add org.liquibase:liquibase-core, or apply the SQL that \"%2$s\" prints and set workhorse.schema.mode=validate")
+						.formatted(this.name, sqlCommand()),
 					null);
 		}
 		checkServer();
 		new SchemaMigrator(this.dataSource, this.name, VERSION).migrate();
+		checkVersion(version());
 	}
 
 	/**
 	 * Check the server and the schema.
 	 * @throws SchemaException if the server is no supported PostgreSQL, or the schema is
-	 * absent or older than this version of Workhorse
+	 * absent, too old or too new for this version of Workhorse
 	 */
 	public void validate() {
 		checkServer();
-		Integer found = version();
-		if (found == null || found < VERSION) {
-			throw new SchemaException(
-					("Schema '%s' is %s, but version %d is needed; set workhorse.schema.mode=migrate, "
-							+ "or apply the documented SQL of this version yourself")
-						.formatted(this.name, (found != null) ? "of version " + found : "absent", VERSION),
-					null);
+		checkVersion(version());
+	}
+
+	/**
+	 * Check a schema that the application manages itself. It may be created later, and
+	 * the database may be down.
+	 * @return whether the database answered
+	 * @throws SchemaException if the schema is too old or too new
+	 */
+	public boolean validateIfPresent() {
+		try {
+			Integer found = version(new JdbcTemplate(this.dataSource), this.name);
+			if (found != null) {
+				checkVersion(found);
+			}
+			return true;
 		}
+		catch (DataAccessException ex) {
+			DatabaseFailure.log(logger, "The version of the schema cannot be checked yet", ex);
+			return false;
+		}
+	}
+
+	private void checkVersion(@Nullable Integer found) {
+		if (found == null) {
+			throw new SchemaException(("Schema '%s' is absent, but version %d is needed; "
+					+ "set workhorse.schema.mode=migrate, or apply the SQL that \"%s\" prints")
+				.formatted(this.name, VERSION, sqlCommand()), null);
+		}
+		if (found < VERSION) {
+			String preparation = (found == 0) ? "stop all nodes of the old release, then " : "";
+			throw new SchemaException(("Schema '%s' is of version %d, but version %d is needed; "
+					+ "%sset workhorse.schema.mode=migrate, or apply the SQL that \"%s --from=%2$d\" prints")
+				.formatted(this.name, found, VERSION, preparation, sqlCommand()), null);
+		}
+		if (found > VERSION && !isTrue(new JdbcTemplate(this.dataSource),
+				"select " + this.name + ".oldest_supported_version() <= ?", VERSION)) {
+			throw new SchemaException(("Schema '%s' is of version %d, which no longer supports nodes of version %d; "
+					+ "use the release of Workhorse that upgraded it, or restore a backup from before the upgrade")
+				.formatted(this.name, found, VERSION), null);
+		}
+	}
+
+	private String sqlCommand() {
+		return "java -cp workhorse-core.jar dev.workhorse.runtime.SchemaSql --schema=" + this.name;
 	}
 
 	@Nullable Integer version() {
@@ -108,8 +150,12 @@ public final class JobSchema {
 	static @Nullable Integer version(JdbcTemplate jdbc, String name) {
 		checkOwner(jdbc, name);
 		String function = name + ".schema_version()";
-		return (isTrue(jdbc, "select to_regprocedure(?) is not null", function))
-				? jdbc.queryForObject("select " + function, Integer.class) : null;
+		if (!isTrue(jdbc, "select to_regprocedure(?) is not null", function)) {
+			return null;
+		}
+		// Version 0 also calls itself 1. It is the only one with this table.
+		return jdbc.queryForObject("select case when to_regclass(?) is null then " + function + " else 0 end",
+				Integer.class, name + ".queue_rate");
 	}
 
 	static boolean isTrue(JdbcTemplate jdbc, String query, Object... values) {

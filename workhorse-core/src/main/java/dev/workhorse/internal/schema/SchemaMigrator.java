@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.Map;
@@ -39,6 +40,8 @@ final class SchemaMigrator {
 
 	private static final Duration LOCK_POLL = Duration.ofMillis(200);
 
+	private static final String OBJECT_IN_USE = "55006";
+
 	private final DataSource dataSource;
 
 	private final String schema;
@@ -58,10 +61,22 @@ final class SchemaMigrator {
 			}
 		}
 		catch (SQLException | LiquibaseException | DataAccessException ex) {
-			throw new SchemaException(("Cannot bring schema '%s' up to date: %s; give the database user the right to "
-					+ "create it, or apply the documented SQL yourself and set workhorse.schema.mode=validate")
-				.formatted(this.schema, NestedExceptionUtils.getMostSpecificCause(ex).getMessage()), ex);
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			throw new SchemaException("Cannot bring schema '%s' up to date: %s".formatted(this.schema, explain(cause)),
+					ex);
 		}
+	}
+
+	private static String explain(Throwable cause) {
+		if (cause instanceof SQLException sql && OBJECT_IN_USE.equals(sql.getSQLState())) {
+			return "nodes of the old release still use it, and version 0 has no rolling upgrade; "
+					+ "stop all of them, then start this node again";
+		}
+		if (cause instanceof SQLTransientConnectionException) {
+			return cause.getMessage() + "; give the pool at least two connections for the upgrade";
+		}
+		return cause.getMessage() + "; give the database user the right to create and change it, "
+				+ "or apply the documented SQL yourself and set workhorse.schema.mode=validate";
 	}
 
 	// During a rolling deployment nodes of the version before still start.
@@ -82,6 +97,8 @@ final class SchemaMigrator {
 			connection.setAutoCommit(false);
 			try {
 				JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+				// An index that is built concurrently would wait for a lasting snapshot.
+				jdbc.execute("set transaction isolation level read committed");
 				if (lock(jdbc)) {
 					advance(connection, jdbc);
 					connection.commit();
@@ -113,6 +130,11 @@ final class SchemaMigrator {
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
 			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
+		}
+		else if (found == 0) {
+			logger.info("Upgrading schema '{}' from version 0 to {}, which locks its tables", this.schema,
+					this.version);
+			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 0, this.version));
 		}
 		else if (found < this.version) {
 			// this transaction has nothing to do but keep the lock

@@ -35,7 +35,7 @@ final class SchemaUpgrade {
 
 	private static final Logger logger = LoggerFactory.getLogger(SchemaUpgrade.class);
 
-	private static final String LOCK_TIMEOUT = "500ms";
+	static final String LOCK_TIMEOUT = "500ms";
 
 	private static final Duration PAUSE = Duration.ofSeconds(3);
 

@@ -15,8 +15,9 @@ final class UpgradeRules {
 	private static final String NAME = "\\$\\{schema}\\.([a-z_]+)";
 
 	/** These concern nothing that is in use. */
-	private static final Pattern HARMLESS = Pattern
-		.compile("create (table(?!.* references )|domain|function|or replace function|sequence) .*|comment on .*");
+	private static final Pattern HARMLESS = Pattern.compile(
+			"create (table(?!.* references )|domain|type|view|function|or replace function|sequence) .*|comment on .*"
+					+ "|select \\S+\\.copy_grants\\(.*");
 
 	/** These need a table for themselves, but only for a moment. */
 	private static final Pattern BRIEF = Pattern.compile("alter table " + NAME + " ("

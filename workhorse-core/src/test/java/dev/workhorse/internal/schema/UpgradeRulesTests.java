@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class UpgradeRulesTests {
 
-	/** Includes the next version, which only tests have. */
+	/** Version 1 is exempt: it needs all nodes stopped. Only tests have the last one. */
 	static IntStream rollingVersions() {
 		return IntStream.rangeClosed(2, JobSchema.VERSION + 1);
 	}
@@ -38,7 +38,7 @@ class UpgradeRulesTests {
 
 	@Test
 	void everyFileIsListed() throws IOException {
-		for (int version = 2; version <= JobSchema.VERSION; version++) {
+		for (int version = 1; version <= JobSchema.VERSION; version++) {
 			String directory = "upgrade-" + version + "/";
 			try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/workhorse/db", directory))) {
 				assertThat(SchemaScripts.upgradeFiles(version)).as(directory + "files.txt")

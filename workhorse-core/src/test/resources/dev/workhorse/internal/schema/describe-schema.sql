@@ -5,11 +5,12 @@ with relation as (
   where relnamespace = 'workhorse'::regnamespace and relname not like 'databasechangelog%'
 ),
 line as (
-  select relname as owner, 0 as part, '' as name, E'\ntable ' || relname
+  select relname as owner, 0 as part, '' as name,
+    case relkind when 'v' then E'\nview ' when 'c' then E'\ntype ' else E'\ntable ' end || relname
     || coalesce(' with (' || (select string_agg(o, ', ' order by o) from unnest(reloptions) as o) || ')', '')
     || coalesce(' -- ' || obj_description(oid, 'pg_class'), '') as text
   from relation
-  where relkind in ('r', 'p')
+  where relkind in ('r', 'p', 'v', 'c')
   union all
   select relname, 1, attname::text, '  column ' || attname || ' ' || format_type(atttypid, atttypmod)
     || case when attnotnull then ' not null' else '' end
@@ -20,7 +21,7 @@ line as (
   from relation
   join pg_attribute on attrelid = relation.oid and attnum > 0 and not attisdropped
   left join pg_attrdef on adrelid = attrelid and adnum = attnum
-  where relkind in ('r', 'p')
+  where relkind in ('r', 'p', 'v', 'c')
   union all
   select relname, 2, conname, '  constraint ' || conname || ' ' || pg_get_constraintdef(pg_constraint.oid)
   from relation
