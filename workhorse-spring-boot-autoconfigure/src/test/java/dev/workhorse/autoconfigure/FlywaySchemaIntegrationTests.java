@@ -1,10 +1,17 @@
 package dev.workhorse.autoconfigure;
 
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 
 import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaSql;
@@ -12,35 +19,98 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The application's Flyway creates the schema, as {@code docs/operating/flyway.md} says.
+ * The application's Flyway creates and upgrades the schema, as
+ * {@code docs/operating/flyway.md} says.
  */
 class FlywaySchemaIntegrationTests {
 
 	@AutoClose
 	private final TestDatabase database = TestJobStore.emptyDatabase();
 
+	@TempDir
+	private Path migrations;
+
 	@Test
-	void jobRunsInASchemaOfFlywayWithoutLiquibase(@TempDir Path migrations) throws IOException {
-		Files.writeString(migrations.resolve("V1__workhorse.sql"),
-				"create schema workhorse;\n" + SchemaSql.create("workhorse"));
-		TestJobStore.application(this.database)
+	void jobRunsInASchemaOfFlywayWithoutLiquibase() throws Exception {
+		Files.writeString(this.migrations.resolve("V1__workhorse.sql"), export());
+		application().run((context) -> {
+			assertThat(context).hasNotFailed();
+			assertThat(TestJobStore.awaitFinished(context, context.getBean(Queue.class).enqueue("greet")).state())
+				.isEqualTo(JobState.SUCCEEDED);
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1bc9a5b, 0, false, false", "1bc9a5b, 0, true, false", "b849297, 1, false, true",
+			"b849297, 1, true, false" })
+	void flywayUpgradesTheDatabaseOfARelease(String release, int version, boolean pepper, boolean split)
+			throws Exception {
+		restore(release, (pepper) ? "data-with-pepper.sql" : "data.sql");
+		if (split) {
+			export("--from=" + version, "--split=" + this.migrations.resolve("V8"));
+		}
+		else {
+			Files.writeString(this.migrations.resolve("V8__workhorse.sql"), export("--from=" + version));
+		}
+		ApplicationContextRunner application = application().withPropertyValues(
+				"spring.flyway.baseline-on-migrate=true", "spring.flyway.postgresql.transactional-lock=false");
+		if (pepper) {
+			application = application.withPropertyValues("workhorse.keys.pepper=released-pepper");
+		}
+		// A dedupe key of a live job, which does not expire however old the dump is.
+		application.withPropertyValues("workhorse.worker.enabled=false").run((context) -> {
+			UUID stored = context.getBean(JdbcTemplate.class)
+				.queryForObject("select id from answer where request = 'delayed'", UUID.class);
+			assertThat(context.getBean(Conductor.class).invoke("echo", "again", InvokeOptions.dedupeKey("delayed")))
+				.isEqualTo(stored);
+		});
+	}
+
+	private ApplicationContextRunner application() {
+		return TestJobStore.application(this.database)
 			.withConfiguration(AutoConfigurations.of(FlywayAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("liquibase"))
-			.withPropertyValues("spring.flyway.locations=filesystem:" + migrations, "workhorse.schema.mode=validate")
-			.withBean(Greeter.class)
-			.run((context) -> {
-				assertThat(context).hasNotFailed();
-				assertThat(TestJobStore.awaitFinished(context, context.getBean(Queue.class).enqueue("greet")).state())
-					.isEqualTo(JobState.SUCCEEDED);
-			});
+			.withPropertyValues("spring.flyway.locations=filesystem:" + this.migrations,
+					"workhorse.schema.mode=validate")
+			.withBean(Greeter.class);
+	}
+
+	private void restore(String release, String data) throws Exception {
+		Path dumps = Path.of("../workhorse-core/src/test/resources/released", release);
+		try (Connection connection = this.database.newConnection();
+				Statement statement = connection.createStatement()) {
+			statement.execute(Files.readString(dumps.resolve("schema.sql")));
+			statement.execute(Files.readString(dumps.resolve(data)));
+			statement.execute("drop table workhorse.databasechangelog, workhorse.databasechangeloglock");
+			statement.execute("update workhorse.worker set alive_until = least(alive_until, now())");
+		}
+	}
+
+	/**
+	 * Run the documented command, with nothing but the core on the class path.
+	 */
+	private static String export(String... options) throws Exception {
+		Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+		Path core = Path.of(SchemaSql.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+		List<String> command = new ArrayList<>(
+				List.of(java.toString(), "-cp", core.toString(), SchemaSql.class.getName()));
+		command.addAll(List.of(options));
+		Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(process.waitFor()).isZero();
+		return output;
 	}
 
 	static class Greeter {

@@ -1,10 +1,15 @@
 package dev.workhorse.internal.key;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 
 import dev.workhorse.EnqueueKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +26,23 @@ class KeyHasherTests {
 	@Test
 	void hashIsHmacSha256OverSpaceScopeAndKey() {
 		assertThat(hex(this.hasher, new EnqueueKey("billing", "order-7-é"))).isEqualTo(EXPECTED);
+	}
+
+	@ParameterizedTest
+	@CsvFileSource(resources = "/released/key-hashes.csv")
+	void hashesNeverChange(KeySpace space, boolean wraps, String pepper, String expected) {
+		byte[] generated = HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
+		byte[] secret = (pepper != null) ? pepper.getBytes(StandardCharsets.UTF_8) : null;
+		HashScheme scheme = (wraps) ? HashScheme.wrapped(generated, secret) : HashScheme.direct(generated, secret);
+		KeyDigest digest = new KeyHasher(scheme).digest(space, List.of("billing", "order-7-é"));
+		assertThat(HexFormat.of().formatHex(digest.bytes())).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void everySpaceHasFixedHashes(KeySpace space) {
+		assertThat(Path.of("src/test/resources/released/key-hashes.csv")).content(StandardCharsets.UTF_8)
+			.contains("\n" + space + ",");
 	}
 
 	@Test

@@ -23,6 +23,7 @@ create table ${schema}.region (
   constraint region_pk primary key (name)
 );
 comment on table ${schema}.region is 'Where jobs may run.';
+select ${schema}.copy_grants('region');
 
 --changeset workhorse:schema-version-3 splitStatements:false
 create or replace function ${schema}.schema_version() returns integer

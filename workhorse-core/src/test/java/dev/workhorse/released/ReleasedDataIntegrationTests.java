@@ -1,0 +1,172 @@
+package dev.workhorse.released;
+
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStep;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Continues the work in the database of each release.
+ */
+class ReleasedDataIntegrationTests {
+
+	private static final Audit AUDIT = new Audit("operator", "test");
+
+	@AutoClose
+	private TestDatabase database;
+
+	private JdbcTemplate jdbc;
+
+	private DatabaseClock clock;
+
+	private Workhorse node;
+
+	private List<UUID> storedJobs;
+
+	private List<UUID> liveJobs;
+
+	@AfterEach
+	void stop() {
+		this.node.stop(Duration.ofSeconds(10));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void everyKeyAnswersAndEveryJobFinishesWithItsSteps(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		assertJobsAreReadable();
+		assertKeysAnswer(dump);
+		finishJobs();
+		assertResults(dump);
+	}
+
+	private void upgrade(ReleasedDump dump) throws Exception {
+		this.database = dump.restore();
+		this.jdbc = new JdbcTemplate(this.database.dataSource());
+		this.storedJobs = ids("select id from workhorse.job");
+		this.liveJobs = ids("select job_id from workhorse.job_run");
+		WorkhorseBuilder builder = dump.builder(this.database.dataSource())
+			.pollInterval(Duration.ofMillis(50))
+			.lease(Duration.ofSeconds(3))
+			.workOn("default", 4)
+			.workOn("paused", 1)
+			.workOn("limited", 2)
+			.limitPerKey("limited", 1)
+			.limitRate("limited", 100, Duration.ofHours(1))
+			.workOn("ordered", 2)
+			.ordered("ordered");
+		new StoredHandlers("today", () -> {
+		}).all().forEach(builder::handler);
+		this.node = builder.build();
+		this.node.prepareSchema();
+		this.clock = DatabaseClock.install(this.database.dataSource());
+		this.clock.freezeAt(this.jdbc.queryForObject("select max(created_at) from workhorse.job", OffsetDateTime.class)
+			.toInstant());
+	}
+
+	private void assertJobsAreReadable() {
+		Jobs jobs = this.node.jobs();
+		assertThat(this.storedJobs).allSatisfy((id) -> assertThat(jobs.timeline(id)).isNotEmpty())
+			.extracting((id) -> job(id).state())
+			.contains(JobState.values());
+		assertThat(this.storedJobs).map(this::job)
+			.filteredOn((job) -> job.state() == JobState.FAILED)
+			.extracting(JobDetails::newerJob)
+			.contains(answer("superseding"));
+		assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).extracting(DeadLetter::id)
+			.contains(answer("dead"))
+			.isSubsetOf(answer("dead"), answer("redriven"));
+		assertThat(jobs.steps(answer("sleeping"))).extracting(JobStep::name).containsExactly("first", "nap");
+		assertThat(job(answer("retrying")).errors()).singleElement().asString().contains("The bank is closed");
+		assertThat(jobs.statistics(Duration.ofHours(1))).isNotNull();
+		assertThat(jobs.workers()).hasSize(1);
+		assertThat(jobs.subscriptions()).hasSize(1);
+	}
+
+	private void assertKeysAnswer(ReleasedDump dump) {
+		Map<String, UUID> answers = StoredRequests.started().sendTo(this.node);
+		answers.putAll(StoredRequests.accepted().sendTo(this.node));
+		if (dump.version() >= 1) {
+			answers.putAll(Version1Requests.accepted().sendTo(this.node));
+		}
+		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
+		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))
+			// A throttled invoke answers without an id.
+			.allSatisfy((request, id) -> assertThat(id).as(request)
+				.isEqualTo((request.startsWith("throttle-slot")) ? null : answer(request)));
+		assertThat(ids("select id from workhorse.job")).containsExactlyInAnyOrderElementsOf(this.storedJobs);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> this.node.queue().enqueue("echo", "other", EnqueueOptions.idempotencyKey("ready")));
+	}
+
+	private void finishJobs() {
+		assertThat(this.node.jobs().resume("paused")).isTrue();
+		assertThat(this.node.jobs().redrive(answer("dead"), "today", AUDIT).created()).isTrue();
+		this.node.conductor().emit("paid", Map.of("order", 7));
+		this.clock.advance(Duration.ofHours(2));
+		this.node.start();
+		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			// Skips the back-off of the attempts that died with the release.
+			ids("select job_id from workhorse.job_run where state = 'scheduled' and type = 'long'")
+				.forEach((id) -> this.node.jobs().runNow(id, AUDIT));
+			assertThat(ids("select id from workhorse.event where dispatched_at is null")).isEmpty();
+			assertThat(this.jdbc.queryForList("select * from workhorse.job_run")).isEmpty();
+		});
+	}
+
+	private void assertResults(ReleasedDump dump) {
+		for (String request : List.of("long", "limited", "sleeping", "listening", "parent", "retrying")) {
+			assertThat(job(answer(request)).result()).as(request).isEqualTo("\"release then today\"");
+		}
+		UUID cancelledParent = answer("cancelled-parent");
+		assertThat(this.liveJobs).map(this::job)
+			.filteredOn((job) -> job.newerJob() == null && !cancelledParent.equals(job.parentId()))
+			.extracting(JobDetails::state)
+			.containsOnly(JobState.SUCCEEDED);
+		assertThat(ids("select id from workhorse.job where type = 'subscriber'")).extracting((id) -> job(id).result())
+			.containsExactlyInAnyOrder("{\"order\": \"dispatched-event\"}", "{\"order\": \"pending-event\"}");
+		assertThat(job(answer("dead")).redrivenAs()).extracting((id) -> job(id).state())
+			.containsExactly(JobState.SUCCEEDED);
+		if (dump.version() >= 1) {
+			await().until(() -> !ids("select id from workhorse.job where occurrence ->> 'name' = 'hourly'").isEmpty());
+		}
+	}
+
+	private JobDetails job(UUID id) {
+		return this.node.jobs().find(id).orElseThrow();
+	}
+
+	private UUID answer(String request) {
+		return this.jdbc.queryForObject("select id from answer where request = ?", UUID.class, request);
+	}
+
+	private List<UUID> ids(String query) {
+		return this.jdbc.queryForList(query, UUID.class);
+	}
+
+}

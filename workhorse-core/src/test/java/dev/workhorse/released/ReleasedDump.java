@@ -1,0 +1,65 @@
+package dev.workhorse.released;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.TestDatabase;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.io.ClassPathResource;
+
+/**
+ * A database that a release has filled itself, written by
+ * {@code .ci/compatibility/write-dumps}.
+ */
+public enum ReleasedDump {
+
+	VERSION_0("1bc9a5b", 0, null), VERSION_0_WITH_PEPPER("1bc9a5b", 0, "released-pepper"),
+	VERSION_1("b849297", 1, null), VERSION_1_WITH_PEPPER("b849297", 1, "released-pepper");
+
+	private final String release;
+
+	private final int version;
+
+	private final @Nullable String pepper;
+
+	ReleasedDump(String release, int version, @Nullable String pepper) {
+		this.release = release;
+		this.version = version;
+		this.pepper = pepper;
+	}
+
+	public int version() {
+		return this.version;
+	}
+
+	public WorkhorseBuilder builder(DataSource dataSource) {
+		return Workhorse.builder(dataSource).pepper(this.pepper);
+	}
+
+	public TestDatabase restore() throws IOException, SQLException {
+		TestDatabase database = TestDatabase.create("empty", (dataSource) -> {
+		});
+		// A dump changes the settings of its session, so it gets its own.
+		try (Connection connection = database.newConnection(); Statement statement = connection.createStatement()) {
+			statement.execute(read("schema.sql"));
+			statement.execute(read((this.pepper != null) ? "data-with-pepper.sql" : "data.sql"));
+			// The killed node is gone, whatever the clock of this machine shows.
+			statement.execute("update workhorse.worker set alive_until = least(alive_until, now())");
+		}
+		return database;
+	}
+
+	private String read(String file) throws IOException {
+		return new ClassPathResource("released/" + this.release + "/" + file)
+			.getContentAsString(StandardCharsets.UTF_8);
+	}
+
+}
