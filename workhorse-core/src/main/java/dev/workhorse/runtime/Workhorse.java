@@ -38,7 +38,6 @@ import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.transaction.EndedTransactions;
 import dev.workhorse.internal.transaction.OwnConnections;
 import dev.workhorse.internal.wakeup.Notifications;
 import dev.workhorse.internal.wakeup.WakeUps;
@@ -76,6 +75,8 @@ public final class Workhorse {
 	private final int slots;
 
 	private final WakeUps wakeUps = new WakeUps();
+
+	private final CallerTransaction callerTransaction;
 
 	private final KeySecret keySecret;
 
@@ -116,6 +117,7 @@ public final class Workhorse {
 		PayloadCodec codec = configuration.codec;
 		WorkhorseInterceptor interceptor = configuration.interceptor;
 		CallerTransaction transaction = new CallerTransaction(dataSource, schema);
+		this.callerTransaction = transaction;
 		OwnConnections workerConnections = configuration.workerConnections(transaction.connections());
 		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
 		this.activity = new PostgresActivity(workerJdbc, transaction);
@@ -176,14 +178,22 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Tell the job store when transactions end. With it, a request made in a callback
-	 * after the commit is committed when the call returns; without it, when the last
-	 * callback has returned. The Spring Boot starter adds it to every transaction
-	 * manager.
-	 * @return the listeners, to be added to the transaction manager
+	 * Create the listener that tells Workhorse when transactions begin and end. Add it to
+	 * the transaction manager of the job database, after any other listeners. The Spring
+	 * Boot starter adds it to every transaction manager bean.
+	 * @return the listener
 	 */
 	public static TransactionExecutionListener transactionListener() {
-		return new EndedTransactions();
+		return CallerTransaction.listener();
+	}
+
+	/**
+	 * Return whether a call on this thread would join an open transaction on the job
+	 * database. Otherwise, each call commits by itself.
+	 * @return whether calls join a transaction
+	 */
+	public boolean joinsTransaction() {
+		return this.callerTransaction.isActive();
 	}
 
 	/**

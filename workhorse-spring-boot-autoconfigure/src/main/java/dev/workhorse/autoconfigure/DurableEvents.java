@@ -9,8 +9,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.PayloadType;
 import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.runtime.Workhorse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +32,16 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 
 	private final ObjectProvider<Queue> queue;
 
+	private final ObjectProvider<Workhorse> workhorse;
+
 	private final List<DurableListener> listeners = new CopyOnWriteArrayList<>();
 
 	/** The job types that a warning was logged for. */
 	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-	DurableEvents(ObjectProvider<Queue> queue) {
+	DurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse) {
 		this.queue = queue;
+		this.workhorse = workhorse;
 	}
 
 	void add(DurableListener listener) {
@@ -52,6 +57,23 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 				requests.add(new EnqueueRequest(listener.jobType(), event.getPayload(), listener.options()));
 			}
 		}
+		if (requests.size() > 1 && hasKey(event.getPayload()) && this.workhorse.getObject().joinsTransaction()) {
+			// The transaction keeps them together. A batch with keys would add a
+			// subtransaction
+			// for each event, and more than 64 of them slow down the whole server.
+			requests.forEach((request) -> enqueueExceptConflicts(List.of(request)));
+		}
+		else {
+			enqueueExceptConflicts(requests);
+		}
+	}
+
+	private static boolean hasKey(Object event) {
+		return PayloadType.of(event.getClass()).key(event) != null;
+	}
+
+	private void enqueueExceptConflicts(List<EnqueueRequest> all) {
+		List<EnqueueRequest> requests = new ArrayList<>(all);
 		while (!requests.isEmpty()) {
 			try {
 				enqueue(requests);
@@ -70,7 +92,6 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 			queue.enqueueAll(requests);
 			return;
 		}
-		// one statement, where a batch sets a savepoint, too
 		EnqueueRequest request = requests.get(0);
 		queue.enqueueWithResult(request.type(), request.payload(), request.options());
 	}

@@ -141,8 +141,8 @@ public final class WorkhorseAutoConfiguration {
 		}
 
 		@Bean
-		static DurableEvents workhorseDurableEvents(ObjectProvider<Queue> queue) {
-			return new DurableEvents(queue);
+		static DurableEvents workhorseDurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse) {
+			return new DurableEvents(queue, workhorse);
 		}
 
 		@Bean

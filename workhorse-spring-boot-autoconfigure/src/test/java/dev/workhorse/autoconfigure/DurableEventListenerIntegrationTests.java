@@ -171,6 +171,20 @@ class DurableEventListenerIntegrationTests {
 	}
 
 	@Test
+	void eventsWithSeveralListenersUseNoSubtransactions() {
+		publisher(Receipts.class, Stock.class, Shipping.class).run((context) -> {
+			transaction(context).executeWithoutResult((transaction) -> {
+				for (int i = 0; i < 65; i++) {
+					context.publishEvent(new OrderPaid("A-" + i, 17));
+					context.publishEvent(new OrderShipped("A-" + i, "by ship"));
+				}
+			});
+			assertThat(this.jdbc.queryForList("select count(*) from workhorse.job group by xmin::text", Integer.class))
+				.containsExactly(260);
+		});
+	}
+
+	@Test
 	void exceptionOfAnotherListenerKeepsNoJobFromBeingStored() {
 		publisher(Receipts.class, Refusing.class).run((context) -> {
 			transaction(context).executeWithoutResult((transaction) -> assertThatIllegalStateException()

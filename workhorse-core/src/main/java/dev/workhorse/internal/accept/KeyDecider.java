@@ -88,6 +88,10 @@ final class KeyDecider {
 	 */
 	List<Decision> decideAll(Session session, RequestBatch batch) {
 		List<JobRequest> requests = batch.distinct();
+		if (requests.stream().allMatch((request) -> request.key() == null)) {
+			// one insert that nothing can refuse needs no savepoint
+			return decide(session, requests, this.statements.acceptAll(session, requests));
+		}
 		return session.allOrNothing(() -> {
 			for (int round = 0; round < Rounds.MOST; round++) {
 				boolean held = round == 0 && areLikelyHeld(requests);

@@ -75,10 +75,10 @@ public final class DurableExecution {
 	}
 
 	/**
-	 * Whether what is written now can still be rolled back.
+	 * Run an action if the step that was just written is rolled back.
 	 */
-	boolean isInTransaction() {
-		return this.transaction.isActive();
+	void afterRollback(Runnable action) {
+		this.transaction.afterRollback(action);
 	}
 
 	List<Step> findSteps(UUID jobId) {

@@ -8,9 +8,6 @@ import java.util.Set;
 import dev.workhorse.handler.StepMismatchException;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-
 /**
  * The stored steps of a job, and which of them this attempt has reached. Read once, at
  * the first step of the attempt.
@@ -99,23 +96,7 @@ final class StepRecord {
 		this.steps.put(step.name(), step);
 		this.reached.add(step.name());
 		this.last = Math.max(this.last, step.seq());
-		if (this.durable.isInTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-				@Override
-				public void savepointRollback(Object savepoint) {
-					forget();
-				}
-
-				@Override
-				public void afterCompletion(int status) {
-					if (status != STATUS_COMMITTED) {
-						forget();
-					}
-				}
-
-			});
-		}
+		this.durable.afterRollback(this::forget);
 	}
 
 }

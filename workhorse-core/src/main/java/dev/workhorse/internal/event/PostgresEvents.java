@@ -119,7 +119,7 @@ public final class PostgresEvents {
 		EmitCall call = new EmitCall(event);
 		return this.interceptor.aroundEmit(call, () -> {
 			values.addValue("trace_context", TraceContext.write(call.traceContext()), Types.VARCHAR);
-			EmitDecided decided = this.transaction.write("emit", (session) -> {
+			EmitDecided decided = this.transaction.execute((session) -> {
 				condition.accept(session);
 				return decide(session, event, values, digests, () -> "Key " + key);
 			});

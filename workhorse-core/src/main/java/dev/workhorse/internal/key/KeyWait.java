@@ -1,9 +1,7 @@
 package dev.workhorse.internal.key;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueKeyBusyException;
@@ -11,7 +9,6 @@ import dev.workhorse.internal.transaction.Session;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Bounds the wait for another transaction to decide about a key. In the caller's
@@ -26,8 +23,6 @@ public final class KeyWait {
 
 	/** Enough to be given a lock that nobody holds. */
 	private static final Duration AT_ONCE = Duration.ofMillis(100);
-
-	private static final String LOCK_NOT_AVAILABLE = "55P03";
 
 	private final @Nullable Duration limit;
 
@@ -54,9 +49,9 @@ public final class KeyWait {
 		if (keys.isEmpty()) {
 			return statement.get();
 		}
-		boolean endless = session.isHeldBySuspended(keys);
 		Duration limit = (this.limit == null && session.isOwn()) ? DEFAULT_LIMIT : this.limit;
-		Duration most = (endless) ? AT_ONCE : limit;
+		Duration ownThreadLimit = ownThreadLimit(session, keys, limit);
+		Duration most = (ownThreadLimit != null) ? ownThreadLimit : limit;
 		session.hold(keys);
 		if (most == null) {
 			return statement.get();
@@ -66,29 +61,27 @@ public final class KeyWait {
 				session.limitWaits(most);
 				return statement.get();
 			}
-			Supplier<T> limited = () -> withLockTimeout(session.jdbc().template(), most, statement);
-			return (session.isUndoable()) ? limited.get() : session.allOrNothing(limited);
+			return session.withLockTimeout(most, statement);
 		}
 		catch (DataAccessException ex) {
-			if (ex.getRootCause() instanceof SQLException cause && LOCK_NOT_AVAILABLE.equals(cause.getSQLState())) {
-				throw (endless) ? EnqueueKeyBusyException.suspended(shown.get())
+			if (Session.isLockTimeout(ex)) {
+				throw (ownThreadLimit != null) ? EnqueueKeyBusyException.suspended(shown.get())
 						: new EnqueueKeyBusyException(shown.get(), most);
 			}
 			throw ex;
 		}
 	}
 
-	private static <T> T withLockTimeout(JdbcTemplate jdbc, Duration most, Supplier<T> statement) {
-		String before = Objects
-			.requireNonNull(jdbc.queryForObject("select current_setting('lock_timeout')", String.class));
-		setLockTimeout(jdbc, most.toMillis() + "ms");
-		T answer = statement.get();
-		setLockTimeout(jdbc, before);
-		return answer;
-	}
-
-	private static void setLockTimeout(JdbcTemplate jdbc, String value) {
-		jdbc.queryForObject("select set_config('lock_timeout', ?, true)", String.class, value);
+	/**
+	 * The limit that applies instead if the thread may be waiting for itself.
+	 */
+	private static @Nullable Duration ownThreadLimit(Session session, Collection<KeyDigest> keys,
+			@Nullable Duration limit) {
+		if (session.isHeldBySuspended(keys)) {
+			return AT_ONCE;
+		}
+		boolean longer = limit == null || limit.compareTo(Session.MAX_WAIT_WHILE_SUSPENDED) > 0;
+		return (longer && session.isAnyRowHeldBySuspended()) ? Session.MAX_WAIT_WHILE_SUSPENDED : null;
 	}
 
 }

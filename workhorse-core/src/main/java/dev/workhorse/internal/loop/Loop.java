@@ -68,7 +68,7 @@ public abstract class Loop {
 	protected final synchronized void start(Duration delay) {
 		this.running = true;
 		this.abandoned = false;
-		this.next = System.nanoTime() + delay.toNanos();
+		this.next = after(delay);
 		this.thread = new Thread(this::run, "workhorse-" + this.name);
 		this.thread.setDaemon(isDaemon());
 		this.thread.start();
@@ -90,11 +90,16 @@ public abstract class Loop {
 	 * Begin the next round after a delay at the latest.
 	 */
 	public final synchronized void wake(Duration delay) {
-		long time = System.nanoTime() + delay.toNanos();
+		long time = after(delay);
 		if (time - this.next < 0) {
 			this.next = time;
 			notifyAll();
 		}
+	}
+
+	private static long after(Duration delay) {
+		// unlike toNanos(), convert() does not overflow after 292 years
+		return System.nanoTime() + Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(delay), NEVER));
 	}
 
 	public final boolean isRunning() {

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcUtils;
@@ -72,30 +73,13 @@ public final class OwnConnections extends DelegatingDataSource {
 	}
 
 	/**
-	 * Use a connection that the thread holds since a transaction that has ended. What has
-	 * been written on it after that end is committed, as it would be with auto-commit.
-	 * @param connection the connection, which stays open when the answer is closed
-	 * @return the connection with settings of the library's own
+	 * Use an idle connection that the thread still holds. Closing the result restores its
+	 * settings and leaves it open.
 	 */
-	Connection borrow(Connection connection) throws SQLException {
-		Integer exposed = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
-		boolean autoCommit = connection.getAutoCommit();
-		if (!autoCommit) {
-			commitOrForget(connection);
-		}
-		Settings settings = new Settings(autoCommit, connection.isReadOnly(),
-				(exposed != null) ? exposed : isolation(connection));
+	Connection borrow(Connection connection, boolean defaultIsolation) throws SQLException {
+		Settings settings = new Settings(connection.getAutoCommit(), connection.isReadOnly(),
+				(defaultIsolation) ? isolation(connection) : connection.getTransactionIsolation());
 		return prepare(connection, settings, false);
-	}
-
-	private static void commitOrForget(Connection connection) throws SQLException {
-		try {
-			connection.commit();
-		}
-		catch (SQLException ex) {
-			logger.debug("What was written after the end of a transaction had failed", ex);
-			connection.rollback();
-		}
 	}
 
 	/**
@@ -110,6 +94,10 @@ public final class OwnConnections extends DelegatingDataSource {
 				TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
 			}
 			Connection connection = target().getConnection();
+			if (readOnly) {
+				// a lazy proxy must choose its target before the flag is restored
+				DataSourceUtils.getTargetConnection(connection);
+			}
 			this.taken.incrementAndGet();
 			return connection;
 		}
@@ -147,7 +135,6 @@ public final class OwnConnections extends DelegatingDataSource {
 
 	/**
 	 * Whether somebody waits for a connection at this moment.
-	 * @return whether anybody does
 	 */
 	public boolean isWaitedFor() {
 		return this.waiting.get() > 0;
@@ -155,7 +142,6 @@ public final class OwnConnections extends DelegatingDataSource {
 
 	/**
 	 * How many connections have been taken so far.
-	 * @return the number
 	 */
 	public long taken() {
 		return this.taken.get();

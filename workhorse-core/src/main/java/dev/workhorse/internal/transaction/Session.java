@@ -4,10 +4,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * One connection for the length of one request: the caller's, whose transaction is
@@ -23,51 +25,41 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 public final class Session {
 
+	/**
+	 * The longest wait for a lock that a suspended transaction of this thread may hold.
+	 * Short transactions of other threads end sooner.
+	 */
+	public static final Duration MAX_WAIT_WHILE_SUSPENDED = Duration.ofSeconds(2);
+
 	private static final Logger logger = LoggerFactory.getLogger(Session.class);
 
-	private static final String SAVEPOINT = "workhorse_request";
+	/** Stands for the locks of a call that cannot name them beforehand. */
+	private static final List<Object> ANY_ROW = List.of(new Object());
+
+	private static final String LOCK_NOT_AVAILABLE = "55P03";
 
 	private final Connection connection;
 
 	private final SchemaJdbc jdbc;
 
-	private final @Nullable JoinedTransactions joined;
+	private final @Nullable Transaction joined;
 
 	private @Nullable String mostWait;
 
 	private boolean undoable;
 
-	/**
-	 * On a connection of our own, with auto-commit, which stays open until its owner
-	 * closes it.
-	 */
-	Session(Connection connection, String schema) {
-		this(connection, new SchemaJdbc(new SingleConnectionDataSource(connection, false), schema), null);
-	}
-
-	/**
-	 * On the connection of the caller's transaction.
-	 * @param connection the bound connection
-	 * @param jdbc finds it
-	 * @param joined remembers what concerns the transaction
-	 */
-	Session(Connection connection, SchemaJdbc jdbc, @Nullable JoinedTransactions joined) {
+	Session(Connection connection, SchemaJdbc jdbc, @Nullable Transaction joined) {
 		this.connection = connection;
 		this.jdbc = jdbc;
 		this.joined = joined;
 	}
 
-	/**
-	 * Runs statements on this connection.
-	 * @return the schema on it
-	 */
 	public SchemaJdbc jdbc() {
 		return this.jdbc;
 	}
 
 	/**
 	 * Whether the request has a transaction of its own.
-	 * @return whether it joined none
 	 */
 	public boolean isOwn() {
 		return this.joined == null;
@@ -76,7 +68,6 @@ public final class Session {
 	/**
 	 * Bound the waits for locks in a transaction of the request's own. The statements do
 	 * it themselves, which saves a round trip.
-	 * @param limit the longest wait
 	 */
 	public void limitWaits(Duration limit) {
 		this.mostWait = limit.toMillis() + "ms";
@@ -93,27 +84,78 @@ public final class Session {
 	/**
 	 * Note that nobody else may be able to decide keys until the caller's transaction
 	 * ends.
-	 * @param keys the keys
 	 */
 	public void hold(Collection<?> keys) {
 		if (this.joined != null) {
-			this.joined.hold(keys);
+			this.joined.locks.addAll(keys);
 		}
 	}
 
 	/**
 	 * Whether a transaction may hold one of these keys that this thread has suspended.
-	 * @param keys the keys
-	 * @return whether a wait for them might never end
 	 */
 	public boolean isHeldBySuspended(Collection<?> keys) {
-		return JoinedTransactions.isHeldBySuspended(keys);
+		return suspended().anyMatch((transaction) -> !Collections.disjoint(transaction.locks, keys));
+	}
+
+	/**
+	 * Whether a suspended transaction of this thread has locks that it could not name.
+	 */
+	public boolean isAnyRowHeldBySuspended() {
+		return isHeldBySuspended(ANY_ROW);
+	}
+
+	private Stream<Transaction> suspended() {
+		return Transaction.ofThread().stream().filter((transaction) -> !transaction.equals(this.joined));
+	}
+
+	/**
+	 * Run work whose locks are not known beforehand. PostgreSQL cannot detect that a
+	 * thread waits for its own suspended transaction, so the wait is limited if that is
+	 * possible.
+	 */
+	<T> T lockingAnyRow(String operation, Supplier<T> work) {
+		hold(ANY_ROW);
+		if (suspended().allMatch((transaction) -> transaction.locks.isEmpty())) {
+			return work.get();
+		}
+		try {
+			return withLockTimeout(MAX_WAIT_WHILE_SUSPENDED, work);
+		}
+		catch (DataAccessException ex) {
+			if (isLockTimeout(ex)) {
+				throw new IllegalStateException(("Cannot %s: a row is still locked after %d s, most likely by a "
+						+ "transaction that this thread has suspended; make the call in that transaction, or after it ends")
+					.formatted(operation, MAX_WAIT_WHILE_SUSPENDED.toSeconds()), ex);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Limit each wait for a lock. The caller's transaction stays usable after a timeout.
+	 */
+	public <T> T withLockTimeout(Duration limit, Supplier<T> work) {
+		// Within a savepoint, set no second one: once that is released, others would wait
+		// for the whole transaction, even after a rollback to the first.
+		if (!this.undoable) {
+			return allOrNothing(() -> withLockTimeout(limit, work));
+		}
+		JdbcTemplate template = this.jdbc.template();
+		String before = template.queryForObject("select current_setting('lock_timeout')", String.class);
+		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, limit.toMillis() + "ms");
+		T answer = work.get();
+		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, before);
+		return answer;
+	}
+
+	public static boolean isLockTimeout(DataAccessException ex) {
+		return ex.getRootCause() instanceof SQLException cause && LOCK_NOT_AVAILABLE.equals(cause.getSQLState());
 	}
 
 	/**
 	 * Prepare for the lock on a job's run, which the request takes next and the caller's
 	 * transaction keeps until it ends.
-	 * @param jobId the job
 	 * @throws IllegalStateException if this thread has suspended a transaction that has
 	 * the lock, since the wait for it would never end
 	 */
@@ -126,6 +168,7 @@ public final class Session {
 						.formatted(jobId));
 		}
 		hold(run);
+		hold(ANY_ROW);
 	}
 
 	/**
@@ -146,22 +189,23 @@ public final class Session {
 	/**
 	 * Do something whole or not at all: when it fails, nothing of it remains, and what
 	 * came before in the caller's transaction stays.
-	 * @param <T> the type of the answer
-	 * @param work what to do
-	 * @return its answer
 	 */
 	public <T> T allOrNothing(Supplier<T> work) {
 		begin();
-		this.jdbc.template().execute("savepoint " + SAVEPOINT);
+		this.jdbc.template().execute("savepoint workhorse_request");
+		boolean nested = this.undoable;
 		this.undoable = true;
 		try {
 			T answer = work.get();
-			this.jdbc.template().execute("release savepoint " + SAVEPOINT);
+			this.jdbc.template().execute("release savepoint workhorse_request");
 			return answer;
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			try {
-				undo();
+				// a savepoint outlives a rollback to it, and later ones would pile up on
+				// it
+				this.jdbc.template()
+					.execute("rollback to savepoint workhorse_request; release savepoint workhorse_request");
 			}
 			catch (DataAccessException rollback) {
 				ex.addSuppressed(rollback);
@@ -169,25 +213,15 @@ public final class Session {
 			throw ex;
 		}
 		finally {
-			this.undoable = false;
+			this.undoable = nested;
 		}
-	}
-
-	/**
-	 * Whether what is done now is undone if it fails, so that it needs no savepoint of
-	 * its own. With one that is released, those who wait for its locks would wait for the
-	 * whole transaction, even after a rollback to the savepoint around it.
-	 * @return whether there is a savepoint to go back to
-	 */
-	public boolean isUndoable() {
-		return this.undoable;
 	}
 
 	/**
 	 * Take back what {@link #allOrNothing} has done so far, with the locks that it took.
 	 */
 	public void undo() {
-		this.jdbc.template().execute("rollback to savepoint " + SAVEPOINT);
+		this.jdbc.template().execute("rollback to savepoint workhorse_request");
 	}
 
 	/**

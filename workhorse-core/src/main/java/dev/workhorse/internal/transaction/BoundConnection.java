@@ -1,0 +1,77 @@
+package dev.workhorse.internal.transaction;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+
+/**
+ * The connection that a transaction manager has bound to the thread. It identifies the
+ * transaction, whichever other managers are active.
+ *
+ * @param holder the bound resource, compared by identity
+ */
+record BoundConnection(ConnectionHolder holder) {
+
+	<T> T use(ConnectionCallback<T> action) {
+		this.holder.requested();
+		try {
+			return action.doInConnection(this.holder.getConnection());
+		}
+		catch (SQLException ex) {
+			throw new DataAccessResourceFailureException("Could not use the connection of the transaction", ex);
+		}
+		finally {
+			this.holder.released();
+		}
+	}
+
+	/**
+	 * Whether the server's last answer reported this state. Takes no round trip.
+	 */
+	boolean is(TransactionState state) {
+		try {
+			return use((connection) -> connection.unwrap(BaseConnection.class).getTransactionState() == state);
+		}
+		catch (RuntimeException ex) {
+			// a closed connection, or a wrapper that hides the driver, proves nothing
+			return false;
+		}
+	}
+
+	/**
+	 * Whether the connection has written or locked rows since its last commit.
+	 */
+	boolean hasWrites() {
+		return is(TransactionState.OPEN) && use((connection) -> {
+			try (Statement statement = connection.createStatement();
+					ResultSet row = statement.executeQuery("select pg_current_xact_id_if_assigned() is not null")) {
+				return row.next() && row.getBoolean(1);
+			}
+		});
+	}
+
+	/**
+	 * Commit what callbacks have written after the transaction ended, as auto-commit
+	 * would. This is the only place where Workhorse commits a caller's connection.
+	 */
+	void commitAfterEnd() {
+		boolean failed = is(TransactionState.FAILED);
+		use((connection) -> {
+			if (failed) {
+				connection.rollback();
+			}
+			else if (!connection.getAutoCommit()) {
+				connection.commit();
+			}
+			return connection;
+		});
+	}
+
+}

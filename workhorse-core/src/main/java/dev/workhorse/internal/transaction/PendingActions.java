@@ -1,0 +1,71 @@
+package dev.workhorse.internal.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The actions that wait for the outcome of a transaction, such as wake-ups and counts.
+ */
+final class PendingActions {
+
+	private static final Logger logger = LoggerFactory.getLogger(PendingActions.class);
+
+	private final List<Action> actions = new ArrayList<>();
+
+	/** The number of actions at each savepoint that was set after the first action. */
+	private final Map<Object, Integer> savepoints = new WeakHashMap<>();
+
+	void afterCommit(Runnable action) {
+		this.actions.add(new Action(true, action));
+	}
+
+	void afterRollback(Runnable action) {
+		this.actions.add(new Action(false, action));
+	}
+
+	boolean isEmpty() {
+		return this.actions.isEmpty();
+	}
+
+	void savepoint(Object savepoint) {
+		if (!isEmpty()) {
+			this.savepoints.put(savepoint, this.actions.size());
+		}
+	}
+
+	void rollBackTo(Object savepoint) {
+		complete(Math.min(this.savepoints.getOrDefault(savepoint, 0), this.actions.size()), false);
+	}
+
+	void complete(boolean committed) {
+		complete(0, committed);
+	}
+
+	private void complete(int from, boolean committed) {
+		List<Action> tail = this.actions.subList(from, this.actions.size());
+		List<Action> due = tail.stream().filter((action) -> action.onCommit() == committed).toList();
+		tail.clear();
+		due.forEach((action) -> run(action.work()));
+	}
+
+	/**
+	 * Run an action. It never throws, because the caller would assume a failed commit.
+	 */
+	static void run(Runnable action) {
+		try {
+			action.run();
+		}
+		catch (RuntimeException | Error ex) {
+			logger.warn("An action failed after its transaction had ended", ex);
+		}
+	}
+
+	private record Action(boolean onCommit, Runnable work) {
+	}
+
+}

@@ -1,0 +1,154 @@
+package dev.workhorse.internal.transaction;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.postgresql.core.TransactionState;
+
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * A transaction whose manager reports its begin and end to the {@link Listener}.
+ */
+final class ReportedTransaction extends Transaction {
+
+	private final TransactionExecution execution;
+
+	private final boolean defaultIsolation;
+
+	private boolean endedCleanly;
+
+	private boolean nestedRollback;
+
+	private ReportedTransaction(BoundConnection connection, DefaultTransactionStatus status) {
+		super(connection);
+		this.execution = status;
+		this.defaultIsolation = status.isNewSynchronization()
+				&& TransactionSynchronizationManager.getCurrentTransactionIsolationLevel() == null;
+	}
+
+	@Override
+	boolean isReadOnly() {
+		return this.execution.isReadOnly();
+	}
+
+	@Override
+	boolean hasDefaultIsolation() {
+		return this.defaultIsolation;
+	}
+
+	@Override
+	boolean isConnectionFree() {
+		return this.endedCleanly || this.connection.is(TransactionState.IDLE);
+	}
+
+	@Override
+	boolean isGone() {
+		return this.execution.isCompleted();
+	}
+
+	@Override
+	public void savepointRollback(Object savepoint) {
+		// Spring does not say here whose savepoint it is, but the listener knows
+		if (!this.nestedRollback) {
+			super.savepointRollback(savepoint);
+		}
+	}
+
+	@Override
+	public void afterCommit() {
+		afterCompletion(STATUS_COMMITTED);
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		this.endedCleanly = status != STATUS_UNKNOWN;
+		end(status == STATUS_COMMITTED);
+	}
+
+	private void finish(int status) {
+		// without synchronization, an earlier listener may have made a call after the end
+		if (isOpen() && status != STATUS_UNKNOWN && !(this.actions.isEmpty() && this.locks.isEmpty())) {
+			PendingActions.run(this.connection::commitAfterEnd);
+		}
+		afterCompletion(status);
+		ofThread().remove(this);
+	}
+
+	/**
+	 * Follows the transactions of a JDBC or JPA transaction manager.
+	 */
+	static final class Listener implements TransactionExecutionListener {
+
+		@Override
+		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+			if (failure == null && execution instanceof DefaultTransactionStatus status
+					&& status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+					&& jdbc.hasConnectionHolder()) {
+				begin(new BoundConnection(jdbc.getConnectionHolder()), status);
+			}
+		}
+
+		private void begin(BoundConnection connection, DefaultTransactionStatus status) {
+			if (status.hasSavepoint()) {
+				Transaction outer = on(connection);
+				if (outer != null) {
+					outer.actions.savepoint(status);
+				}
+			}
+			else if (find(status).isEmpty()) {
+				Transaction transaction = new ReportedTransaction(connection, status);
+				ofThread().push(transaction);
+				if (status.isNewSynchronization()) {
+					TransactionSynchronizationManager.registerSynchronization(transaction);
+				}
+			}
+		}
+
+		@Override
+		public void beforeCommit(TransactionExecution execution) {
+			find(execution).ifPresent(Transaction::beforeCompletion);
+		}
+
+		@Override
+		public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
+			find(execution).ifPresent((ended) -> ended.finish((failure != null) ? STATUS_UNKNOWN : STATUS_COMMITTED));
+		}
+
+		@Override
+		public void beforeRollback(TransactionExecution execution) {
+			if (execution instanceof DefaultTransactionStatus status && status.hasSavepoint()
+					&& status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc
+					&& jdbc.hasConnectionHolder()) {
+				all().forEach((transaction) -> transaction.nestedRollback = true);
+				Transaction outer = on(new BoundConnection(jdbc.getConnectionHolder()));
+				if (outer != null) {
+					outer.actions.rollBackTo(status);
+				}
+			}
+		}
+
+		@Override
+		public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
+			all().forEach((transaction) -> transaction.nestedRollback = false);
+			find(execution).ifPresent((ended) -> ended.finish((failure != null) ? STATUS_UNKNOWN : STATUS_ROLLED_BACK));
+		}
+
+		private Optional<ReportedTransaction> find(TransactionExecution execution) {
+			return all().filter((transaction) -> transaction.execution == execution).findFirst();
+		}
+
+		private Stream<ReportedTransaction> all() {
+			return ofThread().stream()
+				.filter(ReportedTransaction.class::isInstance)
+				.map(ReportedTransaction.class::cast);
+		}
+
+	}
+
+}
