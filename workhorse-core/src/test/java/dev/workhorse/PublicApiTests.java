@@ -9,7 +9,7 @@ class PublicApiTests {
 
 	@Test
 	void applicationsFindWhatWasReleased() throws IOException {
-		PublicApi.assertKeepsWhatWasReleased();
+		PublicApi.assertKeepsWhatWasReleased("api-core");
 	}
 
 }

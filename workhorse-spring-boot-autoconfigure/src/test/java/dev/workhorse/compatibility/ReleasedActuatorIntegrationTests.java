@@ -1,0 +1,206 @@
+package dev.workhorse.compatibility;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import javax.management.MBeanOperationInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.ReleasedLists;
+import dev.workhorse.testsupport.TestDatabase;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.search.Search;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.AbstractDiscoveredOperation;
+import org.springframework.boot.actuate.endpoint.invoke.OperationParameter;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
+import org.springframework.boot.actuate.endpoint.web.WebOperationRequestPredicate;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Compares the meters, routes and responses of a running application with those of each
+ * release.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReleasedActuatorIntegrationTests {
+
+	private static final String ENDPOINT = "/actuator/workhorse";
+
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.emptyDatabase();
+
+	private static ConfigurableApplicationContext context;
+
+	private static Map<String, UUID> jobs;
+
+	@BeforeAll
+	static void start() {
+		context = new SpringApplicationBuilder(ProbedApplication.class).properties(TestJobStore.properties(database))
+			.properties("server.port=0", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
+					"spring.main.banner-mode=off", "workhorse.metrics.interval=1s", "spring.jmx.enabled=true",
+					"management.endpoints.jmx.domain=released", "management.endpoints.jmx.exposure.include=workhorse",
+					"management.endpoints.web.exposure.include=workhorse,health",
+					"management.endpoint.health.show-details=always",
+					"management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.show-values=always")
+			.run();
+		jobs = context.getBean(ProbedApplication.class).createJobs();
+		MeterRegistry registry = context.getBean(MeterRegistry.class);
+		// once a second refresh shows, the first one has registered all its gauges
+		for (String queue : List.of("first", "second")) {
+			context.getBean(Queue.class).enqueue("unhandled", 1, EnqueueOptions.defaults().queue(queue));
+			await("gauges").atMost(ProbedApplication.PATIENCE)
+				.until(() -> Search.in(registry).tag("queue", queue).gauge() != null);
+		}
+	}
+
+	@AfterAll
+	static void stop() {
+		context.getBean(ProbedApplication.class).stopWorker();
+		context.close();
+	}
+
+	@Test
+	@Order(1) // before actions change the jobs
+	void metersKeepTheirNamesKindsAndTags() throws IOException {
+		context.getBeansOfType(WorkhorseListener.class).values().forEach((listener) -> {
+			listener.onLeaseLost(UUID.randomUUID(), "default", "good");
+			listener.onTimeout(UUID.randomUUID(), "default", "good");
+			listener.onLateReturn(UUID.randomUUID(), "default", "good", Duration.ofSeconds(1));
+			listener.onMaintenance(1, 1);
+		});
+		MeterRegistry registry = context.getBean(MeterRegistry.class);
+		Set<String> lines = new TreeSet<>();
+		Search.in(registry)
+			.name((name) -> name.startsWith("workhorse."))
+			.meters()
+			.forEach((meter) -> lines.addAll(describeMeter(meter.getId())));
+		ReleasedLists.assertKept("meters", lines);
+	}
+
+	private static List<String> describeMeter(Meter.Id meter) {
+		List<String> lines = new ArrayList<>();
+		lines.add("%s: %s, unit %s".formatted(meter.getName(), meter.getType(), meter.getBaseUnit()));
+		for (Tag tag : meter.getTags()) {
+			boolean label = Set.of("mode", "outcome", "state").contains(tag.getKey());
+			lines.add(meter.getName() + ": tag " + tag.getKey() + ((label) ? "=" + tag.getValue() : ""));
+		}
+		return lines;
+	}
+
+	@Test
+	void routesAndJmxOperationsKeepTheirParameters() throws Exception {
+		Set<String> lines = new TreeSet<>();
+		context.getBean(WebEndpointsSupplier.class)
+			.getEndpoints()
+			.stream()
+			.filter((endpoint) -> endpoint.getEndpointId().equals(EndpointId.of("workhorse")))
+			.flatMap((endpoint) -> endpoint.getOperations().stream())
+			.forEach((operation) -> lines.addAll(describeRoute(operation)));
+		ObjectName name = new ObjectName("released:type=Endpoint,name=Workhorse");
+		for (MBeanOperationInfo operation : context.getBean(MBeanServer.class).getMBeanInfo(name).getOperations()) {
+			lines.add("JMX " + operation.getName()
+					+ Arrays.stream(operation.getSignature())
+						.map((parameter) -> ClassUtils.getShortName(parameter.getType()) + " " + parameter.getName())
+						.toList());
+		}
+		ReleasedLists.assertKept("routes", lines);
+	}
+
+	private static List<String> describeRoute(WebOperation operation) {
+		WebOperationRequestPredicate request = operation.getRequestPredicate();
+		String route = request.getHttpMethod() + " " + request.getPath();
+		List<String> lines = new ArrayList<>();
+		request.getProduces().forEach((type) -> lines.add(route + ": produces " + type));
+		for (OperationParameter parameter : ((AbstractDiscoveredOperation) operation).getOperationMethod()
+			.getParameters()) {
+			if (parameter.getType() != SecurityContext.class) {
+				lines.add(route + ": takes " + parameter.getName());
+			}
+			if (!parameter.isMandatory()) {
+				lines.add(route + ": works without " + parameter.getName());
+			}
+		}
+		return lines;
+	}
+
+	@Test
+	void responsesKeepTheirMembers() throws IOException {
+		Responses responses = new Responses(
+				"http://localhost:" + context.getEnvironment().getProperty("local.server.port"), jobs);
+		String redriven = responses.act(ENDPOINT + "/dead-letters/{failed}", "redrive").path("jobId").asString();
+		context.getBean(ProbedApplication.class).add("redriven", JobState.FAILED, UUID.fromString(redriven));
+		responses.act(ENDPOINT + "/queues/idle", "pause");
+		read(responses);
+		// a node that stops stores its activity
+		context.getBean(ProbedApplication.class).stopWorker();
+		responses.get(ENDPOINT + "/activity");
+		act(responses);
+		misuseIdempotencyKey(responses);
+		ReleasedLists.assertKept("responses", responses.lines());
+	}
+
+	private static void read(Responses responses) {
+		await("health details").atMost(ProbedApplication.PATIENCE)
+			.until(() -> !responses.get("/actuator/health/workhorse").at("/details/unhandledTypes").isEmpty());
+		responses.get(ENDPOINT);
+		for (String path : List.of("jobs", "jobs?type=bad&size=1", "dead-letters", "dead-letters/{failed}",
+				"dead-letter-groups", "keys", "keys/default", "queues", "queues/idle", "nodes", "recurring-jobs",
+				"recurring-jobs/daily")) {
+			responses.get(ENDPOINT + "/" + path);
+		}
+		jobs.keySet().forEach((name) -> responses.get(ENDPOINT + "/jobs/{" + name + "}"));
+	}
+
+	private static void act(Responses responses) {
+		responses.act(ENDPOINT + "/dead-letters", "redrive", Map.of("dryRun", true));
+		responses.act(ENDPOINT + "/dead-letters", "redrive");
+		responses.act(ENDPOINT + "/jobs/{succeeded}", "release-key");
+		String digest = responses.get(ENDPOINT + "/keys/default").at("/items/0/digest").asString();
+		responses.act(ENDPOINT + "/keys/default", "release-key", Map.of("digest", digest));
+		List.of("run-now", "cancel", "redrive")
+			.forEach((action) -> responses.act(ENDPOINT + "/jobs/{scheduled}", action));
+		responses.get(ENDPOINT + "/jobs/{scheduled}");
+		List.of("resume", "purge").forEach((action) -> responses.act(ENDPOINT + "/queues/idle", action));
+		List.of("pause", "resume", "run-now", "remove")
+			.forEach((action) -> responses.act(ENDPOINT + "/recurring-jobs/daily", action));
+	}
+
+	private static void misuseIdempotencyKey(Responses responses) {
+		String header = "Idempotency-Key";
+		responses.send(header + " missing", responses.post("/orders").body("1"));
+		responses.send(header + " malformed", responses.post("/orders").header(header, "\"open").body("1"));
+		responses.send(header + " new", responses.post("/orders").header(header, "\"key\"").body("1"));
+		responses.send(header + " reused", responses.post("/orders").header(header, "\"key\"").body("2"));
+	}
+
+}
