@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param previous the planned time of the occurrence before, {@code null} for the first
  * one; one that gave way to this one or was skipped does not count
  * @param isLate whether it makes up for a time when no node was there to run it: it had
- * been due for more than a minute when its job was made
+ * been due for more than a minute when its job was made, or no live node could run it
  */
 public record Occurrence(String name, Instant planned, @Nullable Instant previous, boolean isLate) {
 

@@ -20,6 +20,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
@@ -230,8 +231,9 @@ class WorkhorseAutoConfigurationIntegrationTests {
 				}
 				ids.forEach((id) -> TestJobStore.awaitFinished(context, id));
 				assertThat(context.getBean(Bills.class).most).hasValue(1);
-				assertThat(new JdbcTemplate(database.dataSource())
-					.queryForObject("select count(*) from workhorse.start_rate where queue = 'bills'", Integer.class))
+				assertThat(new JdbcTemplate(database.dataSource()).queryForObject(
+						"select count(distinct concurrency_key) from workhorse.start_log where queue = 'bills'",
+						Integer.class))
 					.as("one row for the queue, one for the key")
 					.isEqualTo(2);
 			});

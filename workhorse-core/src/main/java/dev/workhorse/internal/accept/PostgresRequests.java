@@ -3,7 +3,7 @@ package dev.workhorse.internal.accept;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +19,7 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
@@ -83,18 +84,14 @@ final class PostgresRequests {
 	List<Answer> acceptAll(Session session, List<JobRequest> requests) {
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session).addValue("wait_ms",
 				(requests.size() == 1) ? SINGLE_WAIT_MILLIS : BATCH_WAIT_MILLIS);
+		List<Accepted> accepted = session.jdbc().query(ACCEPT_JOBS, values, Accepted::read);
 		Map<UUID, Answer> answers = new HashMap<>();
-		List<UUID> waited = new ArrayList<>();
-		session.jdbc().query(ACCEPT_JOBS, values, (row, index) -> {
-			UUID job = row.getObject("id", UUID.class);
-			if (row.getBoolean("waited")) {
-				waited.add(job);
-			}
-			return answers.put(job, Answer.of(new Decision(RequestOutcome.ACCEPTED, job, dueMillis(row))));
-		});
+		accepted.forEach((job) -> answers.put(job.id(),
+				Answer.of(new Decision(RequestOutcome.ACCEPTED, job.id(), job.dueMillis()))));
+		List<UUID> waited = accepted.stream().filter(Accepted::waited).map(Accepted::id).toList();
 		List<JobRequest> held = requests.stream().filter((request) -> !answers.containsKey(request.id())).toList();
 		if (!held.isEmpty()) {
-			List<Answer> decided = decideHeld(session, held);
+			List<Answer> decided = decideHeld(session, held, (accepted.isEmpty()) ? null : accepted.get(0).at());
 			for (int i = 0; i < held.size(); i++) {
 				answers.put(held.get(i).id(), decided.get(i));
 			}
@@ -117,7 +114,12 @@ final class PostgresRequests {
 	 * @return the answers in the order of the requests
 	 */
 	List<Answer> decideHeld(Session session, List<JobRequest> requests) {
+		return decideHeld(session, requests, null);
+	}
+
+	private List<Answer> decideHeld(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session)
+			.addValue("batch_at", Objects.toString(batchAcceptedAt, null), Types.VARCHAR)
 			.addValue("succeeded_ms", this.retention.succeeded().toMillis())
 			.addValue("failed_ms", this.retention.failed().toMillis())
 			.addValue("cancelled_ms", this.retention.cancelled().toMillis());
@@ -195,6 +197,15 @@ final class PostgresRequests {
 		RequestContent content = new RequestContent(job, STORED, row.getString("key_mode"),
 				row.getLong("key_window_ms"));
 		return new JobRequest(row.getObject("id", UUID.class), job, null, content, null, null);
+	}
+
+	private record Accepted(UUID id, Instant at, boolean waited, @Nullable Long dueMillis) {
+
+		static Accepted read(ResultSet row, int index) throws SQLException {
+			return new Accepted(row.getObject("id", UUID.class), SqlValues.instant(row, "created_at"),
+					row.getBoolean("waited"), PostgresRequests.dueMillis(row));
+		}
+
 	}
 
 	/**

@@ -40,14 +40,14 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, boolean 
 	 * Wait for children that have not ended: the rest of the time if all of them have
 	 * been waited for before.
 	 */
-	static WaitRequest request(List<AwaitedChild> live, @Nullable Duration timeout) {
+	static WaitRequest request(List<AwaitedChild> live, @Nullable Duration timeout, @Nullable Duration recheck) {
 		Instant earliest = live.stream()
 			.map(AwaitedChild::until)
 			.filter(Objects::nonNull)
 			.min(Instant::compareTo)
 			.orElse(null);
-		WaitTime time = (live.stream().allMatch(AwaitedChild::awaited)) ? new WaitTime(null, earliest)
-				: new WaitTime(timeout, null);
+		WaitTime time = (live.stream().allMatch(AwaitedChild::awaited)) ? new WaitTime(null, earliest, recheck)
+				: new WaitTime(timeout, null, recheck);
 		return new WaitRequest(StepKind.CHILD,
 				live.stream().map((child) -> new WaitStep(child.child().name(), 0, child.child().jobId())).toList(),
 				time, null);

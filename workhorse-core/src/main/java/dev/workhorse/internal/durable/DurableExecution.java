@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -46,6 +47,11 @@ public final class DurableExecution {
 	private static final SqlStatement END_WAITS = SqlStatement.load(DurableExecution.class, "end-waits.sql");
 
 	private static final SqlStatement DECIDE_EVENT = SqlStatement.load(DurableExecution.class, "decide-event.sql");
+
+	private static final SqlStatement FIND_BLOCKED_CHILD = SqlStatement.load(DurableExecution.class,
+			"find-blocked-child.sql");
+
+	private static final SqlStatement MAY_WRITE_STEP = SqlStatement.load(DurableExecution.class, "may-write-step.sql");
 
 	private final CallerTransaction transaction;
 
@@ -140,18 +146,24 @@ public final class DurableExecution {
 				AwaitedChild::read);
 	}
 
+	Optional<BlockedChild> findBlockedChild(UUID jobId, List<AwaitedChild> children) {
+		MapSqlParameterSource values = new MapSqlParameterSource("job_id", jobId).addValue("child_ids",
+				SqlArrays.of("uuid", children, (awaited) -> awaited.child().jobId()));
+		return this.transaction.query(FIND_BLOCKED_CHILD, values, BlockedChild::read).stream().findFirst();
+	}
+
 	Instant now() {
 		return this.transaction.execute((session) -> session.jdbc().now());
 	}
 
 	/**
-	 * Emit an event, and keep the lease from getting lost until that is committed.
+	 * Emit an event unless the attempt has lost its lease.
 	 */
 	UUID emit(Lease lease, String event, @Nullable Object payload, EmitOptions options) {
 		return this.events.emit(event, payload, options, (session) -> {
 			session.begin();
 			session.prepareLock(lease.jobId());
-			if (!lease.hold(session.jdbc())) {
+			if (!session.jdbc().queryOne(MAY_WRITE_STEP, lease.values(), (row, index) -> row.getBoolean(1))) {
 				throw new LeaseLostException("event '%s'".formatted(event));
 			}
 		});

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
@@ -182,7 +183,9 @@ public abstract class StepContext implements JobContext {
 		}
 		List<AwaitedChild> live = children.stream().filter(AwaitedChild::live).distinct().toList();
 		if (!live.isEmpty()) {
-			throw suspend(AwaitedChild.request(live, timeout));
+			Optional<BlockedChild> blocked = this.durable.findBlockedChild(this.lease.jobId(), live);
+			blocked.ifPresent(BlockedChild::refuseEndlessWait);
+			throw suspend(AwaitedChild.request(live, timeout, (blocked.isPresent()) ? BlockedChild.RECHECK : null));
 		}
 		AwaitedChild.requireSuccess(children, this.failedWaits);
 		List<T> results = new ArrayList<>();

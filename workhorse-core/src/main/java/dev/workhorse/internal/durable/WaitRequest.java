@@ -30,10 +30,12 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 */
 	public String json(@Nullable Instant deadline) {
 		Duration delay = this.time.delay();
+		Duration recheck = this.time.recheck();
 		ObjectNode json = JsonNodeFactory.instance.objectNode()
 			.put("kind", this.kind.label())
 			.put("until", Objects.toString(this.time.until(), null))
 			.put("delayMs", (delay != null) ? delay.toMillis() : null)
+			.put("recheckMs", (recheck != null) ? recheck.toMillis() : null)
 			.put("deadline", Objects.toString(deadline, null));
 		ArrayNode list = json.putArray("steps");
 		this.steps.forEach((step) -> list.addObject()
@@ -80,8 +82,14 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 *
 	 * @param delay how long from now
 	 * @param until the time
+	 * @param recheck when to run the job again although the wait goes on, {@code null}
+	 * for never
 	 */
-	public record WaitTime(@Nullable Duration delay, @Nullable Instant until) {
+	public record WaitTime(@Nullable Duration delay, @Nullable Instant until, @Nullable Duration recheck) {
+
+		public WaitTime(@Nullable Duration delay, @Nullable Instant until) {
+			this(delay, until, null);
+		}
 
 	}
 

@@ -40,6 +40,14 @@ public final class Maintenance extends Loop {
 
 	private static final SqlStatement REMOVE_FULL_RATES = SqlStatement.load(Maintenance.class, "remove-full-rates.sql");
 
+	private static final SqlStatement REMOVE_OLD_STARTS = SqlStatement.load(Maintenance.class, "remove-old-starts.sql");
+
+	private static final SqlStatement REMOVE_DEAD_HANDLERS = SqlStatement.load(Maintenance.class,
+			"remove-dead-handlers.sql");
+
+	private static final SqlStatement FORGET_REMOVED_RECURRING_JOBS = SqlStatement.load(Maintenance.class,
+			"forget-removed-recurring-jobs.sql");
+
 	private static final int BATCH = 1_000;
 
 	private final SchemaJdbc jdbc;
@@ -114,6 +122,9 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
+		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
+		repeat(REMOVE_DEAD_HANDLERS, new MapSqlParameterSource());
+		repeat(FORGET_REMOVED_RECURRING_JOBS, new MapSqlParameterSource());
 		Removed removed = new Removed(keys, jobs);
 		if (keys + jobs > 0) {
 			this.logger.debug("Freed {} expired keys and removed {} finished jobs", keys, jobs);

@@ -11,7 +11,6 @@ import java.util.UUID;
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
-import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -41,19 +40,13 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class PostgresJobs extends JobQueries {
 
-	private static final SqlStatement CANCEL_JOB = SqlStatement.load(PostgresJobs.class, "cancel-job.sql");
-
 	private static final SqlStatement RUN_JOB_NOW = SqlStatement.load(PostgresJobs.class, "run-job-now.sql");
-
-	private static final SqlStatement PURGE_QUEUE = SqlStatement.load(PostgresJobs.class, "purge-queue.sql");
 
 	private static final SqlStatement PAUSE_QUEUE = SqlStatement.load(PostgresJobs.class, "pause-queue.sql");
 
 	private static final SqlStatement RESUME_QUEUE = SqlStatement.load(PostgresJobs.class, "resume-queue.sql");
 
 	private static final SqlStatement END_SUBSCRIPTION = SqlStatement.load(PostgresJobs.class, "end-subscription.sql");
-
-	private static final int PURGED_AT_ONCE = 1_000;
 
 	private final WakeUps wakeUps;
 
@@ -169,16 +162,10 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	private CancelOutcome cancel(UUID jobId, Audit audit, boolean interrupt) {
-		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("details",
-				AuditValues.json(audit).put("interrupt", interrupt).toString());
+		String details = AuditValues.json(audit).put("interrupt", interrupt).toString();
 		CancelOutcome outcome = this.transaction.write("cancel a job", (session) -> {
 			session.begin();
-			List<CancelOutcome> outcomes = session.jdbc()
-				.query(CANCEL_JOB, values, (row, index) -> CancelOutcome.valueOf(row.getString("outcome")));
-			if (outcomes.contains(CancelOutcome.CANCELLED)) {
-				CancelChildren.of(session.jdbc(), List.of(jobId));
-			}
-			return (outcomes.isEmpty()) ? CancelOutcome.NOT_FOUND : outcomes.get(0);
+			return new JobRemoval(session.jdbc(), details).cancel(jobId);
 		});
 		if (outcome == CancelOutcome.REQUESTED) {
 			this.transaction
@@ -201,14 +188,13 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public long purge(String queue, Audit audit) {
-		MapSqlParameterSource values = AuditValues.of(audit)
-			.addValue("queue", Bounds.name("queue", queue))
-			.addValue("most", PURGED_AT_ONCE);
+		Bounds.name("queue", queue);
+		String details = AuditValues.json(audit).toString();
 		long all = 0;
-		long removed = PURGED_AT_ONCE;
-		while (removed == PURGED_AT_ONCE) {
-			removed = this.transaction.write("purge a queue", PURGE_QUEUE, values, (row, index) -> row.getLong(1))
-				.get(0);
+		long removed = JobRemoval.PURGED_AT_ONCE;
+		while (removed == JobRemoval.PURGED_AT_ONCE) {
+			removed = this.transaction.write("purge a queue",
+					(session) -> new JobRemoval(session.jdbc(), details).purgeNext(queue));
 			all += removed;
 		}
 		return all;

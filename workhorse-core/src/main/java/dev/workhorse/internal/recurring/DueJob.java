@@ -35,7 +35,7 @@ record DueJob(String name, JobDefinition job, String occurrence, Duration late, 
 	private static final Logger logger = LoggerFactory.getLogger(DueJob.class);
 
 	/** An occurrence that comes later was missed because no node was there. */
-	private static final Duration LATE = Duration.ofMinutes(1);
+	static final Duration LATE = Duration.ofMinutes(1);
 
 	/**
 	 * Read a row. One whose times are beyond this node must not hold up the others, nor
@@ -59,7 +59,7 @@ record DueJob(String name, JobDefinition job, String occurrence, Duration late, 
 		Instant due = Objects.requireNonNull(job.runAt());
 		Instant planned = latest(recurrence, due, now);
 		Duration late = Duration.between((recurrence.catchUp()) ? due : planned, now);
-		boolean isLate = late.compareTo(LATE) > 0;
+		boolean isLate = late.compareTo(LATE) > 0 || row.getBoolean("unattended");
 		String runNow = row.getString("run_now");
 		OccurrenceOutcome outcome = OccurrenceOutcome.STARTED;
 		if (isLate && recurrence.catchUp()) {

@@ -114,6 +114,7 @@ public final class RecurringDispatcher extends Loop {
 	 */
 	private List<DueJob> run(boolean onlyAsked) {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("only_asked", onlyAsked)
+			.addValue("late_ms", DueJob.LATE.toMillis())
 			.addValue("declared", SqlArrays.text(declared()));
 		return this.jdbc.inTransaction(() -> {
 			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> DueJob.of(row));

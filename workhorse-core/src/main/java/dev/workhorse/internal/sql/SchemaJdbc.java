@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
@@ -54,6 +55,14 @@ public final class SchemaJdbc {
 	 */
 	public <T> T queryOne(SqlStatement statement, SqlParameterSource values, RowMapper<T> row) {
 		return DataAccessUtils.requiredSingleResult(query(statement, values, row));
+	}
+
+	/**
+	 * Run a statement whose rows make one answer.
+	 */
+	public <T> T extract(SqlStatement statement, SqlParameterSource values, ResultSetExtractor<T> rows) {
+		SqlStatement inSchema = statement.inSchema(this.schema);
+		return Objects.requireNonNull(this.jdbc.query(inSchema.text(), inSchema.bind(values), rows));
 	}
 
 	public int update(SqlStatement statement, SqlParameterSource values) {

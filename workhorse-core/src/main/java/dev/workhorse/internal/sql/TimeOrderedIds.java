@@ -21,8 +21,8 @@ public final class TimeOrderedIds {
 
 	private final SecureRandom random = new SecureRandom();
 
-	/** The timestamp and the counter of the last id. */
-	private final AtomicLong last = new AtomicLong();
+	/** The timestamp and the counter of the last id in this JVM. */
+	private static final AtomicLong last = new AtomicLong();
 
 	/**
 	 * Make an id.
@@ -32,7 +32,7 @@ public final class TimeOrderedIds {
 		long now = System.currentTimeMillis() << COUNTER_BITS;
 		// a counter that is used up, or a clock set back, borrows from the next
 		// millisecond
-		long next = this.last.updateAndGet((last) -> Math.max(last + 1, now));
+		long next = last.updateAndGet((before) -> Math.max(before + 1, now));
 		long most = ((next >>> COUNTER_BITS) << 16) | VERSION | (next & COUNTER);
 		long least = VARIANT | (this.random.nextLong() >>> 2);
 		return new UUID(most, least);

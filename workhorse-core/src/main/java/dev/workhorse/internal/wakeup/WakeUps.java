@@ -82,7 +82,7 @@ public final class WakeUps {
 		/**
 		 * Another job of a limited queue may run.
 		 * @param queue the queue
-		 * @param key the key, empty if only the whole queue is limited
+		 * @param key the concurrency key that has capacity again
 		 */
 		default void onFreed(String queue, String key) {
 			onReady(queue);

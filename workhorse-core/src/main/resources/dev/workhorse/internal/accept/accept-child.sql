@@ -1,16 +1,11 @@
--- Accepts a child of a running attempt that still has its live fence, once for each name. Locks the parent's run until
--- the transaction ends, so that the fence cannot rise in between. Answers with the child, or with nothing for a stale
--- attempt. Indexes: job_run_pk, job_child_uq.
+-- Accepts a child of a running attempt that still has its live fence, once for each name. Answers with the child, or
+-- with nothing for a stale attempt. Indexes: job_run_pk, job_child_uq.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 parent as materialized (
-  select job_run.job_id
-  from workhorse.job_run
-  where job_run.job_id = :parent_id
-    and job_run.fence = :fence
-    and job_run.worker is not null
-  for no key update
+  select cast(:parent_id as uuid) as job_id
+  where workhorse.may_write_step(:parent_id, :fence)
 ),
 accepted as (
   insert into workhorse.job (
@@ -33,10 +28,10 @@ accepted as (
     ) as run_at
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at)
+  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at)
   select
     accepted.id, :queue, :type, case when accepted.run_at > accepted.created_at then 'scheduled' else 'ready' end,
-    :priority, :concurrency_key, accepted.run_at
+    :priority, :concurrency_key, accepted.run_at, accepted.created_at
   from accepted
 ),
 step as (

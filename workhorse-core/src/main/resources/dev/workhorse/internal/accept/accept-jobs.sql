@@ -18,18 +18,18 @@ request as materialized (
     cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]),
     cast(:key_preview as text[]), cast(:key_length as bigint[]), cast(:key_fingerprint as bytea[]),
     cast(:key_window_ms as bigint[]), cast(:hold_ms as bigint[]), cast(:slot_ms as bigint[]),
-    cast(:occurrence as text[])
+    cast(:occurrence as text[]), cast(:follow_up as boolean[])
   ) as given (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint,
-    key_window_ms, hold_ms, slot_ms, occurrence
+    key_window_ms, hold_ms, slot_ms, occurrence, follow_up
   )
 ),
 accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context, occurrence
+    trace_context, occurrence, key_exclusive
   )
   select
     request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
@@ -40,7 +40,7 @@ accepted as (
     coalesce(
       workhorse.slot_end(moment.at, request.slot_ms), moment.at + make_interval(secs => request.hold_ms / 1000.0)
     ),
-    cast(request.trace_context as jsonb), cast(request.occurrence as jsonb)
+    cast(request.trace_context as jsonb), cast(request.occurrence as jsonb), request.follow_up
   from request
   cross join moment
   order by request.key_hash
@@ -55,15 +55,15 @@ accepted as (
     end as run_at
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at)
+  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at)
   select
     accepted.id, accepted.queue, accepted.type,
     case when accepted.run_at > accepted.created_at then 'scheduled' else 'ready' end,
-    accepted.priority, accepted.concurrency_key, accepted.run_at
+    accepted.priority, accepted.concurrency_key, accepted.run_at, accepted.created_at
   from accepted
 )
 select
-  accepted.id,
+  accepted.id, accepted.created_at,
   workhorse.clock() - accepted.created_at > make_interval(secs => :wait_ms / 1000.0) as waited,
   extract(epoch from accepted.run_at - accepted.created_at) * 1000 as delay_ms
 from accepted

@@ -5,6 +5,7 @@
 -- Where a job has started and the last request is to run after it, the new job takes the key and waits; ending the one
 -- before wakes it. Deleting the run of a superseded job takes the fence from its handler; its children are left to a
 -- follow-up.
+-- All jobs of a batch take their places at one moment. A due job that is replaced by a due one keeps its place.
 -- Locks: the jobs whose keys may have to be given up, then their runs, each in the order of the key hashes; no run
 -- of a started job that a debounced request leaves alone, since its worker would have to wait.
 -- The clock is read again under the lock. Inserts only under keys that it has just taken over, and so waits for nobody.
@@ -14,8 +15,8 @@ with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 ),
 moment as materialized (
-  select workhorse.clock() as at
-  from bound
+  select clock.at, coalesce(cast(:batch_at as timestamptz), clock.at) as placed_at
+  from (select workhorse.clock() as at from bound) as clock
 ),
 request as materialized (
   select *
@@ -68,7 +69,8 @@ locked as materialized (
 ),
 run as materialized (
   select
-    job_run.job_id, job_run.state, job_run.run_at, job_run.attempt, job_run.started_at,
+    job_run.job_id, job_run.state, job_run.run_at, job_run.attempt, job_run.started_at, job_run.fence, job_run.worker,
+    job_run.queue, job_run.type, job_run.concurrency_key,
     case
       when job_run.after_id is not null then 'behind'
       when job_run.state in ('running', 'waiting') or job_run.suspended then 'started'
@@ -90,12 +92,13 @@ run as materialized (
     from workhorse.job_run
     where job_run.job_id = replaceable.id
       and (replaceable.also_started or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
-    for update
+    for no key update
   ) as job_run
 ),
 judged as materialized (
   select
-    locked.*, seen.at, run.stage, run.attempt, run.started_at, run.run_at,
+    locked.*, seen.at, run.stage, run.attempt, run.started_at, run.run_at, run.fence, run.worker, run.queue, run.type,
+    run.concurrency_key, (select moment.placed_at from moment),
     case
       when not locked.replaceable then
         case when request.key_mode = 'throttle-slot' or locked.key_expires_at <= seen.at then 'free' end
@@ -139,15 +142,19 @@ replaced_run as (
       type = request.type,
       priority = request.priority,
       concurrency_key = request.concurrency_key,
-      run_at = next_run.at,
+      run_at = case when kept.time then least(judged.run_at, next_run.at) else next_run.at end,
+      placed_at = case
+        when kept.time and kept.key then greatest(job_run.placed_at, least(judged.run_at, judged.at))
+        else judged.placed_at
+      end,
+      place_id = case when kept.time and kept.key then job_run.place_id else request.id end,
       state = case
         when judged.stage = 'behind' then 'waiting'
         when next_run.at > judged.at then 'scheduled'
         else 'ready'
       end,
       -- in another ordered queue, or under another key, it has not started
-      holds_key = job_run.holds_key
-        and (job_run.queue, job_run.concurrency_key) is not distinct from (request.queue, request.concurrency_key),
+      holds_key = job_run.holds_key and kept.key,
       -- the version that this statement began with may still be running, and is checked as well
       worker = null,
       started_at = null,
@@ -159,8 +166,8 @@ replaced_run as (
       when request.key_mode = 'debounce-slot' then judged.key_expires_at
       when request.key_mode = 'dedupe' then coalesce(
         request.run_at,
-        judged.at + make_interval(secs => cast(cast(request.options as jsonb) ->> 'delay' as bigint) / 1000.0),
-        judged.at
+        judged.placed_at + make_interval(secs => cast(cast(request.options as jsonb) ->> 'delay' as bigint) / 1000.0),
+        judged.placed_at
       )
       when request.preserve or judged.key_expires_at <= judged.at then judged.run_at
       else greatest(
@@ -172,6 +179,11 @@ replaced_run as (
       )
     end as at
   ) as next_run
+  cross join lateral (
+    select
+      next_run.at = judged.run_at or greatest(judged.run_at, next_run.at) <= judged.at as time,
+      (judged.queue, judged.concurrency_key) is not distinct from (request.queue, request.concurrency_key) as key
+  ) as kept
   where job_run.job_id = judged.id
     and judged.decision = 'replaced'
   returning
@@ -194,6 +206,7 @@ replaced_job as (
         else '{}'
       end,
       trace_context = cast(request.trace_context as jsonb),
+      key_exclusive = request.follow_up,
       key_fingerprint = request.key_fingerprint,
       key_window_ms = request.key_window_ms,
       key_expires_at = case when request.key_mode = 'debounce' then replaced_run.run_at else job.key_expires_at end,
@@ -219,6 +232,15 @@ superseded_run as (
   using judged
   where job_run.job_id = judged.id
     and judged.fate = 'superseded'
+),
+superseded_handler as (
+  insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, concurrency_key, key_hash, cause, since)
+  select
+    judged.id, judged.fence, judged.worker, judged.queue, judged.type, judged.concurrency_key, judged.key_hash,
+    'superseded', judged.at
+  from judged
+  where judged.fate = 'superseded'
+    and judged.worker is not null
 ),
 superseded_outcome as (
   insert into workhorse.job_outcome (job_id, state, attempt, error, started_at, finished_at)
@@ -259,13 +281,14 @@ freed as (
   join request on request.ord = judged.ord
   where job.id = judged.id
     and judged.decision = 'free'
-  returning judged.ord, judged.at, case when judged.fate = 'followed' then judged.id end as followed_id
+  returning
+    judged.ord, judged.at, judged.placed_at, case when judged.fate = 'followed' then judged.id end as followed_id
 ),
 accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context
+    trace_context, key_exclusive
   )
   select
     request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
@@ -274,7 +297,7 @@ accepted as (
     request.key_hash, request.key_mode, request.key_scope, request.key_preview, request.key_length,
     request.key_fingerprint, request.key_window_ms,
     coalesce(workhorse.slot_end(freed.at, request.slot_ms), freed.at + make_interval(secs => request.hold_ms / 1000.0)),
-    cast(request.trace_context as jsonb)
+    cast(request.trace_context as jsonb), request.follow_up
   from freed
   join request on request.ord = freed.ord
   returning
@@ -282,12 +305,14 @@ accepted as (
     case
       when key_mode in ('debounce', 'debounce-slot') then key_expires_at
       else coalesce(
-        run_at, created_at + make_interval(secs => cast(options ->> 'delay' as bigint) / 1000.0), created_at
+        run_at,
+        (select moment.placed_at from moment)
+          + make_interval(secs => coalesce(cast(options ->> 'delay' as bigint), 0) / 1000.0)
       )
     end as run_at
 ),
 started as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, after_id)
+  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at, after_id)
   select
     accepted.id, request.queue, request.type,
     case
@@ -295,7 +320,7 @@ started as (
       when accepted.run_at > accepted.created_at then 'scheduled'
       else 'ready'
     end,
-    request.priority, request.concurrency_key, accepted.run_at, freed.followed_id
+    request.priority, request.concurrency_key, accepted.run_at, freed.placed_at, freed.followed_id
   from accepted
   join request on request.id = accepted.id
   join freed on freed.ord = request.ord

@@ -1,14 +1,10 @@
 -- Decides a wait for an event for the attempt that waits: by the first event that was emitted in time, counts from the
 -- acceptance of the job on and has not ended another of its waits; or by the time, if that is over; or not yet. The
--- decision is stored and final. Only for an attempt that still has its live fence, whose run is locked until the
--- transaction ends, so that nobody else decides. Indexes: job_run_pk, job_pk, job_wait_pk, event_name_idx.
+-- decision is stored and final. Only for an attempt that still has its live fence.
+-- Indexes: job_run_pk, job_pk, job_wait_pk, event_name_idx.
 with held as materialized (
-  select job_run.job_id
-  from workhorse.job_run
-  where job_run.job_id = :job_id
-    and job_run.fence = :fence
-    and job_run.worker is not null
-  for no key update
+  select cast(:job_id as uuid) as job_id
+  where workhorse.may_write_step(:job_id, :fence)
 ),
 moment as materialized (
   select workhorse.clock() as at

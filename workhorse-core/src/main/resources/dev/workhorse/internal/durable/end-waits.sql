@@ -1,13 +1,9 @@
 -- Ends waits whose time is over, unless an event has matched in the meantime; the row of the wait decides between the
--- two. Only for an attempt that still has its live fence. Locks the run, then the waits.
+-- two. Only for an attempt that still has its live fence. Locks the waits.
 -- Indexes: job_run_pk, job_wait_pk.
 with held as materialized (
-  select job_run.job_id
-  from workhorse.job_run
-  where job_run.job_id = :job_id
-    and job_run.fence = :fence
-    and job_run.worker is not null
-  for no key update
+  select cast(:job_id as uuid) as job_id
+  where workhorse.may_write_step(:job_id, :fence)
 ),
 ended as (
   update workhorse.job_wait

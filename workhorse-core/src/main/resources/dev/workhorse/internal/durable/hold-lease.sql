@@ -6,4 +6,4 @@ from workhorse.job_run
 where job_run.job_id = :job_id
   and job_run.fence = :fence
   and job_run.worker is not null
-for no key update
+for update

@@ -1,12 +1,8 @@
--- Stores the value of a checkpoint if the attempt still has its live fence. Locks the run until the transaction ends,
--- so that the fence cannot rise in between. Writes nothing for a stale attempt. Indexes: job_run_pk, checkpoint_pk.
+-- Stores the value of a checkpoint if the attempt still has its live fence. Writes nothing for a stale attempt.
+-- Indexes: job_run_pk, checkpoint_pk.
 with held as materialized (
-  select job_run.job_id
-  from workhorse.job_run
-  where job_run.job_id = :job_id
-    and job_run.fence = :fence
-    and job_run.worker is not null
-  for no key update
+  select cast(:job_id as uuid) as job_id
+  where workhorse.may_write_step(:job_id, :fence)
 ),
 stored as (
   insert into workhorse.checkpoint (job_id, name, seq, value, stored_at)

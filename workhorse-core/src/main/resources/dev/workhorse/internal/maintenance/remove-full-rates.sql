@@ -1,6 +1,5 @@
--- Removes what is known of starts that no limit counts any more, a bounded number at a time. Passes over rows that a
--- claim is changing. Reads the table, which has one row for each queue and concurrency key that has lately used some of
--- its rate. Index: start_rate_pk.
+-- Removes rates that nodes of schema version 1 have left and that are fully available again, a bounded number at a
+-- time. Skips locked rows. Index: start_rate_pk.
 with unused as materialized (
   select start_rate.queue, start_rate.concurrency_key
   from workhorse.start_rate

@@ -17,7 +17,7 @@ run as materialized (
   select job_run.job_id, job_run.state
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
-  for update of job_run
+  for no key update of job_run
 ),
 removed as (
   delete from workhorse.job_run

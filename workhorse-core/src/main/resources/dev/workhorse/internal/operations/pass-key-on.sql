@@ -17,6 +17,7 @@ freed as (
 update workhorse.job
 set key_hash = holder.key_hash,
     key_mode = holder.key_mode,
+    key_exclusive = holder.key_exclusive,
     key_scope = holder.key_scope,
     key_preview = holder.key_preview,
     key_length = holder.key_length,

@@ -1,18 +1,25 @@
 -- Removes waiting and suspended jobs of a queue with the keys they hold, their steps and their history, a bounded
 -- number at a time, and notes who did so and why. Their parents, their children and the jobs behind them are left to a
 -- follow-up. One that waits behind a started job gives the key back to that. Locks jobs, then their runs, and passes
--- over those that others hold. Indexes: job_run_ready_idx, job_pk.
+-- over those that others hold. Given a job, it removes only that one. Indexes: job_run_ready_idx, job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 chosen as materialized (
   select job.id, job.parent_id
-  from workhorse.job_run
-  join workhorse.job on job.id = job_run.job_id
-  where job_run.queue = :queue
-    and job_run.state in ('scheduled', 'ready', 'waiting')
+  from (
+    select job_run.job_id
+    from workhorse.job_run
+    where cast(:id as uuid) is null
+      and job_run.queue = :queue
+      and job_run.state in ('scheduled', 'ready', 'waiting')
+    union all
+    select cast(:id as uuid)
+  ) as waiting
+  cross join lateral (
+    select job.id, job.parent_id from workhorse.job where job.id = waiting.job_id for update skip locked
+  ) as job
   limit :most
-  for update of job skip locked
 ),
 removed as (
   delete from workhorse.job_run

@@ -2,7 +2,8 @@
 -- next time cannot be found is paused. The first occurrence that has not succeeded stays noted until a later one does;
 -- jobs that may overlap are judged once they have ended. Where a new job was made, it takes the place of the last one
 -- that has not begun, or waits for a retry; its children are left to a follow-up. Touches rows that the caller has
--- locked. Indexes: recurring_job_pk, job_outcome_pk, job_run_pk.
+-- locked. If the last one was due, the new job inherits its place in the queue.
+-- Indexes: recurring_job_pk, job_outcome_pk, job_run_pk.
 with moved as materialized (
   select given.*, workhorse.clock() as at
   from unnest(
@@ -15,7 +16,17 @@ superseded as (
   using moved
   where job_run.job_id = moved.waiting_id
     and moved.job_id is not null
-  returning job_run.job_id, job_run.attempt, moved.job_id as newer_id, moved.at
+  returning job_run.*, moved.job_id as newer_id, moved.at
+),
+inherited as (
+  update workhorse.job_run
+  set run_at = least(job_run.run_at, superseded.run_at),
+      placed_at = greatest(superseded.run_at, superseded.placed_at),
+      place_id = coalesce(superseded.place_id, superseded.job_id)
+  from superseded
+  where job_run.job_id = superseded.newer_id
+    and superseded.run_at <= superseded.at
+    and (job_run.queue, job_run.concurrency_key) is not distinct from (superseded.queue, superseded.concurrency_key)
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)

@@ -5,7 +5,7 @@
 -- the order of their names. Index: recurring_job_pk.
 insert into workhorse.recurring_job (
   name, type, queue, payload, priority, concurrency_key, tags, options,
-  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at
+  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at, last_job_id
 )
 select
   given.name, given.type, given.queue, cast(given.payload as jsonb), given.priority, given.concurrency_key,
@@ -13,7 +13,8 @@ select
   given.cron, extract(epoch from given.every), given.zone, given.overlap, given.catch_up,
   cast(:declared_by as uuid),
   case when cast(:declared_by as uuid) is not null then workhorse.clock() + make_interval(secs => :lease_s) end,
-  given.next_at
+  given.next_at,
+  (select removed.last_job_id from workhorse.removed_recurring_job as removed where removed.name = given.name)
 from unnest(
   cast(:name as text[]), cast(:type as text[]), cast(:queue as text[]), cast(:payload as text[]),
   cast(:priority as integer[]), cast(:concurrency_key as text[]), cast(:tags as text[]), cast(:options as text[]),

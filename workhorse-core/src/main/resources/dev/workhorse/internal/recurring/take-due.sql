@@ -3,16 +3,30 @@
 -- recovered. Unless jobs may overlap, tells whether the last one is running, or has not begun or waits for a retry. In
 -- that case, the last one is locked, so that no claim can begin it before the next one takes its place, together with
 -- what it was to do since the one before it. Locks the recurring jobs, then the runs of last jobs, and passes over
--- those that others hold: a run that is locked is about to begin. Indexes: recurring_job_next_idx, job_run_pk, job_pk.
+-- those that others hold: a run that is locked is about to begin. A lingering handler counts as running. While no live
+-- node could run its job, one that does not catch up stays due until it is late.
+-- Indexes: recurring_job_next_idx, job_run_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 due as materialized (
-  select *
+  select recurring_job.*, nodes.unattended
   from workhorse.recurring_job
+  cross join lateral (
+    select (
+      select bool_or(recurring_job.queue = any (worker.queues) and recurring_job.type = any (worker.types))
+      from workhorse.worker
+      where worker.alive_until > (select moment.at from moment)
+    ) is false and recurring_job.run_now is null as unattended
+  ) as nodes
   where recurring_job.next_at <= (select moment.at from moment)
     and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
     and (recurring_job.run_now is not null or not :only_asked)
+    and (
+      recurring_job.catch_up
+      or not nodes.unattended
+      or recurring_job.next_at < (select moment.at from moment) - make_interval(secs => :late_ms / 1000.0)
+    )
     and not exists (
       select
       from workhorse.job_run
@@ -21,7 +35,7 @@ due as materialized (
     )
   order by recurring_job.next_at
   limit :most
-  for update skip locked
+  for update of recurring_job skip locked
 ),
 waiting as materialized (
   select run.job_id
@@ -39,10 +53,11 @@ waiting as materialized (
 select
   due.name, due.type, due.queue, due.payload, due.priority, due.concurrency_key, due.next_at as run_at, due.tags,
   due.options, due.cron, due.every_s, due.zone, due.overlap, due.catch_up, due.run_now, moment.at,
-  waiting.job_id as waiting_id,
-  not due.overlap
-    and waiting.job_id is null
-    and (select true from workhorse.job_run where job_run.job_id = due.last_job_id) is not null as running,
+  waiting.job_id as waiting_id, due.unattended,
+  not due.overlap and (
+    (waiting.job_id is null and (select true from workhorse.job_run where job_run.job_id = due.last_job_id) is not null)
+    or exists (select from workhorse.live_lingering_handler as handler where handler.schedule = due.name)
+  ) as running,
   case
     when waiting.job_id is null then due.last_at
     else (

@@ -34,7 +34,7 @@ class BatchCostIntegrationTests {
 	private static final int JOBS = 10_000;
 
 	private static final List<String> STATEMENTS = List.of("record-results.sql", "suspend-attempts.sql",
-			"renew-leases.sql", "recover-leases.sql", "find-endings.sql", "store-progress.sql");
+			"renew-leases.sql", "recover-leases.sql", "find-endings.sql", "store-progress.sql", "release-unbegun.sql");
 
 	private static final List<String> CLAIMS = List.of("claim-jobs.sql", "claim-within-limits.sql", "promote-jobs.sql");
 
@@ -181,10 +181,10 @@ class BatchCostIntegrationTests {
 	}
 
 	private static void takeTurns(Statement statement) throws SQLException {
-		statement.execute("select workhorse.free_seats('queue-1', 5, 5, 10, 1000)");
+		statement.execute("select workhorse.lock_queue('queue-1', 5, 10, 1000)");
 		for (boolean inOrder : new boolean[] { false, true }) {
 			statement.execute(
-					"select workhorse.take_turns('queue-1', '{type-1}', %d, 24, 1, 1000, 1000, %s, '', '{}', %d, 2, '')"
+					"select workhorse.lock_jobs_in_turns(('queue-1', '{type-1}', %d, 1, 1000, 1000, %s), ('', %d, 2, ''), 24, '{}', '{}')"
 						.formatted(BatchPlan.MOST, inOrder, Short.MIN_VALUE));
 		}
 	}

@@ -104,6 +104,7 @@ final class BatchPlan {
 			.addValue("key", "", Types.VARCHAR)
 			.addValue("freed_keys", SqlArrays.text(List.of("key-1")), Types.ARRAY)
 			.addValue("most_passed", 24)
+			.addValue("max_crashes", 3)
 			.addValue("polls", true)
 			.addValue("queues", SqlArrays.text(List.of("queue-1", "queue-2")), Types.ARRAY)
 			.addValue("after_rank", ClaimPlace.START.rank())

@@ -148,7 +148,7 @@ class DurableTransactionIntegrationTests {
 		this.nodes.start((node) -> node.lease(Duration.ofMillis(600))
 			.handler(Nodes.handling("long", String.class, (payload, job) -> {
 				runs.incrementAndGet();
-				// locks the run, so that no heartbeat can renew its lease
+
 				job.checkpoint("first", String.class, () -> "first");
 				Nodes.pass(Duration.ofSeconds(2));
 				return "done";

@@ -12,6 +12,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -19,6 +20,8 @@ import dev.workhorse.testsupport.Await;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,6 +39,30 @@ class OrderedQueueIntegrationTests {
 
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void waitForADescendantOfTheOwnKeyIsRefused(int levels) {
+		String queue = database.unique("family");
+		this.nodes.start((node) -> node.workOn(queue, 3)
+			.ordered(queue)
+			.handler(Nodes.handling("family", Integer.class, (level, job) -> {
+				if (level > 0) {
+					// late enough for the parent to be waiting by then
+					job.invokeChild("child", "family", level - 1,
+							ChildOptions.defaults()
+								.queue(queue)
+								.concurrencyKey((level == 1) ? "own" : "other")
+								.delay(Duration.ofMillis(300)));
+					job.awaitChild("child", Integer.class);
+				}
+				return level;
+			})));
+		UUID job = database.queue()
+			.enqueue("family", levels, EnqueueOptions.defaults().queue(queue).concurrencyKey("own").maxAttempts(1));
+		assertThat(this.nodes.await(job, JobState.FAILED).errors().toString())
+			.contains("cannot start until job " + job + " ends");
+	}
 
 	@Test
 	void noJobStartsBeforeTheOneBeforeItHasEndedWhateverHappens() {

@@ -27,7 +27,7 @@ public final class Attempt extends StepContext {
 
 	private enum Stage {
 
-		CLAIMED, RELEASED, RUNNING, TIMED_OUT, COMMITTING, ENDED
+		CLAIMED, RELEASED, RUNNING, TIMED_OUT, ABANDONED, COMMITTING, ENDED
 
 	}
 
@@ -55,6 +55,8 @@ public final class Attempt extends StepContext {
 	private volatile boolean superseded;
 
 	private volatile boolean followed;
+
+	private volatile boolean returned;
 
 	private volatile @Nullable Throwable error;
 
@@ -169,7 +171,7 @@ public final class Attempt extends StepContext {
 	 * @return whether it had not ended
 	 */
 	public boolean abandon() {
-		boolean left = end();
+		boolean left = this.stage.compareAndSet(Stage.RUNNING, Stage.ABANDONED);
 		if (left) {
 			this.recorder.accept(AttemptResult.released(this));
 		}
@@ -211,6 +213,21 @@ public final class Attempt extends StepContext {
 
 	public boolean hasBegun() {
 		return this.stage.get() != Stage.CLAIMED && this.stage.get() != Stage.RELEASED;
+	}
+
+	/**
+	 * Whether a timeout or a stop of the node has ended it, rather than its handler.
+	 */
+	boolean wasCutShort() {
+		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
+	}
+
+	void handlerReturned() {
+		this.returned = true;
+	}
+
+	boolean isHandlerRunning() {
+		return hasBegun() && !this.returned;
 	}
 
 	boolean hasTimedOut() {

@@ -58,6 +58,13 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	}
 
 	/**
+	 * Whether the job was released before its handler began.
+	 */
+	boolean isUnbegun() {
+		return this.outcome == AttemptOutcome.RELEASED && !this.attempt.hasBegun();
+	}
+
+	/**
 	 * How many attempts the job has had: one that never ran is not counted.
 	 */
 	int countedAttempts() {

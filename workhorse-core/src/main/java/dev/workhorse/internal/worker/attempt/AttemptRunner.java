@@ -87,8 +87,13 @@ public final class AttemptRunner {
 		AttemptResult result = call(attempt);
 		if (attempt.end()) {
 			this.recorder.record(result);
+			return true;
 		}
-		else if (attempt.hasTimedOut()) {
+		if (attempt.wasCutShort()) {
+			// reports the return
+			this.recorder.wake();
+		}
+		if (attempt.hasTimedOut()) {
 			returnedLate(attempt, Duration.ofNanos(System.nanoTime() - start));
 		}
 		else if (!attempt.isCommitted()) {
@@ -115,6 +120,7 @@ public final class AttemptRunner {
 		}
 		finally {
 			attempt.leaveThread();
+			attempt.handlerReturned();
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}
@@ -135,6 +141,7 @@ public final class AttemptRunner {
 			attempt.interrupt();
 			Future<?> unused = after(INTERRUPTED, () -> {
 				if (attempt.isOnThread()) {
+					this.held.lingering().blocked(attempt);
 					logger.warn("The handler ignores that it was interrupted, and keeps its slot of queue '{}' until "
 							+ "it returns: {}", attempt.queue(), attempt);
 				}

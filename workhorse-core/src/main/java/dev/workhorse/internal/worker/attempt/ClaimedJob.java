@@ -27,12 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @param untilDeadline how long its deadline was ahead at the claim, {@code null} for
  * none
  * @param origin where it comes from
- * @param limitedKey its concurrency key if a limited number of jobs with that key run;
- * empty if only the jobs of its queue are limited, {@code null} if nothing waits for its
- * end
+ * @param limited whether it counts for a limit that other jobs may wait for
+ * @param limitedKey its concurrency key if that has a limit, otherwise {@code null}
  */
 public record ClaimedJob(Lease lease, String queue, String type, int attempt, int crashes, @Nullable String payload,
-		RunOptions options, @Nullable Duration untilDeadline, Origin origin, @Nullable String limitedKey) {
+		RunOptions options, @Nullable Duration untilDeadline, Origin origin, boolean limited,
+		@Nullable String limitedKey) {
+
+	/** A job is not started again after so many nodes have died with it. */
+	public static final int MAX_CRASHES = 3;
 
 	public static ClaimedJob of(ResultSet row, String queue) throws SQLException {
 		long deadline = row.getLong("deadline_ms");
@@ -47,17 +50,17 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 				Duration.ofMillis(Math.max(0, row.getLong("overdue_ms"))));
 		return new ClaimedJob(Lease.of(row, 0), queue, row.getString("type"), row.getInt("attempt"),
 				row.getInt("crashes"), row.getString("payload"), RunOptions.parse(row.getString("options")),
-				untilDeadline, origin, null);
+				untilDeadline, origin, false, null);
 	}
 
 	public ClaimedJob limitedBy(@Nullable String key) {
 		return new ClaimedJob(this.lease, this.queue, this.type, this.attempt, this.crashes, this.payload, this.options,
-				this.untilDeadline, this.origin, key);
+				this.untilDeadline, this.origin, true, key);
 	}
 
 	ClaimedJob withoutPayload() {
 		return new ClaimedJob(this.lease, this.queue, this.type, this.attempt, this.crashes, null, this.options,
-				this.untilDeadline, this.origin, this.limitedKey);
+				this.untilDeadline, this.origin, this.limited, this.limitedKey);
 	}
 
 	/**

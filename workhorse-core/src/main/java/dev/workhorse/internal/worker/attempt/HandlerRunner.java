@@ -23,9 +23,6 @@ public final class HandlerRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(HandlerRunner.class);
 
-	/** A job is not started again after so many nodes have died with it. */
-	private static final int MOST_CRASHES = 3;
-
 	private final PayloadCodec codec;
 
 	private final PostgresAttempts attempts;
@@ -65,7 +62,7 @@ public final class HandlerRunner {
 	 */
 	private static @Nullable AttemptResult refuse(Attempt attempt) {
 		int started = attempt.attempt() - 1;
-		if (attempt.job().crashes() >= MOST_CRASHES) {
+		if (attempt.job().crashes() >= ClaimedJob.MAX_CRASHES) {
 			return notRun(attempt, "node-died",
 					("The node died %d times while it had this job, which may be the cause, "
 							+ "for example by taking all memory")

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 
 	private final Map<Lease, Attempt> attempts = new ConcurrentHashMap<>();
 
+	private final LingeringHandlers lingering = new LingeringHandlers();
+
 	/**
 	 * The latest requests about running jobs. The answer of a claim may still be on the
 	 * way.
@@ -51,6 +54,20 @@ public final class HeldAttempts implements WakeUps.Listener {
 
 	public List<Attempt> all() {
 		return List.copyOf(this.attempts.values());
+	}
+
+	LingeringHandlers lingering() {
+		return this.lingering;
+	}
+
+	/**
+	 * The attempts whose handlers may be running on this node.
+	 */
+	public List<Lease> known() {
+		// in the order in which an attempt passes through them
+		List<Lease> leases = new ArrayList<>(this.attempts.keySet());
+		leases.addAll(this.lingering.leases());
+		return leases;
 	}
 
 	public void add(Collection<Attempt> claimed) {
@@ -82,6 +99,9 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 */
 	void recorded(AttemptResult result) {
 		Attempt attempt = result.attempt();
+		if (attempt.wasCutShort()) {
+			this.lingering.add(attempt);
+		}
 		this.attempts.remove(attempt.lease());
 		wake(attempt, result);
 		int number = (result.outcome() == AttemptOutcome.FAILED) ? result.countedAttempts() : attempt.attempt();
@@ -97,9 +117,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());
 		}
-		String limitedKey = attempt.job().limitedKey();
-		if (limitedKey != null) {
-			this.wakeUps.tell((listener) -> listener.onFreed(attempt.queue(), limitedKey));
+		if (attempt.job().limited()) {
+			freed(attempt);
 		}
 		if (outcome == AttemptOutcome.SUSPENDED) {
 			this.wakeUps.scheduled(result.delay());
@@ -111,6 +130,19 @@ public final class HeldAttempts implements WakeUps.Listener {
 				&& outcome != AttemptOutcome.SUSPENDED;
 		if (attempt.isFollowed() || outcome == AttemptOutcome.CANCELLED || endsChild) {
 			this.wakeUps.scheduled(Duration.ZERO);
+		}
+	}
+
+	/**
+	 * Announce that an attempt no longer holds back other jobs.
+	 */
+	void freed(Attempt attempt) {
+		String key = attempt.job().limitedKey();
+		if (key != null) {
+			this.wakeUps.tell((listener) -> listener.onFreed(attempt.queue(), key));
+		}
+		else {
+			this.wakeUps.accepted(attempt.queue(), 0);
 		}
 	}
 
@@ -143,8 +175,10 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 * @param superseded whether a newer execution has taken its place
 	 */
 	public void lost(Attempt attempt, boolean superseded) {
+		boolean news = attempt.loseLease(superseded);
+		this.lingering.add(attempt);
 		this.attempts.remove(attempt.lease());
-		if (attempt.loseLease(superseded)) {
+		if (news) {
 			logger.info("{}, what it writes is refused: {}", (superseded) ? "Superseded" : "Lease lost", attempt);
 			if (!superseded) {
 				this.listeners

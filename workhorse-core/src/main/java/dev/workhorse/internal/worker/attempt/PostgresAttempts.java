@@ -41,6 +41,11 @@ public final class PostgresAttempts {
 
 	private static final SqlStatement READ_PAYLOAD = SqlStatement.load(PostgresAttempts.class, "read-payload.sql");
 
+	private static final SqlStatement NOTE_LINGERING = SqlStatement.load(PostgresAttempts.class, "note-lingering.sql");
+
+	private static final SqlStatement REMOVE_LINGERING = SqlStatement.load(PostgresAttempts.class,
+			"remove-lingering.sql");
+
 	/** The ending of an attempt whose lease was taken back before it was recorded. */
 	static final String LOST = "lost";
 
@@ -48,9 +53,16 @@ public final class PostgresAttempts {
 
 	private final ProgressWriter progress;
 
+	private final AttemptTransactions transactions;
+
 	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress) {
 		this.jdbc = jdbc;
 		this.progress = progress;
+		this.transactions = new AttemptTransactions(jdbc);
+	}
+
+	AttemptTransactions transactions() {
+		return this.transactions;
 	}
 
 	/**
@@ -87,11 +99,57 @@ public final class PostgresAttempts {
 	 * are locked, or their leases lost
 	 */
 	public Map<Lease, String> record(List<AttemptResult> batch) {
-		boolean plain = batch.stream()
-			.allMatch((result) -> result.outcome() != AttemptOutcome.SUSPENDED
-					&& result.attempt().job().origin().parentId() == null
-					&& result.attempt().unstoredProgress().get() == null);
-		return (plain) ? end(batch) : this.jdbc.inTransaction(() -> recordSteps(batch));
+		if (batch.stream().allMatch(PostgresAttempts::isPlain)) {
+			return end(batch);
+		}
+		return this.jdbc.inTransaction(() -> {
+			List<AttemptResult> begun = batch.stream().filter((result) -> !result.isUnbegun()).toList();
+			Map<Lease, String> endings = recordSteps(noteLingering(begun));
+			endings.putAll(new UnbegunJobs(this.jdbc)
+				.release(leases(batch.stream().filter(AttemptResult::isUnbegun).toList())));
+			return endings;
+		});
+	}
+
+	/**
+	 * Whether one statement records all of a result.
+	 */
+	private static boolean isPlain(AttemptResult result) {
+		Attempt attempt = result.attempt();
+		return result.outcome() != AttemptOutcome.SUSPENDED && !result.isUnbegun() && !attempt.wasCutShort()
+				&& attempt.job().origin().parentId() == null && attempt.unstoredProgress().get() == null;
+	}
+
+	/**
+	 * Note the handlers that outlast their attempts.
+	 * @return the results that can be recorded without losing count of a handler
+	 */
+	private List<AttemptResult> noteLingering(List<AttemptResult> batch) {
+		List<AttemptResult> lingering = batch.stream()
+			.filter((result) -> result.attempt().wasCutShort() && result.attempt().isHandlerRunning())
+			.toList();
+		if (lingering.isEmpty()) {
+			return batch;
+		}
+		MapSqlParameterSource values = Lease.values(leases(lingering))
+			.addValue("causes",
+					text(lingering, (result) -> (result.attempt().hasTimedOut()) ? "timed-out" : "stopped"));
+		Set<Lease> skipped = new HashSet<>(leases(lingering));
+		this.jdbc.query(NOTE_LINGERING, values, Lease::of).forEach(skipped::remove);
+		return batch.stream().filter((result) -> !skipped.contains(result.attempt().lease())).toList();
+	}
+
+	/**
+	 * Stop counting handlers that have returned.
+	 * @return those that counted until now
+	 */
+	List<Lease> removeLingering(List<Attempt> returned) {
+		return (returned.isEmpty()) ? List.of() : this.jdbc.query(REMOVE_LINGERING,
+				Lease.values(returned.stream().map(Attempt::lease).toList()), Lease::of);
+	}
+
+	private static List<Lease> leases(List<AttemptResult> batch) {
+		return batch.stream().map((result) -> result.attempt().lease()).toList();
 	}
 
 	/**
@@ -101,7 +159,11 @@ public final class PostgresAttempts {
 	 */
 	AttemptResult recordWithin(AttemptResult result) {
 		Lease lease = result.attempt().lease();
-		String ending = (lease.hold(this.jdbc)) ? recordSteps(List.of(result)).get(lease) : null;
+		// nearly always nobody has, which saves a round trip
+		String ending = (isPlain(result)) ? end(List.of(result)).get(lease) : null;
+		if (ending == null && lease.hold(this.jdbc)) {
+			ending = recordSteps(List.of(result)).get(lease);
+		}
 		if (ending == null) {
 			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
 					+ "within its transaction; let an execution that reinvokes its own dedupe key not be transactional");
@@ -164,7 +226,7 @@ public final class PostgresAttempts {
 	}
 
 	private static MapSqlParameterSource values(List<AttemptResult> batch) {
-		return Lease.values(batch.stream().map((result) -> result.attempt().lease()).toList())
+		return Lease.values(leases(batch))
 			.addValue("attempts",
 					SqlArrays.bigint(batch.stream().map((result) -> (long) result.countedAttempts()).toList()))
 			.addValue("ends", text(batch, (result) -> result.outcome().label()))

@@ -55,6 +55,7 @@ public final class ResultRecorder extends Loop {
 		this.attempts = attempts;
 		this.held = held;
 		this.listeners = listeners;
+		held.lingering().onChange(this::wake);
 	}
 
 	public void record(AttemptResult result) {
@@ -90,6 +91,7 @@ public final class ResultRecorder extends Loop {
 		try {
 			record(List.copyOf(left.values()), left);
 			explain(left);
+			this.held.lingering().report(this.attempts).forEach(this.held::freed);
 		}
 		finally {
 			// to be tried again: the database is away, or has locked rows

@@ -81,6 +81,7 @@ public final class TransactionalRunner {
 		}
 		AttemptResult result;
 		try {
+			this.attempts.transactions().begin(attempt.lease());
 			result = handler.call();
 		}
 		finally {

@@ -74,7 +74,7 @@ public final class JobClaimer {
 
 	/**
 	 * A job of a limited queue has ended on this node.
-	 * @param key its concurrency key, empty if that has no limit
+	 * @param key its concurrency key
 	 */
 	void onFreed(String key) {
 		if (this.limited != null) {

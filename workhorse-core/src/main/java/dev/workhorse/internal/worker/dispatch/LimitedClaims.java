@@ -2,12 +2,11 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.LimitedClaim;
-import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Claims from a queue that has limits for all nodes together. Where they hold for each
@@ -41,11 +40,10 @@ final class LimitedClaims {
 	/** Whether a key that was already looked at may have a job to claim. */
 	private volatile boolean outdated;
 
-	/**
-	 * Whether a key that was already looked at may have a job to start once its rate
-	 * allows.
-	 */
-	private boolean awaitsRate;
+	/** When a used-up rate that this round has met may allow a start, in nanoseconds. */
+	private long rateAllowsAt;
+
+	private boolean ratesAdopted;
 
 	LimitedClaims(PostgresClaims claims, QueueSettings settings) {
 		this.claims = claims;
@@ -57,9 +55,7 @@ final class LimitedClaims {
 	}
 
 	void onFreed(String key) {
-		if (!key.isEmpty()) {
-			this.freedKeys.add(key);
-		}
+		this.freedKeys.add(key);
 	}
 
 	/**
@@ -70,10 +66,14 @@ final class LimitedClaims {
 	}
 
 	SlotClaim claim(ClaimRequest request) {
+		if (this.settings.hasRate() && !this.ratesAdopted) {
+			this.claims.adoptRates(request.queue(), this.settings);
+			this.ratesAdopted = true;
+		}
 		List<String> freed = this.freedKeys.stream().limit(MOST_FREED).toList();
 		if (!this.resumes) {
 			this.outdated = false;
-			this.awaitsRate = false;
+			this.rateAllowsAt = System.nanoTime() + SlotClaim.UNTIL_WOKEN.toNanos();
 		}
 		else if (!freed.isEmpty()) {
 			// this round may have passed them before
@@ -87,23 +87,35 @@ final class LimitedClaims {
 			this.freedKeys.addAll(freed);
 		}
 		if (claim.room() == 0) {
-			return new SlotClaim(List.of(), (claim.rateIsUsedUp())
-					? untilStart(this.settings.ofQueue().rate(), SHORTEST_WAIT) : SlotClaim.UNTIL_WOKEN);
+			return new SlotClaim(List.of(),
+					atLeast(SHORTEST_WAIT, Objects.requireNonNullElse(claim.untilRateAllows(), SlotClaim.UNTIL_WOKEN)));
 		}
 		if (claim.passedBusyKey()) {
 			this.outdated = true;
 		}
-		Rate ofKey = this.settings.ofKey().rate();
-		this.awaitsRate |= claim.passedUsedUpKey() || (ofKey != null && !claim.jobs().isEmpty());
+		if (claim.untilRateAllows() != null) {
+			awaitRate(claim.untilRateAllows());
+		}
+		if (this.settings.ofKey().rate() != null && !claim.jobs().isEmpty()) {
+			// these starts may have used up a rate; the next claim tells for how long
+			awaitRate(this.settings.ofKey().rate().interval());
+		}
 		this.resumes = claim.stoppedEarly();
 		this.turn = (this.resumes) ? claim.stop() : Turn.behind(claim.stop().key());
 		// if there are more, the next claim finds out how long they have to wait
 		return new SlotClaim(claim.jobs(), (enough) ? Duration.ZERO : (this.resumes || this.outdated) ? PAUSE
-				: (this.awaitsRate) ? untilStart(ofKey, PAUSE) : SlotClaim.UNTIL_WOKEN);
+				: atLeast(PAUSE, Duration.ofNanos(this.rateAllowsAt - System.nanoTime())));
 	}
 
-	private static Duration untilStart(@Nullable Rate rate, Duration least) {
-		return (rate != null && rate.interval().compareTo(least) > 0) ? rate.interval() : least;
+	private void awaitRate(Duration wait) {
+		long time = System.nanoTime() + wait.toNanos();
+		if (time - this.rateAllowsAt < 0) {
+			this.rateAllowsAt = time;
+		}
+	}
+
+	private static Duration atLeast(Duration least, Duration wait) {
+		return (wait.compareTo(least) > 0) ? wait : least;
 	}
 
 }

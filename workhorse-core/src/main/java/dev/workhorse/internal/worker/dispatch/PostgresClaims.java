@@ -1,5 +1,7 @@
 package dev.workhorse.internal.worker.dispatch;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,8 @@ public final class PostgresClaims {
 			"claim-within-limits.sql");
 
 	private static final SqlStatement FIND_NEXT_JOB = SqlStatement.load(PostgresClaims.class, "find-next-job.sql");
+
+	private static final SqlStatement ADOPT_RATES = SqlStatement.load(PostgresClaims.class, "adopt-rates.sql");
 
 	/** How many full keys a claim looks at before it leaves the rest to the next one. */
 	private static final int MOST_PASSED = 24;
@@ -97,20 +101,18 @@ public final class PostgresClaims {
 			.addValue("round", turn.round())
 			.addValue("key", turn.key())
 			.addValue("freed_keys", SqlArrays.text(freedKeys))
-			.addValue("most_passed", MOST_PASSED);
-		List<ClaimedJob> jobs = new ArrayList<>();
-		List<LimitedClaim> answers = this.jdbc.query(CLAIM_WITHIN_LIMITS, values, (row, index) -> {
-			if (row.getObject("job_id") != null) {
-				jobs.add(ClaimedJob.of(row, request.queue()).limitedBy(row.getString("limited_key")));
-			}
-			String key = row.getString("at_key");
-			Turn stop = (key != null) ? new Turn(turn.firstKey(), row.getInt("at_rank"), row.getInt("at_round"), key)
-					: turn;
-			return new LimitedClaim(jobs, row.getInt("room"), row.getObject("room") == null, stop,
-					row.getBoolean("early"), row.getBoolean("busy"), row.getBoolean("used_up"));
-		});
-		// a paused queue has no answer
-		return (answers.isEmpty()) ? new LimitedClaim(jobs, 0, false, turn, false, false, false) : answers.get(0);
+			.addValue("most_passed", MOST_PASSED)
+			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
+		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
+				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
+	}
+
+	/**
+	 * Count what nodes of schema version 1 have used up of a queue's rates.
+	 */
+	void adoptRates(String queue, QueueSettings settings) {
+		MapSqlParameterSource values = settings.ofQueue().addTo(new MapSqlParameterSource("queue", queue), "");
+		this.jdbc.extract(ADOPT_RATES, settings.ofKey().addTo(values, "_per_key"), ResultSet::next);
 	}
 
 	/**
@@ -141,16 +143,44 @@ public final class PostgresClaims {
 	 *
 	 * @param jobs the jobs
 	 * @param room how many it could have had
-	 * @param rateIsUsedUp whether there is no room since the queue has used up its rate
 	 * @param stop where the turns stopped
 	 * @param stoppedEarly whether it has not looked at all keys: it has passed many full
 	 * ones, or others have taken jobs that it had found
 	 * @param passedBusyKey whether it has passed a key that others have locked, or jobs
 	 * that have just become ready
-	 * @param passedUsedUpKey whether it has passed a key whose rate is used up
+	 * @param untilRateAllows how long until the used-up rate of the queue or of a skipped
+	 * key allows another start, {@code null} if none is used up
 	 */
-	record LimitedClaim(List<ClaimedJob> jobs, int room, boolean rateIsUsedUp, Turn stop, boolean stoppedEarly,
-			boolean passedBusyKey, boolean passedUsedUpKey) {
+	record LimitedClaim(List<ClaimedJob> jobs, int room, Turn stop, boolean stoppedEarly, boolean passedBusyKey,
+			@Nullable Duration untilRateAllows) {
+
+		private static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, Turn start)
+				throws SQLException {
+			if (!rows.next()) {
+				// the queue is paused
+				return new LimitedClaim(List.of(), 0, start, false, false, null);
+			}
+			String key = rows.getString("at_key");
+			Turn stop = (key != null) ? new Turn(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
+					: start;
+			long rateFree = rows.getLong("rate_free_ms");
+			Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
+			int room = rows.getInt("room");
+			boolean early = rows.getBoolean("early");
+			boolean busy = rows.getBoolean("busy");
+			return new LimitedClaim(readJobs(rows, queue, settings), room, stop, early, busy, untilRateAllows);
+		}
+
+		private static List<ClaimedJob> readJobs(ResultSet rows, String queue, QueueSettings settings)
+				throws SQLException {
+			List<ClaimedJob> jobs = new ArrayList<>();
+			for (boolean more = rows.getObject("job_id") != null; more; more = rows.next()) {
+				ClaimedJob job = ClaimedJob.of(rows, queue);
+				String key = rows.getString("limited_key");
+				jobs.add((key != null || settings.ofQueue().running() != null) ? job.limitedBy(key) : job);
+			}
+			return jobs;
+		}
 
 	}
 

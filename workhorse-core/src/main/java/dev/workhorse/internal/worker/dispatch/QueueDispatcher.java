@@ -28,6 +28,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	/** How much work may wait in memory behind the running handlers. */
 	private static final Duration WORK_AHEAD = Duration.ofMillis(50);
 
+	/** How long a job that is claimed ahead may wait for a slot before it is released. */
+	private static final Duration MAX_WAIT_AHEAD = Duration.ofMillis(500);
+
 	private static final Duration WHILE_SATURATED = Duration.ofMillis(5);
 
 	/** How long a free slot may wait for others, so that one claim serves them all. */
@@ -125,6 +128,29 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected Duration round() {
+		releaseStale();
+		Duration untilNext = claim();
+		if (inFlight() > this.slots && this.executor.getQueue().peek() instanceof Task oldest) {
+			wake(oldest.untilStale());
+		}
+		return untilNext;
+	}
+
+	/**
+	 * Release jobs that were claimed ahead of handlers which have turned slow, so that
+	 * other nodes, priorities and operators reach them again.
+	 */
+	private void releaseStale() {
+		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
+			if (this.executor.remove(oldest)) {
+				oldest.attempt.release();
+				this.inFlight.decrementAndGet();
+				this.speed.record(MAX_WAIT_AHEAD.toNanos() * this.slots);
+			}
+		}
+	}
+
+	private Duration claim() {
 		// before it looks for room: a job that ends now is seen, or wakes this loop
 		this.moreToClaim = true;
 		if (this.runner.isSaturated()) {
@@ -134,7 +160,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (free > 0) {
 			SlotClaim claimed = this.claimer.forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
-			execute(claimed.jobs());
+			execute(claimed.jobs(), false);
 			if (!this.moreToClaim) {
 				return claimed.untilNext();
 			}
@@ -144,20 +170,20 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (ahead == 0 || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		execute(this.claimer.ahead(room));
+		execute(this.claimer.ahead(room), true);
 		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
 
-	private void execute(List<ClaimedJob> jobs) {
+	private void execute(List<ClaimedJob> jobs, boolean ahead) {
 		if (!jobs.isEmpty()) {
 			this.inFlight.addAndGet(jobs.size());
-			this.runner.accept(this.queue, jobs).forEach(this::execute);
+			this.runner.accept(this.queue, jobs).forEach((attempt) -> execute(new Task(attempt, ahead)));
 		}
 	}
 
-	private void execute(Attempt attempt) {
+	private void execute(Task task) {
 		try {
-			this.executor.execute(() -> run(attempt));
+			this.executor.execute(task);
 		}
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			// stopped, or no thread to be had: the stop or the next heartbeat gives it
@@ -189,6 +215,38 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 */
 	private boolean gathers() {
 		return this.claimer.countsStarts() && this.speed.jobsWithin(GATHERING, this.slots, this.slots) == this.slots;
+	}
+
+	/**
+	 * An attempt that waits for a handler thread.
+	 */
+	private final class Task implements Runnable {
+
+		private final Attempt attempt;
+
+		private final boolean ahead;
+
+		Task(Attempt attempt, boolean ahead) {
+			this.attempt = attempt;
+			this.ahead = ahead;
+		}
+
+		Duration untilStale() {
+			return MAX_WAIT_AHEAD.minus(this.attempt.sinceClaim());
+		}
+
+		boolean isStale() {
+			return this.ahead && untilStale().isNegative();
+		}
+
+		@Override
+		public void run() {
+			if (isStale()) {
+				this.attempt.release();
+			}
+			QueueDispatcher.this.run(this.attempt);
+		}
+
 	}
 
 }

@@ -2,6 +2,8 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.sql.Types;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
@@ -102,8 +104,7 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		MapSqlParameterSource addTo(MapSqlParameterSource values, String suffix) {
 			return values.addValue("running" + suffix, this.running, Types.INTEGER)
 				.addValue("starts" + suffix, (this.rate != null) ? this.rate.starts() : null, Types.INTEGER)
-				.addValue("period_ms" + suffix, (this.rate != null) ? this.rate.period().toMillis() : null,
-						Types.BIGINT);
+				.addValue("period_ms" + suffix, (this.rate != null) ? this.rate.span().toMillis() : null, Types.BIGINT);
 		}
 
 		private String describe(String where) {
@@ -114,15 +115,25 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 	}
 
 	/**
-	 * As many starts as fall within one period may also come at once.
+	 * A limit on the starts within any span of a period. They may all come at once.
 	 *
 	 * @param starts how many jobs start within a period
 	 * @param period the period
 	 */
 	public record Rate(int starts, Duration period) {
 
+		private static final Duration MAX_MARGIN = Duration.ofMillis(500);
+
 		/**
-		 * How long it takes until another job may start.
+		 * How long a start counts. The margin covers the varying time from a claim to the
+		 * call of its handler, which would otherwise move two bursts into one period.
+		 */
+		Duration span() {
+			return this.period.plus(Collections.min(List.of(this.period.dividedBy(20), MAX_MARGIN)));
+		}
+
+		/**
+		 * The average time between two starts.
 		 */
 		Duration interval() {
 			return this.period.dividedBy(this.starts);

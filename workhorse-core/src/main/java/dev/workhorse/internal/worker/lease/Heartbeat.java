@@ -77,10 +77,9 @@ public final class Heartbeat extends Loop {
 	@Override
 	protected Duration round() {
 		long start = System.nanoTime();
-		List<String> paused = this.leases.recordHeartbeat(this.node);
+		List<String> paused = this.leases.recordHeartbeat(this.node, this.held.known());
 		this.held.forgetOldRequests();
-		// the handlers have become slower since these were claimed, and another node may
-		// be free
+		// and those that got no thread
 		this.held.all()
 			.stream()
 			.filter((attempt) -> paused.contains(attempt.queue()) || attempt.sinceClaim().compareTo(this.interval) > 0)

@@ -16,6 +16,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptTransactions;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -40,16 +41,20 @@ public final class PostgresLeases {
 
 	private final long leaseMillis;
 
+	private final AttemptTransactions transactions;
+
 	public PostgresLeases(SchemaJdbc jdbc, Duration lease) {
 		this.jdbc = jdbc;
+		this.transactions = new AttemptTransactions(jdbc);
 		this.leaseMillis = lease.toMillis();
 	}
 
 	/**
 	 * Say that a node is alive.
+	 * @param known the attempts whose handlers may be running on it
 	 * @return which of its queues are paused
 	 */
-	public List<String> recordHeartbeat(Node node) {
+	public List<String> recordHeartbeat(Node node, Collection<Lease> known) {
 		ObjectNode maxAttempts = JsonNodeFactory.instance.objectNode();
 		ObjectNode cancelledRetentions = JsonNodeFactory.instance.objectNode();
 		node.handlers().forEach((type, handler) -> {
@@ -57,7 +62,9 @@ public final class PostgresLeases {
 			maxAttempts.put(type, handler.maxAttempts());
 			cancelledRetentions.put(type, (cancelled != null) ? cancelled.toMillis() : null);
 		});
-		MapSqlParameterSource values = new MapSqlParameterSource("id", node.id()).addValue("name", node.name())
+		MapSqlParameterSource values = Lease.values(known)
+			.addValue("id", node.id())
+			.addValue("name", node.name())
 			.addValue("queues", SqlArrays.text(node.queues()))
 			.addValue("types", SqlArrays.text(node.handlers().keySet()))
 			.addValue("max_attempts", maxAttempts.toString())
@@ -91,10 +98,12 @@ public final class PostgresLeases {
 	}
 
 	/**
-	 * Make jobs ready again.
+	 * Make jobs ready again, after ending the transactions that their attempts have left
+	 * open.
 	 * @return the queue of each
 	 */
 	public List<String> recover(Collection<Lease> leases) {
+		this.transactions.end(leases);
 		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> row.getString("queue"));
 	}
 

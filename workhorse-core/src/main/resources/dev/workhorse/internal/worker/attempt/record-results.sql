@@ -35,7 +35,7 @@ held as materialized (
     where job_run.job_id = given.job_id
       and job_run.fence = given.fence
       and job_run.worker is not null
-    for no key update skip locked
+    for update skip locked
   ) as run
   cross join lateral (
     select
@@ -85,6 +85,7 @@ again as (
       end,
       attempt = held.attempts,
       suspended = held.ending = 'released' and job_run.suspended,
+      ahead = false,
       worker = null,
       started_at = null,
       lease_until = null

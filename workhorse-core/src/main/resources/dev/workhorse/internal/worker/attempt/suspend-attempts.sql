@@ -34,7 +34,8 @@ suspended as (
   update workhorse.job_run
   set state = 'waiting',
       run_at = least(
-        coalesce(held.until, moment.at + interval '365 days'), cast(held.wait ->> 'deadline' as timestamptz)
+        coalesce(held.until, moment.at + interval '365 days'), cast(held.wait ->> 'deadline' as timestamptz),
+        moment.at + make_interval(secs => cast(held.wait ->> 'recheckMs' as bigint) / 1000.0)
       ),
       suspended = true,
       crashes = 0,

@@ -7,12 +7,16 @@
 -- what it picks ahead of free slots, it leaves the jobs that have one attempt only, or whose node has died before. A
 -- long payload is left to be read when the attempt begins. Fences follow the time, so that they differ from those of
 -- claims that a failover to an asynchronous standby has lost, and whose handlers still run.
+-- Skips jobs that wait for a lingering handler.
 -- Indexes: job_run_ready_idx, queue_control_pk, job_pk.
 with moment as materialized (
   select
     clock.at, clock.at + make_interval(secs => :lease_ms / 1000.0) as lease_until,
     cast(date_part('epoch', clock.at) * 1000000 as bigint) as fence
   from (select workhorse.clock() as at) as clock
+),
+held_back as materialized (
+  select workhorse.held_back_jobs() as ids
 ),
 keyless as materialized (
   select
@@ -22,6 +26,7 @@ keyless as materialized (
     and job_run.state = 'ready'
     and (job_run.concurrency_key is null) is true
     and job_run.type = any (:types)
+    and job_run.job_id <> all (cast((select held_back.ids from held_back) as uuid[]))
     and not exists (select from workhorse.queue_control where queue_control.queue = :queue)
     and (-job_run.priority, job_run.run_at, job_run.job_id)
       > (cast(:after_rank as smallint), cast(:after_run_at as timestamptz), cast(:after_id as uuid))
@@ -37,6 +42,7 @@ keyed as materialized (
     and job_run.state = 'ready'
     and (job_run.concurrency_key is null) is false
     and job_run.type = any (:types)
+    and job_run.job_id <> all (cast((select held_back.ids from held_back) as uuid[]))
     and not exists (select from workhorse.queue_control where queue_control.queue = :queue)
     and (-job_run.priority, job_run.run_at, job_run.job_id)
       > (cast(:after_rank as smallint), cast(:after_run_at as timestamptz), cast(:after_id as uuid))
@@ -57,6 +63,7 @@ claimed as (
       attempt = attempt + case when suspended then 0 else 1 end,
       fence = greatest(job_run.fence + 1, moment.fence),
       ahead = cast(:ahead_types as text[]) is not null,
+      purge_request = null,
       worker = :worker,
       started_at = moment.at,
       lease_until = moment.lease_until

@@ -90,7 +90,7 @@ class LimitedClaimsIntegrationTests {
 		LimitedClaim claim = claim((ordered) ? ORDERED : ONE_PER_KEY, null, 10);
 		assertThat(claim.jobs()).as("no job of an ordered queue overtakes another").hasSize((ordered) ? 0 : 5);
 		assertThat(claim.passedBusyKey()).isFalse();
-		assertThat(claim.passedUsedUpKey()).isFalse();
+		assertThat(claim.untilRateAllows()).isNull();
 		assertThat(claim.stoppedEarly()).isFalse();
 	}
 
@@ -132,14 +132,14 @@ class LimitedClaimsIntegrationTests {
 		assertThat(claim(settings, null, 10).jobs()).as("of the other keys").hasSize(10);
 		LimitedClaim next = claim(settings, null, 10);
 		assertThat(next.jobs()).isEmpty();
-		assertThat(next.passedUsedUpKey()).isTrue();
+		assertThat(next.untilRateAllows()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(61));
 	}
 
 	@Test
 	void claimThatDoesNotSeeTheLatestJobsIsSoonFollowedByAnother() throws Exception {
 		QueueSettings settings = ONE_PER_KEY.withQueueLimits(new Limits(5, null));
 		CompletableFuture<LimitedClaim> claim = database.transaction().execute((status) -> {
-			database.jdbc().queryForList("select workhorse.free_seats('default', 1, 1, null, null)");
+			database.jdbc().queryForList("select workhorse.lock_queue('default', 1, null, null)");
 			CompletableFuture<LimitedClaim> waiting = CompletableFuture.supplyAsync(() -> claim(settings, null, 2));
 			Await.until("it waits", Duration.ofSeconds(10), () -> !database.jdbc().queryForList(WAITING).isEmpty());
 			enqueue("work", OPTIONS.concurrencyKey("late"));
@@ -177,7 +177,7 @@ class LimitedClaimsIntegrationTests {
 		assertThat(claim(settings, null, 10).jobs()).hasSize(2);
 		LimitedClaim next = claim(settings, null, 10);
 		assertThat(next.jobs()).isEmpty();
-		assertThat(next.passedUsedUpKey()).isTrue();
+		assertThat(next.untilRateAllows()).isBetween(Duration.ofMinutes(59), Duration.ofMinutes(61));
 	}
 
 	private static UUID enqueue(String type, EnqueueOptions options) {

@@ -1,0 +1,38 @@
+package dev.workhorse.internal.durable;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.workhorse.handler.PermanentFailureException;
+
+/**
+ * A child that cannot start while its parent, or an ancestor, holds its key in an ordered
+ * queue.
+ *
+ * @param name the name of the child
+ * @param queue the ordered queue
+ * @param holderId the job that holds the key
+ * @param holderWaits whether that job cannot end before the child does
+ */
+record BlockedChild(String name, String queue, UUID holderId, boolean holderWaits) {
+
+	/** When to check again whether the holder has begun to wait. */
+	static final Duration RECHECK = Duration.ofSeconds(10);
+
+	static BlockedChild read(ResultSet row, int index) throws SQLException {
+		return new BlockedChild(row.getString("child_name"), row.getString("queue"),
+				row.getObject("holder_id", UUID.class), row.getBoolean("waits"));
+	}
+
+	void refuseEndlessWait() {
+		if (this.holderWaits) {
+			throw new PermanentFailureException(("Cannot wait for child '%s': it cannot start until job %s ends, which "
+					+ "holds its concurrency key in the ordered queue '%s'; give the child another key or queue, "
+					+ "or do not wait for it")
+				.formatted(this.name, this.holderId, this.queue));
+		}
+	}
+
+}

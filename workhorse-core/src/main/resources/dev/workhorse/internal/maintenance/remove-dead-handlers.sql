@@ -1,0 +1,21 @@
+-- Removes the lingering handlers of nodes that have stopped or have been dead for a minute, a bounded number at a time.
+-- Ends their transactions, which a frozen node keeps open. The table is small.
+with dead as materialized (
+  select handler.ctid, workhorse.attempt_mark(handler.job_id, handler.fence) as mark
+  from workhorse.lingering_handler as handler
+  where not exists (
+    select
+    from workhorse.worker
+    where worker.id = handler.worker
+      and worker.reports_returns
+      and worker.alive_until > workhorse.clock() - interval '1 minute'
+  )
+  limit :most
+  for update skip locked
+),
+ended as materialized (
+  select count(*) from workhorse.end_transactions((select array_agg(dead.mark) from dead))
+)
+delete from workhorse.lingering_handler
+using dead, ended
+where lingering_handler.ctid = dead.ctid

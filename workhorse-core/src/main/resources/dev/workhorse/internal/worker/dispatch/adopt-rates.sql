@@ -1,0 +1,17 @@
+-- Moves what nodes of schema version 1 have used up of a queue's rates into the log, as starts of this moment. The
+-- upgrade cannot do it, because only nodes know the rates. Locks the rows that it moves. Index: start_rate_pk.
+with moved as (
+  delete from workhorse.start_rate
+  where start_rate.queue = :queue
+  returning
+    start_rate.concurrency_key, date_part('epoch', start_rate.full_at - workhorse.clock()) * 1000 as used_ms,
+    cast(case start_rate.concurrency_key when '' then :starts else :starts_per_key end as integer) as starts,
+    cast(case start_rate.concurrency_key when '' then :period_ms else :period_ms_per_key end as bigint) as span_ms
+)
+select workhorse.log_starts(:queue, array_fill(moved.concurrency_key, array[used.starts]), moved.span_ms)
+from moved
+cross join lateral (
+  select cast(ceil(moved.starts * least(1, moved.used_ms / moved.span_ms)) as integer) as starts
+) as used
+where moved.used_ms > 0
+  and moved.starts is not null

@@ -1,0 +1,90 @@
+package dev.workhorse.internal.recurring;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.worker.lease.PostgresLeases;
+import dev.workhorse.recurring.Occurrence;
+import dev.workhorse.recurring.Recurrence;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Schedules that are replaced while a job runs, or are due while no node can run them.
+ */
+class ScheduleGapsIntegrationTests {
+
+	private static final Recurrence HOURLY = Recurrence.cron("@hourly");
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
+
+	private final Dispatchers dispatchers = new Dispatchers(database);
+
+	private final String name = database.unique("schedule");
+
+	@AfterEach
+	void removeNodes() {
+		database.jdbc().update("delete from workhorse.worker");
+	}
+
+	@Test
+	void newScheduleOfTheSameNameSkipsWhileTheOldJobRuns() {
+		put(HOURLY);
+		runAfter(Duration.ofHours(1));
+		UUID running = this.dispatchers.last(this.name);
+		this.dispatchers.begin(running);
+		this.dispatchers.api().remove(this.name);
+		put(HOURLY);
+		assertThat(runAfter(Duration.ofHours(1))).hasSize(1);
+		this.dispatchers.end(running, "succeeded");
+		assertThat(runAfter(Duration.ofHours(1))).hasSize(2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "30, 1", "90, 0" })
+	void occurrenceThatDoesNotCatchUpWaitsAMinuteForANodeOfItsQueue(int seconds, int jobs) {
+		signOn("other");
+		put(HOURLY.catchUp(false));
+		assertThat(runAfter(Duration.ofHours(1))).isEmpty();
+		assertThat(runAfter(Duration.ofSeconds(seconds))).isEmpty();
+		signOn("default");
+		assertThat(runAfter(Duration.ZERO)).hasSize(jobs);
+	}
+
+	@Test
+	void occurrenceThatCatchesUpIsLateWithoutANodeOfItsQueue() {
+		signOn("other");
+		put(HOURLY);
+		assertThat(runAfter(Duration.ofHours(1))).extracting(Occurrence::isLate).containsExactly(true);
+	}
+
+	private void put(Recurrence recurrence) {
+		this.dispatchers.api().put(this.name, "work", 1, recurrence);
+	}
+
+	private List<Occurrence> runAfter(Duration time) {
+		database.clock().advance(time);
+		this.dispatchers.run();
+		return this.dispatchers.occurrences(this.name);
+	}
+
+	private static void signOn(String queue) {
+		Map<String, HandlerDefinition> handlers = Map.of("work",
+				HandlerDefinition.of("work", Integer.class, (payload, job) -> null));
+		new PostgresLeases(new SchemaJdbc(database.dataSource(), "workhorse"), Duration.ofDays(1))
+			.recordHeartbeat(new PostgresLeases.Node(UUID.randomUUID(), queue, List.of(queue), 1, handlers), List.of());
+	}
+
+}

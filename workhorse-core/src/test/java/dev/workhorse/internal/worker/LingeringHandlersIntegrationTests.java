@@ -1,0 +1,130 @@
+package dev.workhorse.internal.worker;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * A handler counts until it returns, even if its attempt is over.
+ */
+class LingeringHandlersIntegrationTests {
+
+	private static final Duration SEVERAL_POLLS = Duration.ofMillis(300);
+
+	private static final Duration TIMEOUT = Duration.ofMillis(100);
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private final Nodes nodes = new Nodes(database);
+
+	private final String name = database.unique("work");
+
+	private final Semaphore gate = new Semaphore(0);
+
+	private final List<Integer> begun = new CopyOnWriteArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.gate.release(100);
+		this.nodes.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "total, false", "total, true", "key, false", "key, true", "ordered, false", "ordered, true" })
+	void supersededOrTimedOutHandlerCountsForLimits(String limit, boolean timesOut) {
+		start((node) -> switch (limit) {
+			case "total" -> node.limitTotal(this.name, 1);
+			case "key" -> node.limitPerKey(this.name, 1);
+			default -> node.ordered(this.name);
+		});
+		InvokeOptions.Schedulable options = InvokeOptions.dedupeKey("thing").concurrencyKey("key");
+		UUID first = invoke(1, (timesOut) ? options.executionTimeout(TIMEOUT) : options);
+		await().until(() -> this.begun.contains(1));
+		if (timesOut) {
+			this.nodes.await(first, JobState.SCHEDULED);
+		}
+		assertWaitsForTheFirstHandler(invoke(2, options));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void latestWaitsForAHandlerThatTimedOut(int attempts) {
+		start((node) -> node);
+		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(attempts));
+		this.nodes.await(first, (attempts == 1) ? JobState.FAILED : JobState.SCHEDULED);
+		assertWaitsForTheFirstHandler(invoke(2, InvokeOptions.latest("thing")));
+	}
+
+	@Test
+	void handlerOfAStoppedNodeNoLongerCounts() {
+		Workhorse stopped = start((node) -> node.limitTotal(this.name, 1));
+		invoke(1, InvokeOptions.dedupeKey("thing"));
+		await().until(() -> this.begun.contains(1));
+		UUID second = invoke(2, InvokeOptions.dedupeKey("thing"));
+		stopped.stop(Duration.ZERO);
+		start((node) -> node.limitTotal(this.name, 1));
+		this.nodes.await(second, JobState.SUCCEEDED);
+		assertThat(lingering()).isOne();
+		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		assertThat(lingering()).isZero();
+	}
+
+	@Test
+	void nodeRemovesHandlersWhoseClaimsItNeverReceived() {
+		start((node) -> node);
+		await().until(() -> database.jdbc().update("""
+				insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, cause, since)
+				select gen_random_uuid(), 1, id, ?, 'work', 'lease-lost', now() - interval '1 minute'
+				from workhorse.worker
+				""", this.name) == 1);
+		await().until(() -> lingering() == 0);
+	}
+
+	private void assertWaitsForTheFirstHandler(UUID second) {
+		await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		this.gate.release();
+		this.nodes.await(second, JobState.SUCCEEDED);
+		assertThat(lingering()).isZero();
+	}
+
+	private long lingering() {
+		return database.count("lingering_handler where queue = '" + this.name + "'");
+	}
+
+	private UUID invoke(int payload, InvokeOptions.Schedulable options) {
+		return database.conductor().invoke(this.name, payload, options.queue(this.name));
+	}
+
+	private Workhorse start(UnaryOperator<WorkhorseBuilder> limit) {
+		return this.nodes.start((node) -> limit.apply(node.workOn(this.name, 5))
+			.handler(Nodes.handling(this.name, Integer.class, (payload, job) -> {
+				this.begun.add(payload);
+				if (payload == 1) {
+					this.gate.acquireUninterruptibly();
+				}
+				return null;
+			})));
+	}
+
+}
