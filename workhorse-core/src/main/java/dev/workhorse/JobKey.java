@@ -13,7 +13,8 @@ import java.lang.annotation.Target;
  * another key or say that there is none.
  * <p>
  * Allowed are strings, integers, booleans, enums, UUIDs and {@code java.time} values. If
- * several are marked, all of them together are the key.
+ * several are marked, all of them together are the key. The marked methods of interfaces
+ * count if the class and its superclasses mark nothing.
  */
 @Target({ ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

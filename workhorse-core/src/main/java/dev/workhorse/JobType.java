@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Says on a payload's class which job it belongs to, once for all who enqueue it and for
- * the handler: {@code queue.enqueue(new CaptureInvoice(4711, amount))}.
+ * the handler: {@code queue.enqueue(new CaptureInvoice(4711, amount))}. Subclasses and
+ * implementations inherit it, unless they declare their own.
  *
  * @see JobKey
  */

@@ -1,25 +1,12 @@
 package dev.workhorse;
 
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Field;
-import java.lang.reflect.Member;
-import java.lang.reflect.Method;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
-import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.UUID;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Reads the type and the key of jobs off their payload's class, where it is annotated
@@ -29,9 +16,6 @@ import org.springframework.util.ReflectionUtils;
  * share it.
  */
 public final class PayloadType {
-
-	private static final Set<Class<?>> KEY_TYPES = Set.of(String.class, Character.class, Boolean.class, Byte.class,
-			Short.class, Integer.class, Long.class, BigInteger.class, UUID.class);
 
 	private static final ClassValue<PayloadType> TYPES = new ClassValue<>() {
 		@Override
@@ -46,17 +30,38 @@ public final class PayloadType {
 
 	private final @Nullable Duration ttl;
 
-	/** The readers of the key's parts, by the names of the properties. */
-	private final SortedMap<String, KeyPart> key = new TreeMap<>();
+	/** The most specific types that have a {@link JobType}; several may disagree. */
+	private final List<Class<?>> declaring;
+
+	private final PayloadKey key;
 
 	private PayloadType(Class<?> type) {
 		this.type = type;
-		JobType declared = type.getAnnotation(JobType.class);
+		Set<Class<?>> hierarchy = new LinkedHashSet<>();
+		collect(type, hierarchy);
+		List<Class<?>> annotated = hierarchy.stream()
+			.filter((each) -> each.isAnnotationPresent(JobType.class))
+			.toList();
+		this.declaring = annotated.stream()
+			.filter((each) -> annotated.stream().noneMatch((other) -> other != each && each.isAssignableFrom(other)))
+			.toList();
+		List<JobType> candidates = this.declaring.stream()
+			.map((each) -> each.getAnnotation(JobType.class))
+			.distinct()
+			.toList();
+		JobType declared = (candidates.size() == 1) ? candidates.get(0) : null;
 		this.jobType = (declared != null) ? Bounds.name("@JobType of " + type.getName(), declared.value()) : null;
 		this.ttl = (declared != null && !declared.ttl().isEmpty()) ? ttl(declared.ttl()) : null;
-		ReflectionUtils.doWithFields(type, (field) -> add(field, field.getType()));
-		ReflectionUtils.doWithMethods(type, (method) -> add(method, method.getReturnType()),
-				(method) -> !method.isBridge());
+		this.key = new PayloadKey(type, hierarchy);
+	}
+
+	private static void collect(@Nullable Class<?> type, Set<Class<?>> hierarchy) {
+		if (type != null && hierarchy.add(type)) {
+			collect(type.getSuperclass(), hierarchy);
+			for (Class<?> implemented : type.getInterfaces()) {
+				collect(implemented, hierarchy);
+			}
+		}
 	}
 
 	/**
@@ -79,33 +84,12 @@ public final class PayloadType {
 		}
 	}
 
-	private <M extends AccessibleObject & Member & AnnotatedElement> void add(M member, Class<?> valueType) {
-		if (!member.isAnnotationPresent(JobKey.class)) {
-			return;
-		}
-		String place = "@JobKey on %s.%s".formatted(this.type.getName(), member.getName());
-		if (member instanceof Method method && method.getParameterCount() > 0) {
-			throw new InvalidRequestException(place, "a method without parameters", method.toString());
-		}
-		if (!isKeyType(ClassUtils.resolvePrimitiveIfNecessary(valueType))) {
-			throw new InvalidRequestException(place,
-					"a string, integer, boolean, enum, UUID or java.time value, which is written in one way only",
-					valueType.getName());
-		}
-		member.setAccessible(true);
-		// a record component is a field and a method, which say the same
-		this.key.put(property(member), new KeyPart(place, member));
-	}
-
-	private static boolean isKeyType(Class<?> type) {
-		return KEY_TYPES.contains(type) || type.isEnum() || type.getPackageName().equals("java.time");
-	}
-
-	private static String property(Member member) {
-		String name = member.getName();
-		boolean getter = member instanceof Method && name.length() > 3 && name.startsWith("get")
-				&& Character.isUpperCase(name.charAt(3));
-		return (getter) ? Character.toLowerCase(name.charAt(3)) + name.substring(4) : name;
+	/**
+	 * The ttl of the class's {@link JobType}, declared or inherited.
+	 * @return the ttl, {@code null} for the configured default
+	 */
+	public @Nullable Duration keyTtl() {
+		return this.ttl;
 	}
 
 	/**
@@ -124,7 +108,8 @@ public final class PayloadType {
 	public String requireJobType() {
 		if (this.jobType == null) {
 			throw new InvalidRequestException("type", "given, or named by @JobType on the payload's class",
-					this.type.getName() + " without @JobType");
+					this.type.getName() + ((this.declaring.isEmpty()) ? " without @JobType"
+							: ", which inherits different ones from " + this.declaring));
 		}
 		return this.jobType;
 	}
@@ -141,7 +126,9 @@ public final class PayloadType {
 			return null;
 		}
 		Idempotency idempotency = Idempotency.key(key).scope(type);
-		return (this.ttl != null) ? idempotency.ttl(this.ttl) : idempotency;
+		// An inherited ttl acts as a default. As a given one, it would conflict with the
+		// requests of earlier releases, which ignored it.
+		return (this.ttl != null && this.declaring.contains(this.type)) ? idempotency.ttl(this.ttl) : idempotency;
 	}
 
 	/**
@@ -152,35 +139,7 @@ public final class PayloadType {
 	 * @throws InvalidRequestException if a part is {@code null}
 	 */
 	public @Nullable String key(Object payload) {
-		if (this.key.isEmpty()) {
-			return null;
-		}
-		Collection<KeyPart> parts = this.key.values();
-		if (parts.size() == 1) {
-			return parts.iterator().next().read(payload);
-		}
-		ArrayNode texts = JsonNodeFactory.instance.arrayNode();
-		parts.forEach((part) -> texts.add(part.read(payload)));
-		return texts.toString();
-	}
-
-	/**
-	 * One part of a key.
-	 *
-	 * @param place where it is declared, for messages
-	 * @param member the field or method that has it
-	 */
-	private record KeyPart(String place, Member member) {
-
-		String read(Object payload) {
-			Object value = (this.member instanceof Field field) ? ReflectionUtils.getField(field, payload)
-					: ReflectionUtils.invokeMethod((Method) this.member, payload);
-			if (value == null) {
-				throw new InvalidRequestException(this.place, "set, or left out with withoutKey()", "null");
-			}
-			return (value instanceof Enum<?> constant) ? constant.name() : value.toString();
-		}
-
+		return this.key.read(payload);
 	}
 
 }

@@ -39,9 +39,12 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 	/** The job types that a warning was logged for. */
 	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-	DurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse) {
+	private final EventKeys keys;
+
+	DurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse, EventKeys keys) {
 		this.queue = queue;
 		this.workhorse = workhorse;
+		this.keys = keys;
 	}
 
 	void add(DurableListener listener) {
@@ -51,20 +54,20 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 	@Override
 	public void onApplicationEvent(PayloadApplicationEvent<?> event) {
 		ResolvableType type = event.getResolvableType().as(PayloadApplicationEvent.class).getGeneric();
-		List<EnqueueRequest> requests = new ArrayList<>();
+		List<DurableListener> matching = new ArrayList<>();
 		for (DurableListener listener : this.listeners) {
 			if (listener.event().isAssignableFrom(type)) {
-				requests.add(new EnqueueRequest(listener.jobType(), event.getPayload(), listener.options()));
+				matching.add(listener);
 			}
 		}
-		if (requests.size() > 1 && hasKey(event.getPayload()) && this.workhorse.getObject().joinsTransaction()) {
+		if (matching.size() > 1 && hasKey(event.getPayload()) && this.workhorse.getObject().joinsTransaction()) {
 			// The transaction keeps them together. A batch with keys would add a
 			// subtransaction
 			// for each event, and more than 64 of them slow down the whole server.
-			requests.forEach((request) -> enqueueExceptConflicts(List.of(request)));
+			matching.forEach((listener) -> enqueueExceptConflicts(List.of(listener), event.getPayload()));
 		}
 		else {
-			enqueueExceptConflicts(requests);
+			enqueueExceptConflicts(matching, event.getPayload());
 		}
 	}
 
@@ -72,16 +75,26 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 		return PayloadType.of(event.getClass()).key(event) != null;
 	}
 
-	private void enqueueExceptConflicts(List<EnqueueRequest> all) {
-		List<EnqueueRequest> requests = new ArrayList<>(all);
+	private void enqueueExceptConflicts(List<DurableListener> listeners, Object event) {
+		List<DurableListener> matching = new ArrayList<>(listeners);
+		List<EnqueueRequest> requests = new ArrayList<>();
+		matching.forEach((listener) -> requests.add(this.keys.request(listener, event)));
 		while (!requests.isEmpty()) {
 			try {
 				enqueue(requests);
 				return;
 			}
 			catch (EnqueueIdempotencyConflictException ex) {
-				// nothing was stored, so the others are enqueued without this one
-				ignore(requests.remove((int) Objects.requireNonNullElse(ex.index(), 0)), ex);
+				// nothing was stored, so all remaining requests are made again
+				int index = Objects.requireNonNullElse(ex.index(), 0);
+				EnqueueRequest distinct = this.keys.afterConflict(matching.get(index), event, ex);
+				if (distinct != null) {
+					requests.set(index, distinct);
+				}
+				else {
+					matching.remove(index);
+					ignore(requests.remove(index), ex);
+				}
 			}
 		}
 	}

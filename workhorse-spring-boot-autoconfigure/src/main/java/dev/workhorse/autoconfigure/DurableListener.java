@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 
-import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Bounds;
 import dev.workhorse.PayloadType;
 import dev.workhorse.event.DurableEventListener;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +20,10 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  *
  * @param event the events that it listens for
  * @param jobType the type of its jobs
- * @param options how its jobs are enqueued
+ * @param queue the queue of its jobs
+ * @param polymorphic whether the JSON of its events tells their classes apart
  */
-record DurableListener(ResolvableType event, String jobType, EnqueueOptions options) {
+record DurableListener(ResolvableType event, String jobType, String queue, boolean polymorphic) {
 
 	private static final String TYPE_INFO = "com.fasterxml.jackson.annotation.JsonTypeInfo";
 
@@ -41,7 +42,7 @@ record DurableListener(ResolvableType event, String jobType, EnqueueOptions opti
 		check(method, eventClass, handler);
 		String id = (!annotation.id().isEmpty()) ? annotation.id()
 				: "%s.%s(%s)".formatted(beanClass.getName(), method.getName(), eventClass.getSimpleName());
-		return new DurableListener(event, id, EnqueueOptions.defaults().queue(annotation.queue()));
+		return new DurableListener(event, id, Bounds.name("queue", annotation.queue()), hasTypeInfo(eventClass));
 	}
 
 	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {
@@ -65,8 +66,11 @@ record DurableListener(ResolvableType event, String jobType, EnqueueOptions opti
 
 	private static boolean isUnreadable(Class<?> event) {
 		return Modifier.isAbstract(event.getModifiers()) && !event.isPrimitive() && !event.isArray()
-				&& !event.getName().startsWith("java.")
-				&& !MergedAnnotations.from(event, SearchStrategy.TYPE_HIERARCHY).isPresent(TYPE_INFO);
+				&& !event.getName().startsWith("java.") && !hasTypeInfo(event);
+	}
+
+	private static boolean hasTypeInfo(Class<?> event) {
+		return MergedAnnotations.from(event, SearchStrategy.TYPE_HIERARCHY).isPresent(TYPE_INFO);
 	}
 
 	private static void reject(boolean condition, String description, String action) {

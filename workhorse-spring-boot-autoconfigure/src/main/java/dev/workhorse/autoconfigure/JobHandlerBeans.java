@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.JobType;
 import dev.workhorse.PayloadType;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
@@ -178,7 +179,9 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 			throw new StartupException(handler + " names no job type",
 					"name it with @JobHandler(\"…\"), or annotate the class of its payload with @JobType", null);
 		}
-		if (!type.isEmpty() && ofPayload != null && !type.equals(ofPayload) && annotation.event().length == 0) {
+		// a subclass may serve another job type than the one that it inherits
+		if (!type.isEmpty() && payload.isAnnotationPresent(JobType.class) && !type.equals(ofPayload)
+				&& annotation.event().length == 0) {
 			throw new StartupException("%s is for job type '%s', but %s belongs to '%s'".formatted(handler, type,
 					payload.getName(), ofPayload), "leave the name out of @JobHandler, or take another class", null);
 		}

@@ -141,8 +141,9 @@ public final class WorkhorseAutoConfiguration {
 		}
 
 		@Bean
-		static DurableEvents workhorseDurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse) {
-			return new DurableEvents(queue, workhorse);
+		static DurableEvents workhorseDurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse,
+				ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec) {
+			return new DurableEvents(queue, workhorse, new EventKeys(jobs, codec));
 		}
 
 		@Bean

@@ -8,12 +8,14 @@ import java.util.function.Consumer;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOutcome;
+import dev.workhorse.JobKey;
 import dev.workhorse.Queue;
 import dev.workhorse.ReadOnlyTransactionException;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -137,6 +139,21 @@ class JpaTransactionIntegrationTests {
 		}
 	}
 
+	@Test
+	void proxyOfAnEntityIsTheSameRequestAsTheEntity() {
+		Queue queue = application.bean(Queue.class);
+		for (String id : List.of("first proxy", "second proxy")) {
+			orders.place(id, 1);
+			UUID job = queue.enqueue("order.index", new OrderEntity(id));
+			new TransactionTemplate(application.bean(PlatformTransactionManager.class))
+				.executeWithoutResult((status) -> {
+					OrderEntity proxy = application.bean(EntityManager.class).getReference(OrderEntity.class, id);
+					assertThat(proxy).isInstanceOf(HibernateProxy.class);
+					assertThat(queue.enqueue("order.index", proxy)).isEqualTo(job);
+				});
+		}
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Shop {
@@ -198,9 +215,10 @@ class JpaTransactionIntegrationTests {
 
 	@Entity
 	@Table(name = "orders")
-	static class OrderEntity {
+	public static class OrderEntity {
 
 		@Id
+		@JobKey
 		private String id;
 
 		OrderEntity() {
@@ -208,6 +226,10 @@ class JpaTransactionIntegrationTests {
 
 		OrderEntity(String id) {
 			this.id = id;
+		}
+
+		public String getId() {
+			return this.id;
 		}
 
 	}

@@ -11,6 +11,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.KeyUse;
+import dev.workhorse.PayloadType;
 import dev.workhorse.Throttle;
 import dev.workhorse.conductor.InvokeOptions.Identity;
 import dev.workhorse.conductor.InvokeRequest;
@@ -63,7 +64,7 @@ public final class RequestReader {
 		if (use == null) {
 			return request(job, null, null);
 		}
-		long window = window(use).toMillis();
+		long window = window(use, defaultTtl(type, payload, options)).toMillis();
 		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
 				(stored) -> this.equivalence.matches(payload, job.payload(), stored));
 		return request(job, key(use, window), content);
@@ -105,9 +106,15 @@ public final class RequestReader {
 				use.key(), timing, use instanceof Debounce debounce && debounce.isFollowUp());
 	}
 
-	private Duration window(KeyUse use) {
+	private Duration defaultTtl(String type, @Nullable Object payload, EnqueueOptions options) {
+		boolean keyGiven = options.key(type, null) != null;
+		Duration ofClass = (payload != null && !keyGiven) ? PayloadType.of(payload.getClass()).keyTtl() : null;
+		return Objects.requireNonNullElse(ofClass, this.settings.idempotencyTtl());
+	}
+
+	private static Duration window(KeyUse use, Duration defaultTtl) {
 		if (use instanceof Idempotency idempotency) {
-			return Objects.requireNonNullElse(idempotency.ttl(), this.settings.idempotencyTtl());
+			return Objects.requireNonNullElse(idempotency.ttl(), defaultTtl);
 		}
 		return (use instanceof Throttle throttle) ? throttle.window() : ((Debounce) use).window();
 	}

@@ -1,0 +1,170 @@
+package dev.workhorse;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.TypeVariable;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The {@link JobKey} members of a class. Stored keys depend on which members count, on
+ * their order and on how their values are spelled.
+ */
+final class PayloadKey {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadKey.class);
+
+	private static final Set<Class<?>> KEY_TYPES = Set.of(String.class, Character.class, Boolean.class, Byte.class,
+			Short.class, Integer.class, Long.class, BigInteger.class, UUID.class);
+
+	/**
+	 * Interfaces of generated subclasses that delegate calls and leave their own fields
+	 * empty.
+	 */
+	private static final Set<String> PROXIES = Set.of("org.hibernate.proxy.HibernateProxy",
+			"org.springframework.aop.SpringProxy");
+
+	private final Class<?> type;
+
+	/** The parts by the names of their properties. */
+	private final SortedMap<String, KeyPart> parts = new TreeMap<>();
+
+	PayloadKey(Class<?> type, Set<Class<?>> supertypes) {
+		this.type = type;
+		boolean proxy = supertypes.stream().map(Class::getName).anyMatch(PROXIES::contains);
+		ReflectionUtils.doWithFields(type, (field) -> addField(field, proxy),
+				(field) -> field.isAnnotationPresent(JobKey.class));
+		ReflectionUtils.doWithMethods(type, this::addMethod, PayloadKey::isMarked);
+		List<Method> inherited = supertypes.stream()
+			.filter(Class::isInterface)
+			.flatMap((supertype) -> Arrays.stream(supertype.getDeclaredMethods()))
+			.filter((method) -> isMarked(method) && !this.parts.containsKey(property(method)))
+			.toList();
+		if (this.parts.isEmpty()) {
+			inherited.forEach(this::addMethod);
+		}
+		else if (!inherited.isEmpty()) {
+			// adding them would change the keys that are stored
+			logger.warn(
+					"{} declares its own @JobKey, so {} is not part of its key. To include it, annotate it in the class, too",
+					type.getName(), inherited.stream().map(Method::getName).toList());
+		}
+	}
+
+	private static boolean isMarked(Method method) {
+		return !method.isBridge() && method.isAnnotationPresent(JobKey.class);
+	}
+
+	private void addField(Field field, boolean proxy) {
+		if (proxy && !Modifier.isStatic(field.getModifiers())) {
+			add(field.getName(), getter(field), field.getType());
+		}
+		else {
+			add(field.getName(), field, field.getType());
+		}
+	}
+
+	private Method getter(Field field) {
+		String capitalized = StringUtils.capitalize(field.getName());
+		for (String name : List.of("get" + capitalized, "is" + capitalized, field.getName())) {
+			Method method = ReflectionUtils.findMethod(this.type, name);
+			// only a method that the proxy overrides reaches the real object
+			if (method != null && method.getDeclaringClass() == this.type
+					&& ClassUtils.isAssignable(method.getReturnType(), field.getType())) {
+				return method;
+			}
+		}
+		throw new InvalidRequestException(place(field),
+				"readable through a getter that is not final, because the payload is a proxy", "a field without one");
+	}
+
+	private void addMethod(Method method) {
+		if (method.getParameterCount() > 0) {
+			throw new InvalidRequestException(place(method), "a method without parameters", method.toString());
+		}
+		Class<?> valueType = GenericTypeResolver.resolveReturnType(method, this.type);
+		// a type variable of an abstract type is checked in the classes that bind it
+		if (!(Modifier.isAbstract(this.type.getModifiers()) && method.getGenericReturnType() instanceof TypeVariable)) {
+			add(property(method), method, valueType);
+		}
+	}
+
+	private <M extends AccessibleObject & Member> void add(String property, M member, Class<?> valueType) {
+		if (!isKeyType(ClassUtils.resolvePrimitiveIfNecessary(valueType))) {
+			throw new InvalidRequestException(place(member),
+					"a string, integer, boolean, enum, UUID or java.time value, which is written in one way only",
+					valueType.getName());
+		}
+		member.setAccessible(true);
+		// a record component is both a field and a method
+		this.parts.put(property, new KeyPart(place(member), member));
+	}
+
+	private String place(Member member) {
+		return "@JobKey on %s.%s".formatted(this.type.getName(), member.getName());
+	}
+
+	private static boolean isKeyType(Class<?> type) {
+		return KEY_TYPES.contains(type) || type.isEnum() || type.getPackageName().equals("java.time");
+	}
+
+	private static String property(Member member) {
+		String name = member.getName();
+		boolean getter = member instanceof Method && name.length() > 3 && name.startsWith("get")
+				&& Character.isUpperCase(name.charAt(3));
+		return (getter) ? Character.toLowerCase(name.charAt(3)) + name.substring(4) : name;
+	}
+
+	@Nullable String read(Object payload) {
+		if (this.parts.isEmpty()) {
+			return null;
+		}
+		Collection<KeyPart> parts = this.parts.values();
+		if (parts.size() == 1) {
+			return parts.iterator().next().read(payload);
+		}
+		ArrayNode texts = JsonNodeFactory.instance.arrayNode();
+		parts.forEach((part) -> texts.add(part.read(payload)));
+		return texts.toString();
+	}
+
+	/**
+	 * One part of a key.
+	 *
+	 * @param place where it is declared, for messages
+	 * @param member the field or method that has it
+	 */
+	private record KeyPart(String place, Member member) {
+
+		String read(Object payload) {
+			Object value = (this.member instanceof Field field) ? ReflectionUtils.getField(field, payload)
+					: ReflectionUtils.invokeMethod((Method) this.member, payload);
+			if (value == null) {
+				throw new InvalidRequestException(this.place, "set, or left out with withoutKey()", "null");
+			}
+			return (value instanceof Enum<?> constant) ? constant.name() : value.toString();
+		}
+
+	}
+
+}
