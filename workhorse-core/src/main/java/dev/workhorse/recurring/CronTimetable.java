@@ -24,18 +24,19 @@ final class CronTimetable implements Timetable {
 
 	private static final int FIELDS = 6;
 
-	private static final int HOUR = 2;
-
 	private static final String[] FIELD_NAMES = { "seconds", "minutes", "hours", "day of the month", "month",
 			"day of the week" };
 
 	private final CronExpression cron;
 
+	private final LocalCron local;
+
 	private final boolean everyHour;
 
 	private CronTimetable(CronExpression cron) {
 		this.cron = cron;
-		this.everyHour = fields(cron.toString())[HOUR].equals("*");
+		this.local = new LocalCron(cron);
+		this.everyHour = this.local.isEveryHour();
 	}
 
 	static CronTimetable parse(String expression) {
@@ -46,10 +47,11 @@ final class CronTimetable implements Timetable {
 		catch (IllegalArgumentException ex) {
 			throw invalid(expression, defect(expression, ex));
 		}
-		if (cron.next(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
+		CronTimetable timetable = new CronTimetable(cron);
+		if (timetable.local.next(LocalDateTime.of(2000, 1, 1, 0, 0)) == null) {
 			throw invalid(expression, "which never fires");
 		}
-		return new CronTimetable(cron);
+		return timetable;
 	}
 
 	private static InvalidRequestException invalid(String expression, String defect) {
@@ -113,7 +115,7 @@ final class CronTimetable implements Timetable {
 		if (begin != null && from.isBefore(first(begin))) {
 			from = first(begin).minusNanos(1);
 		}
-		LocalDateTime next = this.cron.next(from);
+		LocalDateTime next = this.local.next(from);
 		return (next != null && (end == null || next.isBefore(limit(end)))) ? next.toInstant(offset) : null;
 	}
 

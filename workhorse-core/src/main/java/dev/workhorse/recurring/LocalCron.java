@@ -1,0 +1,97 @@
+package dev.workhorse.recurring;
+
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.support.CronExpression;
+
+/**
+ * The local times of a cron expression. Days of the month with {@code L} or {@code W} are
+ * matched here, because {@link CronExpression} skips months or goes back in time for
+ * them.
+ */
+final class LocalCron {
+
+	private static final int HOUR = 2;
+
+	private static final int DAY = 3;
+
+	/** The longest time until 29 February falls on the same day of the week again. */
+	private static final int MAX_YEARS = 40;
+
+	private final CronExpression candidates;
+
+	private final Predicate<LocalDate> days;
+
+	private final boolean everyHour;
+
+	LocalCron(CronExpression cron) {
+		String[] fields = cron.toString().strip().split("\\s+", -1);
+		this.everyHour = coversEveryHour(fields[HOUR]);
+		if (fields[DAY].contains("L") || fields[DAY].contains("W")) {
+			this.days = Arrays.stream(fields[DAY].split(",")).map(LocalCron::day).reduce(Predicate::or).orElseThrow();
+			fields[DAY] = "*";
+			this.candidates = CronExpression.parse(String.join(" ", fields));
+		}
+		else {
+			this.days = (date) -> true;
+			this.candidates = cron;
+		}
+	}
+
+	boolean isEveryHour() {
+		return this.everyHour;
+	}
+
+	@Nullable LocalDateTime next(LocalDateTime after) {
+		LocalDateTime next = this.candidates.next(after);
+		while (next != null && !this.days.test(next.toLocalDate())) {
+			if (next.getYear() - after.getYear() > MAX_YEARS) {
+				return null;
+			}
+			next = this.candidates.next(next.with(LocalTime.MAX));
+		}
+		return next;
+	}
+
+	private static boolean coversEveryHour(String field) {
+		CronExpression hours = CronExpression.parse("0 0 " + field + " * * *");
+		return IntStream.range(0, 24).allMatch((hour) -> matches(hours, LocalDate.EPOCH.atTime(hour, 0)));
+	}
+
+	private static Predicate<LocalDate> day(String part) {
+		if (part.equals("LW")) {
+			return (date) -> isNearestWeekday(date, date.lengthOfMonth());
+		}
+		if (part.startsWith("L")) {
+			int offset = (part.equals("L")) ? 0 : Integer.parseInt(part.substring(1));
+			return (date) -> date.getDayOfMonth() == date.lengthOfMonth() + offset;
+		}
+		if (part.endsWith("W")) {
+			int day = Integer.parseInt(part.substring(0, part.length() - 1));
+			return (date) -> day <= date.lengthOfMonth() && isNearestWeekday(date, day);
+		}
+		CronExpression plain = CronExpression.parse("0 0 0 " + part + " * *");
+		return (date) -> matches(plain, date.atStartOfDay());
+	}
+
+	private static boolean isNearestWeekday(LocalDate date, int day) {
+		int shift = switch (date.withDayOfMonth(day).getDayOfWeek()) {
+			case SATURDAY -> (day > 1) ? -1 : 2;
+			case SUNDAY -> (day < date.lengthOfMonth()) ? 1 : -2;
+			default -> 0;
+		};
+		return date.getDayOfMonth() == day + shift;
+	}
+
+	private static boolean matches(CronExpression cron, LocalDateTime time) {
+		return time.equals(cron.next(time.minusNanos(1)));
+	}
+
+}
