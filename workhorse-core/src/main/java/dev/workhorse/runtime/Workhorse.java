@@ -130,7 +130,7 @@ public final class Workhorse {
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
 		KeyHasher hasher = new KeyHasher(this.keySecret);
-		RequestReader requests = new RequestReader(enqueue, codec, hasher);
+		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins);
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
 				this.wakeUps, interceptor);
 		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);

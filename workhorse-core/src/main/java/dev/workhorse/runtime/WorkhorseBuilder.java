@@ -9,14 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.EnqueueKey;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobOptions;
+import dev.workhorse.KeyOrigin;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.EnqueueSettings;
@@ -57,6 +60,8 @@ public final class WorkhorseBuilder {
 	String schema = SqlStatement.DEFAULT_SCHEMA;
 
 	SchemaMode schemaMode = SchemaMode.MIGRATE;
+
+	Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins = (key) -> null;
 
 	PayloadCodec codec = new Jackson2PayloadCodec();
 
@@ -170,6 +175,17 @@ public final class WorkhorseBuilder {
 	 */
 	public WorkhorseBuilder codec(PayloadCodec codec) {
 		this.codec = codec;
+		return this;
+	}
+
+	/**
+	 * Set how to find the call in which a client sent an idempotency key.
+	 * @param keyOrigins called on the enqueuing thread; returns {@code null} for a key
+	 * that no client sent
+	 * @return this builder
+	 */
+	public WorkhorseBuilder keyOrigins(Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins) {
+		this.keyOrigins = keyOrigins;
 		return this;
 	}
 

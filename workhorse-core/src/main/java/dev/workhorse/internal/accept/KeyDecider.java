@@ -1,5 +1,6 @@
 package dev.workhorse.internal.accept;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,17 @@ final class KeyDecider {
 			.filter(Objects::nonNull)
 			.map(RequestKey::digest)
 			.toList();
-		return this.keyWait.bounded(session, digests, () -> keys(requests), statement);
+		return keyWait(requests).bounded(session, digests, () -> keys(requests), statement);
+	}
+
+	private KeyWait keyWait(List<JobRequest> requests) {
+		for (JobRequest request : requests) {
+			Duration ofClient = (request.key() != null) ? request.key().timing().keyWait() : null;
+			if (ofClient != null) {
+				return this.keyWait.withDefault(ofClient);
+			}
+		}
+		return this.keyWait;
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import dev.workhorse.JobField;
 import dev.workhorse.KeyMode;
@@ -85,6 +86,11 @@ final class RequestContent {
 			update(digest, field.label());
 			update(digest, value);
 		});
+		String resource = this.options.resource();
+		if (resource != null) {
+			update(digest, RunOptions.RESOURCE);
+			update(digest, resource);
+		}
 		return digest.digest();
 	}
 
@@ -95,15 +101,25 @@ final class RequestContent {
 	 */
 	List<String> differences(RequestContent other) {
 		boolean sameMode = Objects.equals(this.values.get(JobField.MODE), other.values.get(JobField.MODE));
-		return Arrays.stream(JobField.values())
+		Stream<String> fields = Arrays.stream(JobField.values())
 			.filter((field) -> !Objects.equals(this.values.get(field), other.values.get(field)))
 			.filter((field) -> isGiven(field) || other.isGiven(field))
 			.filter((field) -> field != JobField.PAYLOAD || !this.equivalent.test(other.payload))
 			// how long a key is held says nothing across modes
 			.filter((field) -> sameMode || (field != JobField.TTL && field != JobField.WINDOW))
-			.map(JobField::label)
+			.map(JobField::label);
+		return Stream.concat(fields, (isForAnotherResource(other)) ? Stream.of(RunOptions.RESOURCE) : Stream.empty())
 			.sorted()
 			.toList();
+	}
+
+	/**
+	 * Earlier releases store no resource, so an unknown one matches any.
+	 */
+	private boolean isForAnotherResource(RequestContent other) {
+		String mine = this.options.resource();
+		String theirs = other.options.resource();
+		return mine != null && theirs != null && !mine.equals(theirs);
 	}
 
 	private boolean isGiven(JobField field) {

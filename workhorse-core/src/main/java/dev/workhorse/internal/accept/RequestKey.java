@@ -1,5 +1,6 @@
 package dev.workhorse.internal.accept;
 
+import java.time.Duration;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueKey;
@@ -71,8 +72,11 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 * @param maxDelayMillis how long later requests may delay the job, {@code null} for
 	 * no bound
 	 * @param preserve whether later requests leave the time of the job as it is
+	 * @param keyWait how long the client can wait for the key, {@code null} for the
+	 * default
 	 */
-	record Timing(@Nullable Long windowMillis, @Nullable Long maxDelayMillis, boolean preserve) {
+	record Timing(@Nullable Long windowMillis, @Nullable Long maxDelayMillis, boolean preserve,
+			@Nullable Duration keyWait) {
 
 		/**
 		 * How long the key is held if no other request comes.

@@ -2,14 +2,18 @@ package dev.workhorse.internal.accept;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
 import dev.workhorse.Idempotency;
+import dev.workhorse.KeyOrigin;
 import dev.workhorse.KeyUse;
 import dev.workhorse.PayloadType;
 import dev.workhorse.Throttle;
@@ -45,9 +49,17 @@ public final class RequestReader {
 
 	private final KeyHasher hasher;
 
+	private final Function<EnqueueKey, @Nullable KeyOrigin> origins;
+
 	private final TimeOrderedIds ids = new TimeOrderedIds();
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher) {
+		this(settings, codec, hasher, (key) -> null);
+	}
+
+	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher,
+			Function<EnqueueKey, @Nullable KeyOrigin> origins) {
+		this.origins = origins;
 		this.settings = settings;
 		this.jobs = new JobReader(settings, codec);
 		this.canonicalizer = new JsonCanonicalizer("payload", settings.maxPayloadBytes());
@@ -60,14 +72,24 @@ public final class RequestReader {
 	 */
 	JobRequest read(String type, @Nullable Object payload, EnqueueOptions options) {
 		KeyUse use = options.key(type, payload);
-		JobDefinition job = this.jobs.read(type, payload, options.given(), use);
+		KeyOrigin origin = (use instanceof Idempotency) ? this.origins.apply(use.key()) : null;
+		JobDefinition job = withResource(this.jobs.read(type, payload, options.given(), use), origin);
 		if (use == null) {
 			return request(job, null, null);
 		}
 		long window = window(use, defaultTtl(type, payload, options)).toMillis();
 		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
 				(stored) -> this.equivalence.matches(payload, job.payload(), stored));
-		return request(job, key(use, window), content);
+		return request(job, key(use, window, (origin != null) ? origin.keyWait() : null), content);
+	}
+
+	private JobDefinition withResource(JobDefinition job, @Nullable KeyOrigin origin) {
+		String resource = (origin != null) ? origin.resource() : null;
+		if (resource == null) {
+			return job;
+		}
+		byte[] hash = this.hasher.digest(KeySpace.RESOURCE, List.of(resource)).bytes();
+		return job.with(job.options().withResource(HexFormat.of().formatHex(hash)));
 	}
 
 	/**
@@ -98,10 +120,10 @@ public final class RequestReader {
 		return new JobRequest(this.ids.next(), job, key, content, null, null);
 	}
 
-	private RequestKey key(KeyUse use, long window) {
+	private RequestKey key(KeyUse use, long window, @Nullable Duration keyWait) {
 		Duration maxDelay = (use instanceof Debounce.Reset reset) ? reset.maxDelay() : null;
 		Timing timing = new Timing(window, (maxDelay != null) ? (Long) maxDelay.toMillis() : null,
-				use instanceof Debounce.Preserve);
+				use instanceof Debounce.Preserve, (keyWait != null) ? Bounds.window("keyWait", keyWait) : null);
 		return new RequestKey(this.hasher.digest(KeySpace.ENQUEUE, use.key()), RequestMode.valueOf(use.mode().name()),
 				use.key(), timing, use instanceof Debounce debounce && debounce.isFollowUp());
 	}
@@ -124,7 +146,7 @@ public final class RequestReader {
 		Slot slot = identity.slot();
 		if (slot == null) {
 			return (key != null) ? new RequestKey(this.hasher.dedupe(job.type(), job.queue(), key), RequestMode.DEDUPE,
-					key, new Timing(null, null, false), identity.latest()) : null;
+					key, new Timing(null, null, false, null), identity.latest()) : null;
 		}
 		RequestMode mode = RequestMode.valueOf(slot.use().name() + "_SLOT");
 		List<String> parts = new ArrayList<>(
@@ -133,7 +155,7 @@ public final class RequestReader {
 			parts.add(key.value());
 		}
 		return new RequestKey(this.hasher.digest(KeySpace.SLOT, parts), mode, key,
-				new Timing(slot.length().toMillis(), null, false), false);
+				new Timing(slot.length().toMillis(), null, false, null), false);
 	}
 
 }

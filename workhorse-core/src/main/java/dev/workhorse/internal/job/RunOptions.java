@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunOptions {
 
+	/** The name under which the resource is stored and reported in a conflict. */
+	public static final String RESOURCE = "resource";
+
 	private static final String GIVEN = "given";
 
 	/** The options that have a column. */
@@ -164,6 +167,19 @@ public final class RunOptions {
 	 */
 	public String json() {
 		return this.json;
+	}
+
+	/**
+	 * The hash of the resource that the client addressed, {@code null} if unknown.
+	 */
+	public @Nullable String resource() {
+		return this.options.path(RESOURCE).textValue();
+	}
+
+	public RunOptions withResource(String hash) {
+		ObjectNode changed = this.options.deepCopy();
+		changed.put(RESOURCE, hash);
+		return new RunOptions(changed, changed.toString());
 	}
 
 	@Override

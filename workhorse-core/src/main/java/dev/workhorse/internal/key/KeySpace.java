@@ -19,6 +19,9 @@ public enum KeySpace implements Labeled {
 	/** Slots of a task and queue, or of one of its dedupe keys. */
 	SLOT,
 
+	/** Resources that clients address with an idempotency key. */
+	RESOURCE,
+
 	/** Requests to run a dead letter again. */
 	REDRIVE
 

@@ -36,6 +36,13 @@ public final class KeyWait {
 	}
 
 	/**
+	 * Return a bound with the given limit, unless one is configured.
+	 */
+	public KeyWait withDefault(Duration limit) {
+		return (this.limit != null) ? this : new KeyWait(limit);
+	}
+
+	/**
 	 * Run a statement that may wait for keys.
 	 * @param <T> the type of the answer
 	 * @param session the connection

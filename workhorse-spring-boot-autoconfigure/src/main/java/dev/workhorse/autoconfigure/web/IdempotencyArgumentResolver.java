@@ -4,6 +4,7 @@ import java.security.Principal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 import dev.workhorse.Idempotency;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,18 +29,19 @@ final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver
 
 	@Override
 	public boolean supportsParameter(MethodParameter parameter) {
-		return parameter.getParameterType() == Idempotency.class;
+		return parameter.nestedIfOptional().getNestedParameterType() == Idempotency.class;
 	}
 
 	@Override
-	public @Nullable Idempotency resolveArgument(MethodParameter parameter,
-			@Nullable ModelAndViewContainer mavContainer, NativeWebRequest webRequest,
-			@Nullable WebDataBinderFactory binderFactory) throws IdempotencyKeyException {
+	public @Nullable Object resolveArgument(MethodParameter parameter, @Nullable ModelAndViewContainer mavContainer,
+			NativeWebRequest webRequest, @Nullable WebDataBinderFactory binderFactory) throws IdempotencyKeyException {
 		HttpServletRequest request = Objects.requireNonNull(webRequest.getNativeRequest(HttpServletRequest.class));
 		List<String> values = Collections.list(request.getHeaders(IdempotencyKeyHeader.NAME));
-		if (values.isEmpty() && parameter.isOptional()) {
-			return null;
-		}
+		Idempotency key = (values.isEmpty() && parameter.isOptional()) ? null : read(values, request);
+		return (parameter.getParameterType() == Optional.class) ? Optional.ofNullable(key) : key;
+	}
+
+	private static Idempotency read(List<String> values, HttpServletRequest request) throws IdempotencyKeyException {
 		Idempotency key = IdempotencyKeyHeader.read(values)
 			.scope(request.getMethod() + " " + request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
 		Principal user = request.getUserPrincipal();
@@ -47,6 +49,7 @@ final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver
 			key = key.owner(user.getName());
 		}
 		request.setAttribute(KEY, key);
+		HeaderKeyOrigin.register(key.key(), request);
 		return key;
 	}
 

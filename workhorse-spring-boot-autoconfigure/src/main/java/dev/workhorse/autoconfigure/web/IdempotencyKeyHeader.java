@@ -16,7 +16,12 @@ final class IdempotencyKeyHeader {
 	static final String NAME = "Idempotency-Key";
 
 	/** Printable ASCII, with a backslash before quotes and backslashes. */
-	private static final Pattern QUOTED = Pattern.compile("\"((?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*+)\"");
+	private static final String TEXT = "(?:[ !#-\\[\\]-~]|\\\\[\"\\\\])*+";
+
+	/** The draft defines no parameters, and unknown ones are to be ignored. */
+	private static final String PARAMETER = "; *+[a-z*][a-z0-9_.*-]*+(?:=(?:%?\"" + TEXT + "\"|[!#-+\\--:<-~]++))?+";
+
+	private static final Pattern QUOTED = Pattern.compile("\"(" + TEXT + ")\"(?:" + PARAMETER + ")*+");
 
 	/**
 	 * Without a comma, which joins two headers, and a semicolon, which begins parameters.

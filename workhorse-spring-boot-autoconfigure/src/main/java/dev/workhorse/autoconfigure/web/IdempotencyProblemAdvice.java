@@ -1,5 +1,7 @@
 package dev.workhorse.autoconfigure.web;
 
+import java.sql.SQLException;
+
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueKeyBusyException;
 import dev.workhorse.Idempotency;
@@ -9,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
@@ -19,14 +22,16 @@ import org.springframework.web.bind.annotation.RequestAttribute;
 
 /**
  * Tells clients why their {@code Idempotency-Key} was refused and what to do. It comes
- * after the application's own exception handlers. An exception about a key that no client
- * sent is thrown on.
+ * after the application's own exception handlers, except for a catch-all. An exception
+ * about a key that no client sent is thrown on.
  */
 @ControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 final class IdempotencyProblemAdvice {
 
 	private static final Logger logger = LoggerFactory.getLogger(IdempotencyProblemAdvice.class);
+
+	private static final String SERIALIZATION_FAILURE = "40001";
 
 	private static final String RETRY_AFTER_SECONDS = "1";
 
@@ -52,6 +57,24 @@ final class IdempotencyProblemAdvice {
 			throw ex;
 		}
 		logger.info("Refused a request with 409: {}", ex.getMessage());
+		return repeatLater();
+	}
+
+	/**
+	 * Above READ COMMITTED, the loser of a race for a key cannot see the winner's job.
+	 */
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> raced(ConcurrencyFailureException ex,
+			@RequestAttribute(name = IdempotencyArgumentResolver.KEY, required = false) @Nullable Idempotency key) {
+		if (key == null || !(ex.getRootCause() instanceof SQLException cause)
+				|| !SERIALIZATION_FAILURE.equals(cause.getSQLState())) {
+			throw ex;
+		}
+		logger.debug("Refused a request with 409 after a serialization failure: {}", key);
+		return repeatLater();
+	}
+
+	private static ResponseEntity<ProblemDetail> repeatLater() {
 		HttpHeaders headers = new HttpHeaders();
 		headers.set(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
 		return answer(Problem.BUSY.detail(), headers);

@@ -2,12 +2,17 @@ package dev.workhorse.autoconfigure.web;
 
 import java.util.List;
 
+import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
@@ -23,7 +28,7 @@ public final class WorkhorseWebAutoConfiguration {
 	}
 
 	@Bean
-	WebMvcConfigurer workhorseWebMvcConfigurer() {
+	WebMvcConfigurer workhorseWebMvcConfigurer(ObjectProvider<IdempotencyProblemAdvice> problems) {
 		return new WebMvcConfigurer() {
 
 			@Override
@@ -31,7 +36,18 @@ public final class WorkhorseWebAutoConfiguration {
 				resolvers.add(new IdempotencyArgumentResolver());
 			}
 
+			@Override
+			public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insert(advice, resolvers));
+			}
+
 		};
+	}
+
+	@Bean
+	@Order(0)
+	WorkhorseCustomizer workhorseKeyOriginCustomizer() {
+		return (builder) -> builder.keyOrigins(HeaderKeyOrigin::find);
 	}
 
 	@Bean

@@ -1,8 +1,10 @@
 package dev.workhorse.autoconfigure.web;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
@@ -32,6 +34,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -94,13 +97,80 @@ class IdempotencyIntegrationTests {
 					job(post(context, "/orders", this.key, "tea", null)),
 					job(post(context, "/shops/1/orders", this.key, "tea", "ada@example.com")));
 			assertThat(others).doesNotContain(job).doesNotHaveDuplicates();
-			assertThat(job(post(context, "/shops/2/orders", this.key, "tea", "ada@example.com")))
-				.isEqualTo(others.get(2));
 			assertThat(context.getBean(JdbcTemplate.class)
 				.queryForList("select key_scope from workhorse.job where id = ?::uuid", String.class, others.get(2)))
 				.containsExactly("POST /shops/{shop}/orders");
 			assertThat(storedText(context.getBean(JdbcTemplate.class))).contains("tea").doesNotContain("example.com");
 		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/shops/%s/orders", "/stalls/%s" })
+	void sameKeyForAnotherResourceIsRefused(String path) {
+		application().run((context) -> {
+			String job = job(post(context, path.formatted("north"), this.key, "tea", null));
+			assertThat(job(post(context, path.formatted("north"), this.key, "tea", null))).isEqualTo(job);
+			assertThat(post(context, path.formatted("south"), this.key, "tea", null)).hasStatus(422);
+			assertThat(storedText(context.getBean(JdbcTemplate.class))).doesNotContain("north");
+		});
+	}
+
+	@Test
+	void requestsOfEarlierReleasesHaveNoResourceAndMatchInBothOrders() {
+		application().run((context) -> {
+			String before = enqueue(context, "POST /shops/{shop}/orders", "before");
+			assertThat(job(post(context, "/shops/1/orders", "before", "tea", null))).isEqualTo(before);
+			String after = job(post(context, "/shops/1/orders", "after", "tea", null));
+			assertThat(enqueue(context, "POST /shops/{shop}/orders", "after")).isEqualTo(after);
+		});
+	}
+
+	@Test
+	void waitForAKeyEndsByDefaultEvenInATransaction() {
+		application().withPropertyValues("workhorse.enqueue.key-wait=").run((context) -> {
+			TransactionTemplate transaction = context.getBean(TransactionTemplate.class);
+			transaction.executeWithoutResult((first) -> {
+				enqueue(context, "POST /orders", this.key);
+				assertThat(CompletableFuture
+					.supplyAsync(() -> transaction.execute((second) -> post(context, "/orders", this.key, "tea", null)))
+					.orTimeout(1, TimeUnit.MINUTES)
+					.join()).hasStatus(409);
+			});
+		});
+	}
+
+	@Test
+	void loserOfARaceUnderRepeatableReadIsToTryAgain() {
+		application().run((context) -> {
+			TransactionTemplate transaction = new TransactionTemplate(
+					context.getBean(PlatformTransactionManager.class));
+			transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+			transaction.executeWithoutResult((loser) -> {
+				context.getBean(JdbcTemplate.class).execute("select 'take the snapshot'");
+				CompletableFuture.runAsync(() -> enqueue(context, "POST /orders", this.key)).join();
+				assertThat(post(context, "/orders", this.key, "tea", null)).hasStatus(409)
+					.hasHeader("Retry-After", "1");
+				loser.setRollbackOnly();
+			});
+		});
+	}
+
+	@Test
+	void catchAllHandlerGetsOnlyWhatIsNotAboutTheClientsKey() {
+		application().withUserConfiguration(CatchAll.class).run((context) -> {
+			job(post(context, "/orders", this.key, "tea", null));
+			assertThat(post(context, "/orders", this.key, "coffee", null)).hasStatus(422)
+				.hasContentType(MediaType.APPLICATION_PROBLEM_JSON);
+			assertThat(post(context, "/orders", null, "tea", null)).hasStatus(400);
+			post(context, "/imports", this.key, "tea", null);
+			assertThat(post(context, "/imports", this.key, "coffee", null)).hasBodyTextEqualTo("caught");
+		});
+	}
+
+	private static String enqueue(WebApplicationContext context, String scope, String key) {
+		return context.getBean(Queue.class)
+			.enqueue("order.place", "tea", EnqueueOptions.idempotency(Idempotency.key(key).scope(scope)))
+			.toString();
 	}
 
 	private static String storedText(JdbcTemplate jdbc) {
@@ -124,6 +194,8 @@ class IdempotencyIntegrationTests {
 		application().run((context) -> {
 			assertThat(post(context, "/wishes", null, "tea", null)).hasStatusOk().hasBodyTextEqualTo("none");
 			assertThat(post(context, "/wishes", this.key, "tea", null)).hasStatusOk().hasBodyTextEqualTo(this.key);
+			assertThat(post(context, "/hints", null, "tea", null)).hasStatusOk().hasBodyTextEqualTo("none");
+			assertThat(post(context, "/hints", this.key, "tea", null)).hasStatusOk().hasBodyTextEqualTo(this.key);
 		});
 	}
 
@@ -143,7 +215,7 @@ class IdempotencyIntegrationTests {
 
 	@Test
 	void exceptionHandlerOfTheApplicationWins() {
-		application().withUserConfiguration(OwnAnswers.class).run((context) -> {
+		application().withUserConfiguration(OwnAnswers.class, CatchAll.class).run((context) -> {
 			job(post(context, "/orders", this.key, "tea", null));
 			assertThat(post(context, "/orders", this.key, "coffee", null)).hasStatusOk().hasBodyTextEqualTo("own");
 		});
@@ -197,7 +269,7 @@ class IdempotencyIntegrationTests {
 			this.queue = queue;
 		}
 
-		@PostMapping({ "/orders", "/shops/{shop}/orders" })
+		@PostMapping({ "/orders", "/shops/{shop}/orders", "/stalls/**" })
 		EnqueueResult place(Idempotency key, @RequestBody String article) {
 			return this.queue.enqueueWithResult("order.place", article, EnqueueOptions.idempotency(key));
 		}
@@ -205,6 +277,11 @@ class IdempotencyIntegrationTests {
 		@PostMapping("/wishes")
 		String wish(@Nullable Idempotency key) {
 			return (key != null) ? key.key().value() : "none";
+		}
+
+		@PostMapping("/hints")
+		String hint(Optional<Idempotency> key) {
+			return wish(key.orElse(null));
 		}
 
 		@PostMapping("/imports")
@@ -221,6 +298,17 @@ class IdempotencyIntegrationTests {
 		@ResponseBody
 		String conflict(EnqueueIdempotencyConflictException ex) {
 			return "own";
+		}
+
+	}
+
+	@ControllerAdvice
+	static class CatchAll {
+
+		@ExceptionHandler(Exception.class)
+		@ResponseBody
+		String any() {
+			return "caught";
 		}
 
 	}

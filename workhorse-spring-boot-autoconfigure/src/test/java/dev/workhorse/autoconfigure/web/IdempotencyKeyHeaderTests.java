@@ -17,6 +17,7 @@ class IdempotencyKeyHeaderTests {
 			"8e03978e-40d5-43e8-bc93-6894a57f9324" | 8e03978e-40d5-43e8-bc93-6894a57f9324
 			8e03978e-40d5-43e8-bc93-6894a57f9324   | 8e03978e-40d5-43e8-bc93-6894a57f9324
 			"a \\"quoted\\" \\\\ key, with; signs" | a "quoted" \\ key, with; signs
+			"k";v=1; flag;note="a;b"               | k
 			order:17/a+b==                         | order:17/a+b==
 			""")
 	void keyIsReadWithAndWithoutQuotes(String header, String key) throws Exception {
@@ -25,7 +26,7 @@ class IdempotencyKeyHeaderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "\"\"", "\" \"", "\"open", "open\"", "a b", "a,b", "\"a\", \"b\"", "\"a\\b\"",
-			"\"ä\"", "ä", "\"a\";b=1" })
+			"\"ä\"", "ä", "\"a\";", "\"a\";b=", "\"a\";b=1, \"c\"", "a;b=1" })
 	void anythingElseIsMalformed(String header) {
 		assertMalformed(List.of(header));
 	}

@@ -1,0 +1,82 @@
+package dev.workhorse.autoconfigure.web;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.KeyOrigin;
+import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.util.UrlPathHelper;
+
+/**
+ * The HTTP request that a key came with.
+ */
+final class HeaderKeyOrigin implements KeyOrigin {
+
+	private static final String ATTRIBUTE = HeaderKeyOrigin.class.getName();
+
+	private static final Duration KEY_WAIT = Duration.ofSeconds(5);
+
+	private final EnqueueKey key;
+
+	private final @Nullable String resource;
+
+	private HeaderKeyOrigin(EnqueueKey key, @Nullable String resource) {
+		this.key = key;
+		this.resource = resource;
+	}
+
+	static void register(EnqueueKey key, HttpServletRequest request) {
+		request.setAttribute(ATTRIBUTE, new HeaderKeyOrigin(key, pathValues(request)));
+	}
+
+	/**
+	 * Find the origin of a key in the current request. The controller may have changed
+	 * the key's scope or owner.
+	 */
+	static @Nullable KeyOrigin find(EnqueueKey key) {
+		RequestAttributes request = RequestContextHolder.getRequestAttributes();
+		try {
+			Object found = (request != null) ? request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST) : null;
+			return (found instanceof HeaderKeyOrigin origin && origin.key.value().equals(key.value())) ? origin : null;
+		}
+		catch (IllegalStateException ex) {
+			// this thread has inherited a request that is over
+			return null;
+		}
+	}
+
+	private static @Nullable String pathValues(HttpServletRequest request) {
+		String pattern = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
+		if (pattern.contains("*") || pattern.contains("?")) {
+			return UrlPathHelper.defaultInstance.getPathWithinApplication(request);
+		}
+		if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
+				&& !variables.isEmpty()) {
+			return new TreeMap<>(variables).values()
+				.stream()
+				.map(String::valueOf)
+				.map((value) -> value.length() + ":" + value)
+				.collect(Collectors.joining());
+		}
+		return null;
+	}
+
+	@Override
+	public @Nullable String resource() {
+		return this.resource;
+	}
+
+	@Override
+	public Duration keyWait() {
+		return KEY_WAIT;
+	}
+
+}
