@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -64,6 +65,10 @@ final class Caller {
 
 	Jobs jobs() {
 		return this.workhorse.jobs();
+	}
+
+	RecurringJobs recurringJobs() {
+		return this.workhorse.recurringJobs();
 	}
 
 	Random random() {

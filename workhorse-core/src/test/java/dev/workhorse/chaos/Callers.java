@@ -31,6 +31,8 @@ final class Callers {
 
 	private final List<Thread> threads = new ArrayList<>();
 
+	private final List<Workhorse> applications = new ArrayList<>();
+
 	private volatile boolean running = true;
 
 	Callers(List<Traffic> traffic, Duration pause) {
@@ -42,6 +44,7 @@ final class Callers {
 		Workhorse workhorse = ChaosWorker.configure(Workhorse.builder(dataSource))
 			.keyWait(Duration.ofMinutes(1))
 			.build();
+		this.applications.add(workhorse);
 		for (int i = 0; i < count; i++) {
 			Caller caller = new Caller(workhorse, dataSource, this.requests, new Random(seed + this.threads.size()));
 			Thread thread = new Thread(() -> call(caller), "caller-" + this.threads.size());
@@ -65,6 +68,7 @@ final class Callers {
 			thread.join(Duration.ofMinutes(2).toMillis());
 			assertThat(thread.isAlive()).as("alive: " + thread).isFalse();
 		}
+		this.traffic.forEach((each) -> each.stop(this.applications.get(0)));
 	}
 
 	Requests requests() {

@@ -22,8 +22,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that every promise is kept whatever breaks: nodes, connections and the database.
- * {@link Traffic} has a class for each way to use the product. Short by default;
+ * Tests that promises are kept whatever breaks: nodes, connections and the database.
+ * {@link Traffic} has a class for each feature that is covered. Short by default;
  * {@code -Dworkhorse.chaos.duration=10m} makes it long, and
  * {@code -Dworkhorse.chaos.seed=…} repeats the order of the faults.
  */
@@ -124,6 +124,8 @@ class ChaosIntegrationTests {
 						  (select count(*) from workhorse.job) as jobs,
 						  (select array_agg(node || ': ' || runs) from (select node, count(*) as runs from effect group by node) as counted) as runs,
 						  (select max(attempt) from workhorse.job_outcome) as most_attempts,
+						  (select array_agg(queue || ': ' || count) from (select queue, count(*) from counted group by queue) as queues) as counted_handlers,
+						  (select count(*) from workhorse.job_event where kind = 'retried') as retries,
 						  (select count(*) from workhorse.job_event where kind = 'attempt-failed') as failures,
 						  (select count(*) from workhorse.job_event where kind = 'lease-expired') as expired_leases
 						"""));
@@ -139,6 +141,8 @@ class ChaosIntegrationTests {
 				  (select count(*) from effect) as runs,
 				  (select count(*) from workhorse.job_event where kind = 'lease-expired') as takeovers
 				""");
+		assertThat(jdbc.queryForList("select distinct queue from counted", String.class)).as("queues with evidence")
+			.containsExactlyInAnyOrder("limited", "exclusive", "rated", "ordered", "recurring", "retried");
 		assertThat(faults.counts()).as("kinds of faults").containsOnlyKeys(Faults.Kind.values());
 		assertThat((Long) counts.get("takeovers")).as("jobs taken over: %s", counts)
 			.isGreaterThanOrEqualTo((faults.counts().get(Faults.Kind.KILL) + 1) / 2);

@@ -51,7 +51,10 @@ public final class ChaosWorker {
 			.pollInterval(Duration.ofMillis(100))
 			.workOn("default", 8)
 			.listener(listener());
-		Traffic.all().forEach((traffic) -> traffic.handlers(node).forEach(builder::handler));
+		for (Traffic traffic : Traffic.all()) {
+			traffic.configure(builder);
+			traffic.handlers(node).forEach(builder::handler);
+		}
 		self.set(builder.build());
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> {
 			self.get().stop(GRACE);

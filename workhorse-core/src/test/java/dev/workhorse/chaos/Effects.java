@@ -1,5 +1,8 @@
 package dev.workhorse.chaos;
 
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.UUID;
 
 import javax.sql.DataSource;
@@ -40,6 +43,15 @@ final class Effects {
 		this.jdbc.update(RECORD, run, job.jobId(), job.type(), work.subject(), work.version(), job.attempt(),
 				((Attempt) job).lease().fence(), node);
 		return run;
+	}
+
+	/**
+	 * Note that a handler has been running until now.
+	 */
+	void recordSpan(Work work, JobContext job, Instant began) {
+		this.jdbc.update("insert into span values (?, ?, ?, ?, tstzrange(?, ?))", job.jobId(),
+				((Attempt) job).lease().fence(), job.type(), work.subject(), began.atOffset(ZoneOffset.UTC),
+				OffsetDateTime.now(ZoneOffset.UTC));
 	}
 
 }

@@ -108,9 +108,26 @@ final class Evidence {
 			select format('%s %s: %s', subject, version, style)
 			from request
 			where kind = ?
-			  and style in ('WITHIN', 'BEFORE_COMMIT', 'AFTER_COMMIT', 'ROLLED_BACK_TO_A_SAVEPOINT')
+			  and style not in ('ALONE', 'ROLLED_BACK', 'ROLLED_BACK_AFTER_A_SECOND_MANAGER')
 			  and outcome is not null
 			  and not exists (select from note where note.subject = request.subject and note.version = request.version)
+			""";
+
+	private static final String LOST = """
+			select format('%s %s', request.subject, request.answer)
+			from request
+			left join stored on stored.id = request.answer
+			where request.kind = ? and request.lasting and request.answer is not null and stored.state is null
+			""";
+
+	private static final String HALF_COMMITTED = """
+			select format('%s %s', subject, version)
+			from note
+			where not exists (
+			  select from request
+			  where request.subject = note.subject and request.version = note.version
+			    and style not in ('ALONE', 'ROLLED_BACK', 'ROLLED_BACK_AFTER_A_SECOND_MANAGER')
+			)
 			""";
 
 	private static final String TWO_AT_ONCE = """
@@ -177,7 +194,7 @@ final class Evidence {
 	}
 
 	static void createTables(DataSource dataSource) {
-		new JdbcTemplate(dataSource).execute(TABLES);
+		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES);
 	}
 
 	/**
@@ -203,6 +220,16 @@ final class Evidence {
 	void checkRuns() {
 		check("no claim is run by two handlers", TWO_RUNS_OF_ONE_CLAIM);
 		check("the result is that of the last claim", RESULT_OF_A_STALE_RUN);
+		check("nothing is left of a caller's transaction that rolled back", HALF_COMMITTED);
+	}
+
+	/**
+	 * Check requests whose jobs may end as dead letters.
+	 */
+	void checkRequestsThatMayFail(String kind) {
+		check(kind + ": what was acknowledged has ended", LOST, kind);
+		checkNobodyElseAsked(kind);
+		check(kind + ": the caller's transaction commits", TRANSACTION_BROKEN, kind);
 	}
 
 	/**

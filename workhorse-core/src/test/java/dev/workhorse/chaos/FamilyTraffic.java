@@ -31,7 +31,8 @@ final class FamilyTraffic implements Traffic {
 			select format('%s of %s: %s', child.id, parent.id, child.state)
 			from stored as parent
 			join stored as child on child.parent_id = parent.id
-			where child.state is distinct from 'succeeded'
+			where parent.type = ?
+			  and child.state is distinct from 'succeeded'
 			  and not (parent.state = 'superseded' and child.state = 'cancelled')
 			""";
 
@@ -79,7 +80,7 @@ final class FamilyTraffic implements Traffic {
 		evidence.checkLastRequestWins(PARENT);
 		evidence.checkOneAtATime(PARENT);
 		evidence.check("a checkpoint has one value, and a child is started once for each name", SEVERAL_VALUES, CHILD);
-		evidence.check("children succeed, or are cancelled with their parent", CHILDREN_LEFT_BEHIND);
+		evidence.check("children succeed, or are cancelled with their parent", CHILDREN_LEFT_BEHIND, PARENT);
 		evidence.check("a parent waits for its children", PARENTS_TOO_EARLY, PARENT);
 	}
 

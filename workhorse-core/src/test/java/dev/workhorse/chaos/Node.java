@@ -1,6 +1,9 @@
 package dev.workhorse.chaos;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import dev.workhorse.handler.Handler;
@@ -39,6 +42,22 @@ record Node(String name, Nature nature, Effects effects, JdbcTemplate jdbc, Supp
 	UUID run(Work work, JobContext job) {
 		UUID run = this.effects.record(work, job, this.name);
 		this.nature.work();
+		return run;
+	}
+
+	/**
+	 * Note a run and its span for the {@link Timeline}, and fail now and then. It ignores
+	 * interrupts while it takes its time, like a handler that is blocked on a socket.
+	 */
+	UUID runFor(Duration duration, Work work, JobContext job) {
+		Instant began = Instant.now();
+		long end = System.nanoTime() + duration.toNanos();
+		UUID run = this.effects.record(work, job, this.name);
+		while (Thread.interrupted() || System.nanoTime() - end < 0) {
+			LockSupport.parkNanos(end - System.nanoTime());
+		}
+		this.effects.recordSpan(work, job, began);
+		this.nature.mayFail(5);
 		return run;
 	}
 

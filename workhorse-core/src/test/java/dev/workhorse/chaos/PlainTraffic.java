@@ -18,7 +18,7 @@ final class PlainTraffic implements Traffic {
 			cross join lateral (select count(*) as notes from note where note.subject = request.subject) as noted
 			cross join lateral (select count(*) as jobs from stored where stored.subject = request.subject) as made
 			where kind = ?
-			  and style in ('WITHIN', 'BEFORE_COMMIT')
+			  and style in ('WITHIN', 'BEFORE_COMMIT', 'SECOND_MANAGER_INSIDE')
 			  and notes <> jobs
 			""";
 

@@ -37,6 +37,7 @@ final class PostingTraffic implements Traffic {
 		return List.of(node.handler(RECEIPT), node.handler(POSTING, (payload, job) -> {
 			UUID receipt = node.workhorse().get().queue().enqueue(RECEIPT, payload, EnqueueOptions.defaults());
 			node.jdbc().update("insert into posting (job_id, receipt) values (?, ?)", job.jobId(), receipt);
+			SecondManager.afterCompletion(() -> node.workhorse().get().jobs().find(receipt).orElseThrow());
 			job.progress("posted");
 			return node.run(payload, job);
 		}).inTransaction());

@@ -16,13 +16,6 @@ final class RedriveTraffic implements Traffic {
 
 	private static final String KIND = "fragile";
 
-	private static final String LOST = """
-			select format('%s %s', request.subject, request.answer)
-			from request
-			left join stored on stored.id = request.answer
-			where request.kind = ? and request.lasting and request.answer is not null and stored.state is null
-			""";
-
 	private static final String SEVERAL_TIMES = """
 			select format('%s: %s', redrive_of, array_agg(id))
 			from stored
@@ -57,14 +50,13 @@ final class RedriveTraffic implements Traffic {
 		}
 		else {
 			caller.maintain(KIND, () -> caller.jobs()
-				.redriveAll(DeadLetterFilter.all(), "chaos", new Audit("chaos", "bad luck"), false));
+				.redriveAll(DeadLetterFilter.all().inQueue("default"), "chaos", new Audit("chaos", "bad luck"), false));
 		}
 	}
 
 	@Override
 	public void check(Evidence evidence) {
-		evidence.check("what was acknowledged has run", LOST, KIND);
-		evidence.checkNobodyElseAsked(KIND);
+		evidence.checkRequestsThatMayFail(KIND);
 		evidence.check("a dead letter is run again once", SEVERAL_TIMES);
 		evidence.check("only dead letters are run again", NO_DEAD_LETTER);
 	}

@@ -68,6 +68,37 @@ enum Style {
 
 	},
 
+	SECOND_MANAGER_INSIDE(true) {
+
+		@Override
+		<T> T call(TransactionTemplate transaction, Runnable write, Supplier<T> request) {
+			return WITHIN.call(transaction, write, () -> SecondManager.rolledBack(request));
+		}
+
+	},
+
+	SECOND_MANAGER_OUTSIDE(true) {
+
+		@Override
+		<T> T call(TransactionTemplate transaction, Runnable write, Supplier<T> request) {
+			return SecondManager.rolledBack(() -> AFTER_COMMIT.call(transaction, write, request));
+		}
+
+	},
+
+	ROLLED_BACK_AFTER_A_SECOND_MANAGER(false) {
+
+		@Override
+		<T> T call(TransactionTemplate transaction, Runnable write, Supplier<T> request) {
+			return transaction.execute((status) -> {
+				status.setRollbackOnly();
+				write.run();
+				return SecondManager.afterCompletion(request);
+			});
+		}
+
+	},
+
 	ROLLED_BACK(false) {
 
 		@Override

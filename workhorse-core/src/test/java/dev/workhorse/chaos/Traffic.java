@@ -3,12 +3,20 @@ package dev.workhorse.chaos;
 import java.util.List;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
  * One way to use the product: what callers ask for, how it is handled, and what must hold
  * afterwards whatever has broken meanwhile.
  */
 interface Traffic {
+
+	/**
+	 * Add the queues and limits that this traffic needs to a node.
+	 */
+	default void configure(WorkhorseBuilder node) {
+	}
 
 	/**
 	 * Handlers, of which every node has its own.
@@ -21,14 +29,22 @@ interface Traffic {
 	void call(Caller caller);
 
 	/**
+	 * Remove anything that would keep creating jobs after the last call.
+	 */
+	default void stop(Workhorse workhorse) {
+	}
+
+	/**
 	 * Compare what was asked for and answered with what was stored and done.
 	 */
 	void check(Evidence evidence);
 
 	static List<Traffic> all() {
-		return List.of(new PlainTraffic(), new IdempotentTraffic(), new DebouncedTraffic(), new ThrottledTraffic(),
-				new DedupedTraffic(), new LatestTraffic(), new SlotTraffic(), new CrowdTraffic(), new EventTraffic(),
-				new FamilyTraffic(), new PostingTraffic(), new RedriveTraffic());
+		return List.of(new RecurringTraffic(), new RetryTraffic(), new OrderedTraffic(), new RatedTraffic(),
+				new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(), new DebouncedTraffic(),
+				new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(), new SlotTraffic(),
+				new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new PostingTraffic(),
+				new RedriveTraffic());
 	}
 
 }

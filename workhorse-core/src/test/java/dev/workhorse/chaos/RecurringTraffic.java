@@ -1,0 +1,74 @@
+package dev.workhorse.chaos;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import org.awaitility.Awaitility;
+
+/**
+ * Recurring jobs whose handlers often outlast their interval.
+ */
+final class RecurringTraffic implements Traffic {
+
+	private static final String KIND = "recurring";
+
+	private static final String TIMING_OUT = "timing-out";
+
+	/** Removed and put again, which makes it a new schedule with the old name. */
+	private static final String REPLACED = "replaced";
+
+	private static final List<String> NAMES = List.of("steady", TIMING_OUT, REPLACED);
+
+	private static final String SEVERAL_JOBS = """
+			select format('%s at %s: %s', occurrence ->> 'name', occurrence ->> 'planned', array_agg(id))
+			from workhorse.job
+			where occurrence ->> 'name' <> ?
+			group by occurrence ->> 'name', occurrence ->> 'planned'
+			having count(*) > 1
+			""";
+
+	@Override
+	public void configure(WorkhorseBuilder node) {
+		node.workOn(KIND, 3);
+	}
+
+	@Override
+	public List<HandlerDefinition> handlers(Node node) {
+		return List.of(node.handler(KIND,
+				(work, job) -> node.runFor(Duration.ofMillis(ThreadLocalRandom.current().nextInt(1_600)), work, job)));
+	}
+
+	@Override
+	public void call(Caller caller) {
+		String name = NAMES.get(caller.random().nextInt(NAMES.size()));
+		Recurrence recurrence = Recurrence.cron("* * * * * *").queue(KIND).maxAttempts(2);
+		caller.maintain(KIND, () -> {
+			if (name.equals(REPLACED)) {
+				caller.recurringJobs().remove(name);
+			}
+			caller.recurringJobs()
+				.put(name, KIND, new Work(name, 1),
+						name.equals(TIMING_OUT) ? recurrence.executionTimeout(Duration.ofMillis(300)) : recurrence);
+		});
+	}
+
+	@Override
+	public void stop(Workhorse workhorse) {
+		Awaitility.await("removal of the recurring jobs")
+			.atMost(Duration.ofMinutes(1))
+			.ignoreExceptionsMatching(Outages::explain)
+			.untilAsserted(() -> NAMES.forEach(workhorse.recurringJobs()::remove));
+	}
+
+	@Override
+	public void check(Evidence evidence) {
+		evidence.check("an occurrence has one job", SEVERAL_JOBS, REPLACED);
+		Timeline.checkHandlers(evidence, KIND, "subject", 1);
+	}
+
+}
