@@ -1,0 +1,121 @@
+package dev.workhorse.released;
+
+import java.time.Duration;
+import java.util.List;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * A node that sends requests and runs jobs until the table {@code node} tells it to stop.
+ * All nodes send the same keyed requests, so each version repeats those of the other.
+ * Takes a JDBC URL and a name.
+ */
+public final class RollingNode {
+
+	private final String name;
+
+	private final JdbcTemplate jdbc;
+
+	private final Workhorse workhorse;
+
+	private RollingNode(String url, String name) {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(url);
+		this.name = name;
+		this.jdbc = new JdbcTemplate(pool);
+		this.workhorse = Workhorse.builder(pool)
+			.name(name)
+			.workOn("default", 4)
+			.workOn("ordered", 2)
+			.ordered("ordered")
+			.workOn("limited", 2)
+			.limitTotal("limited", 2)
+			.limitPerKey("limited", 1)
+			.workOn("rated", 2)
+			.limitRate("rated", 5, Duration.ofSeconds(1))
+			.handler(HandlerDefinition.of("work", Work.class, (work, job) -> execute(work)))
+			.handler(HandlerDefinition.of("steps", Work.class, this::takeSteps))
+			.build();
+	}
+
+	public static void main(String[] args) {
+		try {
+			new RollingNode(args[0], args[1]).run();
+			System.exit(0);
+		}
+		catch (Throwable ex) {
+			ex.printStackTrace();
+			System.exit(1);
+		}
+	}
+
+	private void run() throws InterruptedException {
+		this.workhorse.prepareSchema();
+		this.workhorse.start();
+		this.jdbc.update("insert into node (name) values (?)", this.name);
+		for (int round = 1; is("sending"); round++) {
+			send(round);
+			int first = this.jdbc.update("insert into round values (?, ?) on conflict do nothing", round, this.name);
+			// A node that is behind catches up. The others take turns at being first.
+			if (first == 1) {
+				Thread.sleep(300);
+			}
+		}
+		this.jdbc.update("update node set sent = true where name = ?", this.name);
+		while (is("working")) {
+			Thread.sleep(200);
+		}
+		this.workhorse.stop(Duration.ofSeconds(30));
+	}
+
+	private boolean is(String flag) {
+		return this.jdbc.queryForObject("select " + flag + " from node where name = ?", Boolean.class, this.name);
+	}
+
+	private void send(int round) {
+		String key = "key-" + round % 3;
+		for (String queue : List.of("default", "ordered", "limited", "rated")) {
+			EnqueueOptions options = EnqueueOptions.idempotencyKey(queue + round).queue(queue).concurrencyKey(key);
+			this.workhorse.queue().enqueue("work", new Work(queue, key, round), options);
+		}
+		Work steps = new Work("steps", key, round);
+		this.workhorse.queue().enqueue("steps", steps, EnqueueOptions.idempotencyKey("steps" + round));
+		Work latest = new Work("latest", this.name, round);
+		this.workhorse.conductor().invoke("work", latest, InvokeOptions.latest(this.name));
+		this.jdbc.update("update node set last_round = ? where name = ?", round, this.name);
+	}
+
+	private Object takeSteps(Work work, JobContext job) {
+		job.checkpoint("first", Long.class, () -> execute(work.as("first-step")));
+		job.sleep("pause", Duration.ofSeconds(1));
+		job.invokeChild("child", "work", work.as("child"));
+		job.awaitChild("child", Long.class);
+		return job.checkpoint("last", Long.class, () -> execute(work.as("last-step")));
+	}
+
+	private long execute(Work work) throws InterruptedException {
+		long id = this.jdbc.queryForObject(
+				"insert into execution (node, kind, key, round) values (?, ?, ?, ?) returning id", Long.class,
+				this.name, work.kind(), work.key(), work.round());
+		// Long enough for a backlog wherever jobs must wait for each other.
+		Thread.sleep(List.of("ordered", "limited", "latest").contains(work.kind()) ? 300 : 10);
+		this.jdbc.update("update execution set ended_at = clock_timestamp() where id = ?", id);
+		return id;
+	}
+
+	public record Work(String kind, String key, int round) {
+
+		Work as(String otherKind) {
+			return new Work(otherKind, this.key, this.round);
+		}
+
+	}
+
+}
