@@ -142,8 +142,11 @@ public final class Workhorse {
 		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 		this.notifications = new Notifications(workerConnections, schema, this.wakeUps);
-		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners,
-				new UnhandledJobs(this.jobs));
+		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
+		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
+			this.keySecret.forgetIfReplaced();
+			unhandled.run();
+		});
 		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events);
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec),

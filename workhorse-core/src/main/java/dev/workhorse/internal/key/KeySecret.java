@@ -67,6 +67,20 @@ public final class KeySecret {
 		}
 	}
 
+	/**
+	 * Forget the secret if the schema has another one now, as after a restore. The next
+	 * key then uses the new secret, or is refused if this node's pepper does not fit.
+	 */
+	public void forgetIfReplaced() {
+		Known known = this.known;
+		if (known != null && known.noted() && !Arrays.equals(find().checkValue(), known.scheme().hash(CHECKED_TEXT))) {
+			this.known = null;
+			logger.error("The secret of keys in schema '{}' was replaced while this node was running. "
+					+ "Check the jobs accepted since then for duplicates, and stop all nodes before the next restore",
+					this.transaction.jdbc().schema());
+		}
+	}
+
 	HashScheme scheme() {
 		Known known = this.known;
 		if (known != null && (known.noted() || (known.isFresh() && this.transaction.isActive()))) {

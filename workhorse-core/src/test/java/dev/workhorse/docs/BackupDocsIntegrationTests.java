@@ -1,0 +1,123 @@
+package dev.workhorse.docs;
+
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.key.KeySecretException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.runtime.Workhorse;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Follows {@code docs/operating/backup.md}. Tables are moved with {@code COPY}, as
+ * {@code pg_dump} moves them, so the test needs no client of the server's version.
+ */
+class BackupDocsIntegrationTests {
+
+	@AutoClose
+	private final CoreDatabase original = CoreDatabase.create();
+
+	@AutoClose
+	private final CoreDatabase restored = CoreDatabase.create();
+
+	@Test
+	void jobsAndKeysAreAsTheyWereAtTheBackup() throws Exception {
+		UUID kept = enqueue(this.original.queue(), "kept");
+		UUID unwanted = enqueue(this.original.queue(), "unwanted");
+		Map<String, String> dump = dump();
+		UUID lost = enqueue(this.original.queue(), "lost");
+		restore(dump);
+		this.restored.jobs().cancel(unwanted, new Audit("operator", "Ran after the backup"));
+		Workhorse node = this.restored.builder()
+			.manual()
+			.handler(HandlerDefinition.of("ship", String.class, (payload, job) -> null))
+			.build();
+		node.start();
+		assertThat(node.runNext().orElseThrow().jobId()).isEqualTo(kept);
+		assertThat(node.runNext()).isEmpty();
+		node.stop(Duration.ZERO);
+		assertThat(enqueue(node.queue(), "kept")).isEqualTo(kept);
+		assertThat(enqueue(node.queue(), "lost")).isNotEqualTo(lost);
+	}
+
+	@Test
+	void runningNodeTakesOverTheRestoredSecret() throws Exception {
+		this.original.jdbc().update("update workhorse.key_secret set generated = default, check_value = null");
+		UUID job = enqueue(this.original.queue(), "kept");
+		afterRestoreUnderANode((queue) -> assertThat(enqueue(queue, "kept")).isEqualTo(job));
+	}
+
+	@Test
+	void runningNodeWithoutThePepperRefusesKeys() throws Exception {
+		this.original.jdbc().update("update workhorse.key_secret set check_value = null");
+		enqueue(this.original.builder().pepper("the pepper of another installation").build().queue(), "kept");
+		afterRestoreUnderANode((queue) -> assertThatExceptionOfType(KeySecretException.class)
+			.isThrownBy(() -> enqueue(queue, "kept")));
+	}
+
+	private void afterRestoreUnderANode(Consumer<Queue> eventually) throws Exception {
+		Workhorse node = this.restored.builder()
+			.workerEnabled(false)
+			.maintenanceInterval(Duration.ofMillis(100))
+			.build();
+		node.start();
+		try {
+			restore(dump());
+			Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> eventually.accept(node.queue()));
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+	}
+
+	private static UUID enqueue(Queue queue, String key) {
+		return queue.enqueue("ship", "parcel", EnqueueOptions.idempotencyKey(key));
+	}
+
+	private Map<String, String> dump() throws Exception {
+		Map<String, String> tables = new TreeMap<>();
+		try (Connection connection = this.original.database().newConnection()) {
+			for (String table : this.original.jdbc()
+				.queryForList("select tablename from pg_tables where schemaname = 'workhorse'", String.class)) {
+				StringWriter rows = new StringWriter();
+				connection.unwrap(PGConnection.class)
+					.getCopyAPI()
+					.copyOut("copy workhorse." + table + " to stdout", rows);
+				tables.put(table, rows.toString());
+			}
+		}
+		return tables;
+	}
+
+	private void restore(Map<String, String> dump) throws Exception {
+		try (Connection connection = this.restored.database().newConnection();
+				Statement statement = connection.createStatement()) {
+			connection.setAutoCommit(false);
+			CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+			for (Map.Entry<String, String> table : dump.entrySet()) {
+				statement.execute("delete from workhorse." + table.getKey());
+				copy.copyIn("copy workhorse." + table.getKey() + " from stdin", new StringReader(table.getValue()));
+			}
+			connection.commit();
+		}
+	}
+
+}
