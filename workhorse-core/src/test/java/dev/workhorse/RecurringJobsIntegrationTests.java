@@ -201,7 +201,8 @@ class RecurringJobsIntegrationTests {
 		clock.freezeAt(NOON);
 		this.recurringJobs.put("broken", "work", null, HOURLY);
 		this.recurringJobs.put("sound", "work", null, HOURLY);
-		database.jdbc().update("update workhorse.recurring_job set zone = 'Mars/Olympus' where name = 'broken'");
+		database.jdbc()
+			.update("update workhorse.recurring_job set cron = '0 0 0 30 2 *', every_s = null where name = 'broken'");
 		clock.advance(Duration.ofHours(1));
 		this.dispatchers.run();
 		assertThat(this.dispatchers.planned("sound")).hasSize(1);
@@ -210,6 +211,24 @@ class RecurringJobsIntegrationTests {
 			.queryForObject("select paused ->> 'by' from workhorse.recurring_job where name = 'broken'", String.class))
 			.isEqualTo("workhorse");
 		this.recurringJobs.remove("broken");
+	}
+
+	@Test
+	void zoneThatThisJvmLacksIsLeftToOtherNodes() {
+		clock.freezeAt(NOON);
+		this.recurringJobs.put("mars", "work", null, HOURLY);
+		this.recurringJobs.put("earth", "work", null, HOURLY);
+		database.jdbc().update("update workhorse.recurring_job set zone = 'Mars/Olympus' where name = 'mars'");
+		clock.advance(Duration.ofHours(1));
+		this.dispatchers.run();
+		assertThat(this.dispatchers.planned("earth")).hasSize(1);
+		assertThat(this.dispatchers.planned("mars")).isEmpty();
+		assertThat(find("mars").pause()).isNull();
+		assertThat(find("mars").nextTimes()).containsExactly(NOON.plus(Duration.ofHours(1)));
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.recurringJobs.resume("mars"));
+		database.jdbc().update("update workhorse.recurring_job set zone = 'UTC' where name = 'mars'");
+		this.dispatchers.run();
+		assertThat(this.dispatchers.planned("mars")).hasSize(1);
 	}
 
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param name its name
  * @param type the type of its jobs
  * @param queue their queue
- * @param recurrence when it runs
+ * @param recurrence when it runs; without a zone if this JVM lacks the stored one
  * @param isDeclared whether a handler declares it; {@code false} if it was made at run
  * time
  * @param nextTimes the next planned times; none while it is paused, or no living node

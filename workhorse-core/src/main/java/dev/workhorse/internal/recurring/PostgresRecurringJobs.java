@@ -184,6 +184,10 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		if (recurrence == null) {
 			return false;
 		}
+		if (recurrence.zone() == null) {
+			throw new InvalidRequestException("zone", "known to the JVM that resumes the recurring job",
+					"unknown here; use a node with a newer JVM");
+		}
 		Instant now = this.transaction.execute((session) -> session.jdbc().now());
 		return change("resume a recurring job", RESUME_RECURRING_JOB, name,
 				new MapSqlParameterSource("next_at", recurrence.next(now).toString()));
@@ -237,12 +241,13 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	private static RecurringJob read(ResultSet row) throws SQLException {
 		Recurrence recurrence = recurrence(row);
 		Instant next = (row.getBoolean("lapsed")) ? null : SqlValues.instantOrNull(row, "next_at");
+		int times = (recurrence.zone() != null) ? NEXT_TIMES : 1;
 		UUID lastJob = row.getObject("last_job_id", UUID.class);
 		String state = row.getString("last_state");
 		String pausedBy = row.getString("paused_by");
 		return new RecurringJob(row.getString("name"), row.getString("type"), row.getString("queue"), recurrence,
 				row.getBoolean("declared"),
-				(next != null) ? Stream.iterate(next, recurrence::next).limit(NEXT_TIMES).toList() : List.of(),
+				(next != null) ? Stream.iterate(next, recurrence::next).limit(times).toList() : List.of(),
 				(lastJob != null) ? new LastJob(lastJob, SqlValues.instant(row, "last_at"),
 						(state != null) ? JobState.of(state) : null) : null,
 				row.getLong("skipped"), SqlValues.instantOrNull(row, "skipped_at"),
@@ -252,14 +257,14 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	}
 
 	/**
-	 * Read when a recurring job runs.
+	 * Read when a recurring job runs. It has no zone if this JVM lacks the stored one.
 	 */
 	static Recurrence recurrence(ResultSet row) throws SQLException {
 		String cron = row.getString("cron");
 		Recurrence recurrence = (cron != null) ? Recurrence.cron(cron)
 				: Recurrence.every(Duration.ofSeconds(row.getLong("every_s")));
-		return recurrence.zone(row.getString("zone"))
-			.overlap(row.getBoolean("overlap"))
+		ZoneId zone = UnknownZones.find(row.getString("zone"));
+		return ((zone != null) ? recurrence.zone(zone) : recurrence).overlap(row.getBoolean("overlap"))
 			.catchUp(row.getBoolean("catch_up"));
 	}
 

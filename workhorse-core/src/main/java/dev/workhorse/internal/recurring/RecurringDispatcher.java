@@ -1,11 +1,14 @@
 package dev.workhorse.internal.recurring;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.internal.accept.Occurrences;
@@ -48,6 +51,8 @@ public final class RecurringDispatcher extends Loop {
 
 	private final Listeners listeners;
 
+	private final UnknownZones unknownZones = new UnknownZones();
+
 	private long declaredAt;
 
 	public RecurringDispatcher(SchemaJdbc jdbc, List<RecurringDefinition> definitions, Occurrences occurrences,
@@ -64,6 +69,13 @@ public final class RecurringDispatcher extends Loop {
 	 */
 	public List<String> declared() {
 		return this.definitions.stream().map(RecurringDefinition::name).toList();
+	}
+
+	/**
+	 * The time zones whose recurring jobs this node leaves to others.
+	 */
+	public List<String> unknownZones() {
+		return this.unknownZones.names();
 	}
 
 	/**
@@ -115,14 +127,22 @@ public final class RecurringDispatcher extends Loop {
 	private List<DueJob> run(boolean onlyAsked) {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("only_asked", onlyAsked)
 			.addValue("late_ms", DueJob.LATE.toMillis())
-			.addValue("declared", SqlArrays.text(declared()));
+			.addValue("declared", SqlArrays.text(declared()))
+			.addValue("unknown_zones", SqlArrays.text(unknownZones()));
 		return this.jdbc.inTransaction(() -> {
-			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> DueJob.of(row));
+			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> read(row))
+				.stream()
+				.flatMap(Optional::stream)
+				.toList();
 			if (!due.isEmpty()) {
 				moveOn(due, start(due.stream().filter(DueJob::starts).toList()));
 			}
 			return due;
 		});
+	}
+
+	private Optional<DueJob> read(ResultSet row) throws SQLException {
+		return (this.unknownZones.skip(row.getString("zone"))) ? Optional.empty() : Optional.of(DueJob.of(row));
 	}
 
 	/**

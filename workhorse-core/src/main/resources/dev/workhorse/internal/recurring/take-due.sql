@@ -21,6 +21,7 @@ due as materialized (
   ) as nodes
   where recurring_job.next_at <= (select moment.at from moment)
     and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
+    and recurring_job.zone <> all (:unknown_zones)
     and (recurring_job.run_now is not null or not :only_asked)
     and (
       recurring_job.catch_up

@@ -112,6 +112,7 @@ class KeyedStatesIntegrationTests {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", 100).addValue("polls", false)
 			.addValue("queues", SqlArrays.text(List.of()))
 			.addValue("types", SqlArrays.text(List.of()))
+			.addValue("unknown_zones", SqlArrays.text(List.of()))
 			.addValue("declared", SqlArrays.text(List.of()));
 		return Attempts.jdbc(database)
 			.queryOne(SqlStatement.load(JobPromoter.class, "promote-jobs.sql"), values,

@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +37,9 @@ public record RecurringJobDescriptor(String name, String type, String queue, @Nu
 
 	static RecurringJobDescriptor of(RecurringJob job) {
 		return new RecurringJobDescriptor(job.name(), job.type(), job.queue(), job.recurrence().cron(),
-				job.recurrence().every(), String.valueOf(job.recurrence().zone()), job.recurrence().overlap(),
-				job.recurrence().catchUp(), job.isDeclared(), job.nextTimes(), job.lastJob(), job.skipped(),
-				job.skippedAt(), job.unsuccessfulSince(), job.pause());
+				job.recurrence().every(), Objects.toString(job.recurrence().zone(), "unknown"),
+				job.recurrence().overlap(), job.recurrence().catchUp(), job.isDeclared(), job.nextTimes(),
+				job.lastJob(), job.skipped(), job.skippedAt(), job.unsuccessfulSince(), job.pause());
 	}
 
 }

@@ -120,7 +120,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("polls", polls)
 			.addValue("queues", SqlArrays.text(idle))
 			.addValue("types", SqlArrays.text(this.types))
-			.addValue("declared", SqlArrays.text(this.recurringDispatcher.declared()));
+			.addValue("declared", SqlArrays.text(this.recurringDispatcher.declared()))
+			.addValue("unknown_zones", SqlArrays.text(this.recurringDispatcher.unknownZones()));
 		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promoted.of(row));
 	}
 

@@ -126,6 +126,7 @@ select
     from workhorse.recurring_job
     where recurring_job.next_at is not null
       and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
+      and recurring_job.zone <> all (:unknown_zones)
   ) as next_occurrence_ms,
   exists (
     select
