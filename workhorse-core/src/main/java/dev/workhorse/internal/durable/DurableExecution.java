@@ -1,6 +1,7 @@
 package dev.workhorse.internal.durable;
 
 import java.lang.reflect.Type;
+import java.sql.Types;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +21,8 @@ import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
+import dev.workhorse.internal.json.MemberOrder;
+import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -57,6 +60,8 @@ public final class DurableExecution {
 
 	private final PayloadCodec codec;
 
+	private final RoundTripCheck roundTrip;
+
 	private final int maxBytes;
 
 	private final Children children;
@@ -75,6 +80,7 @@ public final class DurableExecution {
 			PostgresEvents events) {
 		this.transaction = transaction;
 		this.codec = codec;
+		this.roundTrip = new RoundTripCheck(codec);
 		this.maxBytes = maxBytes;
 		this.children = children;
 		this.events = events;
@@ -92,12 +98,13 @@ public final class DurableExecution {
 				(row, index) -> Step.of(row));
 	}
 
-	void storeCheckpoint(Lease lease, Step checkpoint) {
+	void storeCheckpoint(Lease lease, Step checkpoint, Type type) {
 		write(lease, "checkpoint '%s'".formatted(checkpoint.name()), STORE_CHECKPOINT,
 				lease.values()
 					.addValue("name", checkpoint.name())
 					.addValue("seq", checkpoint.seq())
-					.addValue("value", checkpoint.value()),
+					.addValue("value", checkpoint.value())
+					.addValue("value_text", (MemberOrder.isVisibleIn(type)) ? checkpoint.value() : null, Types.VARCHAR),
 				(row, index) -> true);
 	}
 
@@ -182,6 +189,7 @@ public final class DurableExecution {
 	public String write(String what, @Nullable Object value) {
 		String json = this.codec.write(value);
 		new JsonCanonicalizer(what, this.maxBytes).check(json);
+		this.roundTrip.warnOnce(value);
 		return json;
 	}
 

@@ -90,7 +90,7 @@ public abstract class StepContext implements JobContext {
 		}
 		T value = run(work);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
-		this.durable.storeCheckpoint(this.lease, checkpoint);
+		this.durable.storeCheckpoint(this.lease, checkpoint, type);
 		this.record.add(checkpoint);
 		return value;
 	}

@@ -96,9 +96,10 @@ public final class RoundTripCheck {
 			}
 		}
 		catch (RuntimeException ex) {
-			logger.warn("{} cannot be read back from its JSON ({}), so a handler that takes this class will fail. "
-					+ "Give it and the classes of its properties a @JsonCreator (with Lombok's @Builder, @Jacksonized), "
-					+ "and annotate abstract types with @JsonTypeInfo", name, reason(ex));
+			logger
+				.warn("{} cannot be read back from its JSON ({}), so a handler or step that reads this class will fail. "
+						+ "Give it and the classes of its properties a @JsonCreator (with Lombok's @Builder, @Jacksonized), "
+						+ "and annotate abstract types with @JsonTypeInfo", name, reason(ex));
 		}
 	}
 

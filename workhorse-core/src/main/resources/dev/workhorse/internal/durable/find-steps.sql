@@ -2,7 +2,7 @@
 -- reached. Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
 select
   case when child_id is null then 'checkpoint' else 'child' end as kind,
-  name, seq, cast(value as text) as value, child_id,
+  name, seq, coalesce(value_text, cast(value as text)) as value, child_id,
   cast(null as timestamptz) as until, true as ended, cast(null as uuid) as event_id
 from workhorse.checkpoint
 where job_id = :job_id

@@ -5,8 +5,8 @@ with held as materialized (
   where workhorse.may_write_step(:job_id, :fence)
 ),
 stored as (
-  insert into workhorse.checkpoint (job_id, name, seq, value, stored_at)
-  select held.job_id, :name, :seq, cast(:value as jsonb), workhorse.clock()
+  insert into workhorse.checkpoint (job_id, name, seq, value, value_text, stored_at)
+  select held.job_id, :name, :seq, cast(:value as jsonb), cast(:value_text as text), workhorse.clock()
   from held
   on conflict (job_id, name) do nothing
 )

@@ -1,0 +1,49 @@
+package dev.workhorse.internal.json;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/**
+ * Decides whether a handler can see the order of JSON members in a value. It can in a map
+ * or a tree, but not in a class with fixed properties.
+ */
+public final class MemberOrder {
+
+	private static final Map<Type, Boolean> VISIBLE = new ConcurrentReferenceHashMap<>();
+
+	private MemberOrder() {
+	}
+
+	public static boolean isVisibleIn(Type type) {
+		return VISIBLE.computeIfAbsent(type, (key) -> mayHoldMap(ResolvableType.forType(key), new HashSet<>()));
+	}
+
+	private static boolean mayHoldMap(ResolvableType type, Set<Type> visited) {
+		Class<?> raw = type.toClass();
+		if (raw.isPrimitive() || raw.isEnum()) {
+			return false;
+		}
+		if (raw.isArray()) {
+			return mayHoldMap(type.getComponentType(), visited);
+		}
+		if (raw == List.class || raw == Set.class || raw == Optional.class) {
+			return mayHoldMap(type.getGeneric(), visited);
+		}
+		if (raw == Object.class || Map.class.isAssignableFrom(raw) || Iterable.class.isAssignableFrom(raw)
+				|| type.hasGenerics() || Modifier.isAbstract(raw.getModifiers())) {
+			return true;
+		}
+		return visited.add(raw) && StateField.of(raw)
+			.stream()
+			.anyMatch((state) -> mayHoldMap(ResolvableType.forField(state.field()), visited));
+	}
+
+}
