@@ -263,7 +263,10 @@ public final class Workhorse {
 	}
 
 	private void begin() {
-		this.keySecret.check();
+		// A database that is down delays the start by one timeout, not two.
+		if (this.schemaMode != SchemaMode.NONE || this.schema.validateIfPresent()) {
+			this.keySecret.check();
+		}
 		this.handlers = this.allHandlers.get();
 		this.subscriptions.declare(this.handlers.values());
 		WorkerPool started = this.newPool.apply(this.handlers);

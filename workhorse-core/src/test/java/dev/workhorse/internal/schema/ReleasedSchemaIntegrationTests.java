@@ -85,7 +85,7 @@ class ReleasedSchemaIntegrationTests {
 	@EnumSource(names = { "VERSION_0", "VERSION_1" })
 	void oldSchemaIsRefusedUnlessItMayBeUpgraded(ReleasedDump dump) throws Exception {
 		restore(dump);
-		for (SchemaMode mode : List.of(SchemaMode.VALIDATE)) {
+		for (SchemaMode mode : List.of(SchemaMode.VALIDATE, SchemaMode.NONE)) {
 			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
 				.withMessageContainingAll("is of version " + dump.version(), "mode=migrate",
 						"--from=" + dump.version());
@@ -93,7 +93,7 @@ class ReleasedSchemaIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "MIGRATE", "VALIDATE" })
+	@EnumSource
 	void schemaThatNoLongerSupportsThisVersionIsRefused(SchemaMode mode) {
 		this.database = TestDatabase.create("core", (pool) -> Workhorse.builder(pool).build().prepareSchema());
 		new JdbcTemplate(this.database.dataSource()).execute(

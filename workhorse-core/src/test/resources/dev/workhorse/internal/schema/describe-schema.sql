@@ -50,7 +50,9 @@ line as (
   union all
   select '~' || proname, 5, pg_get_function_arguments(oid), E'\nfunction ' || proname || '(' || pg_get_function_arguments(oid) || ') returns '
     || pg_get_function_result(oid) || ' ' || provolatile::text
-    || coalesce(' set ' || array_to_string(proconfig, ', '), '') || ' as ' || trim(prosrc)
+    || coalesce(' set ' || array_to_string(proconfig, ', '), '') || ' as '
+    -- Liquibase strips the comments of a body, and a first start keeps them.
+    || regexp_replace(trim(prosrc), E'\n *(--[^\n]*)?(?=\n)| +(--[^\n]*)?(?=\n)', '', 'g')
   from pg_proc
   where pronamespace = 'workhorse'::regnamespace
 )
