@@ -87,6 +87,7 @@ public final class Invariants {
 				  and not (
 				    state = 'waiting'
 				    and coalesce(
+				      case when after_id = job_id then schedule is not null end,
 				      (select next_id = behind.job_id from workhorse.job_run as before where job_id = behind.after_id),
 				      exists (select from workhorse.follow_up where job_id = behind.job_id and kind = 'wake')
 				    )
@@ -114,6 +115,7 @@ public final class Invariants {
 				    key_mode in ('debounce-slot', 'throttle-slot') as slot
 				) as mode
 				where key_hash is not null
+				  and (key_mode like 'released-%' and key_expires_at is not null) is not true
 				  and not coalesce(
 				    octet_length(key_hash) = 32
 				    and (mode.requested or mode.slot or key_mode = 'dedupe')

@@ -259,6 +259,26 @@ public interface Jobs {
 	boolean resume(String queue);
 
 	/**
+	 * List the handlers on live nodes that still run although their attempt has ended.
+	 * @return the handlers, oldest first
+	 */
+	default List<LingeringHandler> lingeringHandlers() {
+		throw notImplemented("lingeringHandlers");
+	}
+
+	/**
+	 * Free the places of a job's lingering handlers, so that the jobs they hold back can
+	 * start. This does not stop the handlers: <strong>those jobs run concurrently with
+	 * them</strong>, whatever the limits or the order of the queue.
+	 * @param jobId the job
+	 * @param audit the actor and the reason
+	 * @return whether the job had a lingering handler
+	 */
+	default boolean releaseLingeringHandlers(UUID jobId, Audit audit) {
+		throw notImplemented("releaseLingeringHandlers");
+	}
+
+	/**
 	 * List the paused queues.
 	 * @return the queues, sorted by name
 	 */

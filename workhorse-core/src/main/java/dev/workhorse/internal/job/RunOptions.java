@@ -128,6 +128,14 @@ public final class RunOptions {
 	}
 
 	/**
+	 * The attempts that the job needs so that a payload that replaced an earlier one runs
+	 * at least once, whatever limit its handler sets.
+	 */
+	public int minAttempts() {
+		return this.options.path("minAttempts").asInt(1);
+	}
+
+	/**
 	 * The delay between attempts.
 	 * @return the policy in its text form
 	 */

@@ -25,6 +25,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.KeyExplanation;
+import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.QueueCount;
@@ -58,6 +59,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final Redrives redrives;
 
+	private final LingeringHandlerControl lingeringHandlers;
+
 	private final JobCounts counts;
 
 	private final PostgresActivity activity;
@@ -76,6 +79,7 @@ public final class PostgresJobs extends JobQueries {
 		this.deadLetters = new DeadLetters(transaction);
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
+		this.lingeringHandlers = new LingeringHandlerControl(transaction, wakeUps);
 		this.counts = new JobCounts(transaction);
 		this.activity = activity;
 	}
@@ -214,6 +218,16 @@ public final class PostgresJobs extends JobQueries {
 			wake(queue);
 		}
 		return resumed;
+	}
+
+	@Override
+	public List<LingeringHandler> lingeringHandlers() {
+		return this.lingeringHandlers.list();
+	}
+
+	@Override
+	public boolean releaseLingeringHandlers(UUID jobId, Audit audit) {
+		return this.lingeringHandlers.release(jobId, audit);
 	}
 
 	@Override

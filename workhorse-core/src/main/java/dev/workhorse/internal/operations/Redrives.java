@@ -108,6 +108,9 @@ final class Redrives {
 				if (answer.passesKey()) {
 					jdbc.update(PASS_KEY_ON, values);
 				}
+				if (answer.queue() != null) {
+					RecoveredOccurrences.hold(jdbc, List.of(answer.job()));
+				}
 				return answer;
 			}
 			if (answer.newer() != null) {

@@ -123,6 +123,7 @@ final class Retries {
 		jdbc.update(RESTART_WAITS, values);
 		jdbc.update(RESUME_PARENTS, values);
 		List<String> queues = jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue"));
+		RecoveredOccurrences.hold(jdbc, group);
 		return new Retried(List.copyOf(group), Set.copyOf(queues));
 	}
 

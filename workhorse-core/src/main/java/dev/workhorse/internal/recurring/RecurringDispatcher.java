@@ -15,6 +15,7 @@ import dev.workhorse.internal.accept.Occurrences;
 import dev.workhorse.internal.accept.Occurrences.OccurrenceRequest;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.RecoveredOccurrences;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs.RecurringDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -130,6 +131,7 @@ public final class RecurringDispatcher extends Loop {
 			.addValue("declared", SqlArrays.text(declared()))
 			.addValue("unknown_zones", SqlArrays.text(unknownZones()));
 		return this.jdbc.inTransaction(() -> {
+			RecoveredOccurrences.holdOffReleases(this.jdbc);
 			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> read(row))
 				.stream()
 				.flatMap(Optional::stream)

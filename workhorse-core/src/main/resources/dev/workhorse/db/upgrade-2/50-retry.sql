@@ -8,11 +8,19 @@ comment on column ${schema}.job.retry_fence is 'The fence that the job started f
 alter table ${schema}.job_outcome add column dismissed boolean not null default false;
 comment on column ${schema}.job_outcome.dismissed is 'Whether an operator decided that this dead letter needs no attention.';
 
+--changeset workhorse:2-job-run-schedule
+alter table ${schema}.job_run add column schedule text;
+comment on column ${schema}.job_run.schedule is 'The recurring job that a retried or redriven occurrence must not overlap with; null for any other job. While it is held, after_id is its own id.';
+
+--changeset workhorse:2-job-run-schedule-idx runInTransaction:false
+drop index concurrently if exists ${schema}.job_run_schedule_idx;
+create index concurrently job_run_schedule_idx on ${schema}.job_run (schedule) where schedule is not null;
+
 --changeset workhorse:2-job-event-kinds
 -- Stored rows need no validation: they passed the narrower constraint that this one replaces.
 alter table ${schema}.job_event add constraint job_event_kinds_ck check (kind in (
   'attempt-failed', 'lease-expired', 'attempt-released', 'cancel-requested', 'cancelled', 'key-released', 'purged',
-  'redriven', 'run-now', 'superseded', 'retried', 'dismissed'
+  'redriven', 'run-now', 'superseded', 'retried', 'dismissed', 'handler-released'
 )) not valid;
 
 --changeset workhorse:2-job-event-old-kinds
@@ -27,7 +35,7 @@ as $$
     job.created_at,
     job.run_at,
     job.created_at + cast(job.options ->> 'delay' as bigint) * interval '1 millisecond',
-    case when job.key_mode in ('debounce', 'debounce-slot') then job.key_expires_at end
+    case when job.key_mode like '%debounce%' then job.key_expires_at end
   )
 $$;
 

@@ -36,7 +36,7 @@ request as materialized (
 ),
 held as materialized (
   select
-    request.ord, request.key_hash, job.id, job.key_fingerprint,
+    request.ord, request.key_hash, job.id, job.key_fingerprint, job.key_mode, job.retry_fence,
     request.key_mode = job.key_mode and request.key_mode in ('debounce', 'debounce-slot', 'dedupe') as replaceable,
     case
       when job.key_expires_at > moment.at then
@@ -55,7 +55,8 @@ held as materialized (
   ) as job
 ),
 locked as materialized (
-  select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at
+  select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at,
+    job.retry_fence
   from (
     select * from held where held.answer is null order by held.key_hash
   ) as affected
@@ -64,6 +65,8 @@ locked as materialized (
     from workhorse.job
     where job.id = affected.id
       and job.key_hash = affected.key_hash
+      -- After a release or a retry during the wait, this snapshot is stale and the request asks again.
+      and (job.key_mode, job.retry_fence) is not distinct from (affected.key_mode, affected.retry_fence)
     for no key update
   ) as job
 ),
@@ -76,12 +79,13 @@ run as materialized (
       when job_run.state in ('running', 'waiting') or job_run.suspended then 'started'
       -- one that was given back has no attempt to show for what it has done
       when job_run.attempt > 0
+        or replaceable.retry_fence is not null
         or (select true from workhorse.checkpoint where checkpoint.job_id = job_run.job_id limit 1)
       then 'retried'
       else 'new'
     end as stage
   from (
-    select locked.id, request.key_mode <> 'debounce' or request.follow_up as also_started
+    select locked.id, locked.retry_fence, request.key_mode <> 'debounce' or request.follow_up as also_started
     from locked
     join request on request.ord = locked.ord
     where locked.replaceable
@@ -204,6 +208,12 @@ replaced_job as (
         when cast(cast(request.options as jsonb) ->> 'maxAttempts' as integer) <= judged.attempt
         then jsonb_build_object('maxAttempts', cast(judged.attempt + 1 as text))
         else '{}'
+      end || case
+        -- The handler's own limit is unknown here. A suspended job continues its current attempt.
+        when judged.attempt > 0 then jsonb_build_object(
+          'minAttempts', cast(judged.attempt + case when judged.stage = 'started' then 0 else 1 end as text)
+        )
+        else '{}'
       end,
       trace_context = cast(request.trace_context as jsonb),
       key_exclusive = request.follow_up,
@@ -276,7 +286,7 @@ followed_run as (
 freed as (
   update workhorse.job
   set key_hash = null,
-      newer_id = case when judged.replaceable then request.id end
+      newer_id = case when job.key_mode not in ('idempotency', 'throttle', 'throttle-slot') then request.id end
   from judged
   join request on request.ord = judged.ord
   where job.id = judged.id

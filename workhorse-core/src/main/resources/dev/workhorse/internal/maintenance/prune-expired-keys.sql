@@ -8,7 +8,7 @@ with expired as materialized (
   where job.key_hash is not null
     and job.key_expires_at <= (select workhorse.clock())
     and (
-      job.key_mode not in ('dedupe', 'debounce', 'debounce-slot')
+      job.key_mode in ('idempotency', 'throttle', 'throttle-slot')
       or exists (
         select
         from workhorse.job_outcome

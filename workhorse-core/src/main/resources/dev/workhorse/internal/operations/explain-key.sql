@@ -9,3 +9,4 @@ from workhorse.job
 left join workhorse.job_run on job_run.job_id = job.id
 left join workhorse.job_outcome on job_outcome.job_id = job.id
 where job.key_hash = :key_hash
+  and job.key_mode not like 'released-%'

@@ -7,7 +7,11 @@ select
     when job.options @> '{"given": ["maxAttempts"]}' then cast(job.options ->> 'maxAttempts' as integer)
     else coalesce(
       (
-        select cast(worker.max_attempts ->> job.type as integer)
+        select case
+          when worker.max_attempts -> job.type is not null then greatest(
+            cast(worker.max_attempts ->> job.type as integer), cast(job.options ->> 'minAttempts' as integer)
+          )
+        end
         from workhorse.worker
         where job.type = any (worker.types)
         order by worker.started_at desc
@@ -33,7 +37,8 @@ select
       and job_event.kind = 'redriven'
     order by job_event.id
   ) as redriven_as,
-  job.key_hash, job.key_scope, job.key_preview, job.key_mode, job.key_expires_at,
+  case when job.key_mode not like 'released-%' then job.key_hash end as key_hash,
+  job.key_scope, job.key_preview, job.key_mode, job.key_expires_at,
   cast(job_progress.value as text) as progress
 from workhorse.job
 left join workhorse.job_run on job_run.job_id = job.id

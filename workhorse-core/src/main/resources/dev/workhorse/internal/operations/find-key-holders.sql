@@ -3,4 +3,5 @@ select id, key_scope, key_preview, key_hash, key_mode, key_expires_at
 from workhorse.job
 where key_hash between decode(rpad(:digest, 64, '0'), 'hex') and decode(rpad(:digest, 64, 'f'), 'hex')
   and (cast(:scope as text) is null or key_scope = :scope)
+  and key_mode not like 'released-%'
 limit 2

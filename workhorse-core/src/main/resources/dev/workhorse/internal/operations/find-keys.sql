@@ -2,3 +2,4 @@
 select id, key_scope, key_preview, key_hash, key_mode, key_expires_at
 from workhorse.job
 where key_hash = any (:hashes)
+  and key_mode not like 'released-%'

@@ -1,7 +1,7 @@
 -- Passes the dedupe or debounce key of a dead letter on to the job that was just made of it, so that later requests
 -- meet that one. Locks the dead letter and its new job. Index: job_pk.
 with holder as materialized (
-  select job.*
+  select job.*, replace(job.key_mode, 'released-', '') as mode
   from workhorse.job
   where job.id = :id
   for no key update
@@ -16,14 +16,14 @@ freed as (
 )
 update workhorse.job
 set key_hash = holder.key_hash,
-    key_mode = holder.key_mode,
+    key_mode = holder.mode,
     key_exclusive = holder.key_exclusive,
     key_scope = holder.key_scope,
     key_preview = holder.key_preview,
     key_length = holder.key_length,
     key_fingerprint = holder.key_fingerprint,
     key_window_ms = holder.key_window_ms,
-    key_expires_at = case when holder.key_mode <> 'dedupe' then holder.key_expires_at end
+    key_expires_at = case when holder.mode <> 'dedupe' then holder.key_expires_at end
 from holder
 join freed on freed.id = holder.id
 where job.id = :new_id

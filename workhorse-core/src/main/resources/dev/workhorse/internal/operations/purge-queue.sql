@@ -49,6 +49,7 @@ given_back as (
   from before
   join gone on gone.id = before.behind_id
   where job.id = before.job_id
+    and gone.key_hash is not null
 ),
 checkpoint as (
   delete from workhorse.checkpoint

@@ -59,7 +59,7 @@ select
   coalesce(accepted.id, held.id) as job_id, accepted.queue,
   coalesce(accepted.redrive_of, held.redrive_of) as redrive_of,
   accepted.id is not null and dead.key_hash is not null
-    and dead.key_mode in ('dedupe', 'debounce', 'debounce-slot') as passes_key,
+    and dead.key_mode not in ('idempotency', 'throttle', 'throttle-slot') as passes_key,
   dead.id is not null as dead, dead.successor_id as newer_id
 from moment
 left join dead on true

@@ -16,6 +16,7 @@ revived as (
   set retry_fence = 100000 + greatest(
         job.retry_fence, cast(extract(epoch from greatest(moment.at, dead.finished_at)) * 1000000 as bigint)
       ),
+      key_mode = replace(job.key_mode, 'released-', ''),
       -- Repeats of an idempotency key are still compared with the deadline of the request.
       options = case
         when cast(job.options ->> 'deadline' as timestamptz) <= moment.at

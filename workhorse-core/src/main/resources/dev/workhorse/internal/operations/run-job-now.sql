@@ -14,12 +14,12 @@ run as materialized (
   select job_run.job_id, job_run.state, locked.key_mode
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
-  for update of job_run
+  for no key update of job_run
 ),
 moved as (
   update workhorse.job_run
   set state = case when job_run.after_id is null then 'ready' else 'waiting' end,
-      run_at = moment.at,
+      run_at = least(job_run.run_at, moment.at),
       -- With a fence it no longer counts as pending, so a debounced request without follow-up gets a job of its own.
       fence = greatest(job_run.fence, case when run.key_mode = 'debounce' and job_run.after_id is null then 1 end),
       worker = null,
@@ -33,7 +33,7 @@ moved as (
 ),
 expired as (
   update workhorse.job
-  set key_expires_at = moment.at
+  set key_expires_at = least(job.key_expires_at, moment.at)
   from moved
   cross join moment
   where job.id = moved.job_id

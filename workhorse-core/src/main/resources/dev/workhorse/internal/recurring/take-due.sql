@@ -50,13 +50,46 @@ waiting as materialized (
     for update skip locked
   ) as run
   where not due.overlap
+),
+-- An earlier occurrence that was recovered and is in its backoff gives way too: it is held again.
+held as (
+  update workhorse.job_run
+  set state = 'waiting',
+      after_id = job_run.job_id,
+      concurrency_key = null,
+      holds_key = false
+  where job_run.job_id = any (array(
+    select run.job_id
+    from due
+    cross join lateral (
+      select job_run.job_id
+      from workhorse.job_run
+      where job_run.schedule = due.name
+        and job_run.job_id is distinct from due.last_job_id
+        and job_run.state = 'scheduled'
+      for no key update skip locked
+    ) as run
+  ))
+  returning job_run.job_id
 )
 select
   due.name, due.type, due.queue, due.payload, due.priority, due.concurrency_key, due.next_at as run_at, due.tags,
   due.options, due.cron, due.every_s, due.zone, due.overlap, due.catch_up, due.run_now, moment.at,
   waiting.job_id as waiting_id, due.unattended,
   not due.overlap and (
-    (waiting.job_id is null and (select true from workhorse.job_run where job_run.job_id = due.last_job_id) is not null)
+    (
+      waiting.job_id is null
+      and (select job_run.after_id is null from workhorse.job_run where job_run.job_id = due.last_job_id) is true
+    )
+    or (
+      select true
+      from workhorse.job_run
+      where job_run.schedule = due.name
+        and job_run.after_id is null
+        and job_run.job_id is distinct from due.last_job_id
+        and job_run.job_id not in (select held.job_id from held)
+      limit 1
+    ) is true
     or exists (select from workhorse.live_lingering_handler as handler where handler.schedule = due.name)
   ) as running,
   case

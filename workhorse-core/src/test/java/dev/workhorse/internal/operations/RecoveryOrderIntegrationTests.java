@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.runtime.Workhorse;
@@ -120,6 +123,74 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		advanceAndRun(Duration.ofMinutes(2));
 		advanceAndRun(Duration.ofHours(1));
 		assertThat(this.effects).containsExactly("begin old", "begin old", "end old", "begin new");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void jobWhoseKeyWasReleasedWhileItLivedIsNotRecoveredAfterANewerRequest(Recovery recovery) {
+		UUID old = invoke("old", InvokeOptions.dedupeKey("key"));
+		assertThat(this.jobs.releaseKeyOf(old, ADA)).isTrue();
+		assertThat(this.jobs.releaseKeyOf(old, ADA)).isFalse();
+		assertThat(job(old).key()).isNull();
+		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		UUID newer = invoke("new", InvokeOptions.dedupeKey("key").delay(Duration.ofHours(1)));
+		runDue();
+		assertReplaced(recovery, old, newer);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void newerRequestReplacesARecoveredJobWhoseKeyWasReleased(Recovery recovery) {
+		UUID old = invoke("old", InvokeOptions.latest("key"));
+		this.jobs.releaseKeyOf(old, ADA);
+		runDue();
+		recovery.one(this.jobs, old);
+		invoke("new", InvokeOptions.latest("key"));
+		repairAndRun();
+		assertThat(this.effects).containsExactly("new");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void debouncedJobIsNotRecoveredAfterAnotherModeTookItsKey(Recovery recovery) {
+		UUID old = this.node.queue()
+			.enqueue("call", "old", EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1))));
+		advanceAndRun(Duration.ofHours(1));
+		assertReplaced(recovery, old, this.node.queue().enqueue("call", "new", EnqueueOptions.idempotencyKey("key")));
+	}
+
+	@Test
+	void requestThatWaitedForARetrySupersedesTheRetriedJob() {
+		UUID old = invoke("old", InvokeOptions.latest("key"));
+		runDue();
+		CompletableFuture<UUID> newer = database.transaction().execute((status) -> {
+			this.jobs.retry(old, "ticket", ADA);
+			CompletableFuture<UUID> waiting = CompletableFuture
+				.supplyAsync(() -> invoke("new", InvokeOptions.latest("key")));
+			database.awaitLockWaiters(1);
+			return waiting;
+		});
+		assertThat(newer.join()).isNotEqualTo(old);
+		repairAndRun();
+		assertThat(this.effects).containsExactly("new");
+	}
+
+	@Test
+	void updatedJobRunsAlthoughItsHandlerAllowsNoMoreAttempts() {
+		handle(HandlerDefinition.of("once", String.class, (payload, job) -> call(payload)).maxAttempts(1));
+		this.node.conductor().invoke("once", "old", InvokeOptions.dedupeKey("key").maxAttempts(5));
+		runDue();
+		this.node.conductor().invoke("once", "new", InvokeOptions.dedupeKey("key"));
+		repairAndRun();
+		assertThat(this.effects).containsExactly("new");
+	}
+
+	@Test
+	void runNowKeepsThePlaceOfAJobThatIsAlreadyDue() {
+		UUID due = this.node.queue().enqueue("work", "1", EnqueueOptions.defaults().delay(Duration.ofSeconds(1)));
+		database.clock().advance(Duration.ofMinutes(1));
+		this.jobs.runNow(due, ADA);
+		assertThat(job(due).runAt()).isEqualTo(START.plusSeconds(1));
 	}
 
 	private UUID invoke(String payload, InvokeOptions options) {

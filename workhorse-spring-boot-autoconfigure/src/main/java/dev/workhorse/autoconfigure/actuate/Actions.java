@@ -65,6 +65,13 @@ final class Actions {
 		};
 	}
 
+	ActionDescriptor onLingeringHandlers(UUID job, ActionRequest request) {
+		if (!"release".equals(request.action())) {
+			throw unknown(request, "release");
+		}
+		return outcome(request, (this.jobs.releaseLingeringHandlers(job, request.audit())) ? "released" : NOTHING);
+	}
+
 	ActionDescriptor onScope(String scope, ActionRequest request) {
 		if (!"release-key".equals(request.action())) {
 			throw unknown(request, "release-key");

@@ -47,6 +47,11 @@ final class JobStoreView {
 			.toList(), null);
 	}
 
+	PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {
+		return new PageDescriptor<>(this.jobs.lingeringHandlers().stream().map(LingeringHandlerDescriptor::of).toList(),
+				null);
+	}
+
 	PageDescriptor<LiveKey> keys(@Nullable String scope, @Nullable String after, int size) {
 		return PageDescriptor.of(this.jobs.liveKeys(scope, after, size), (key) -> key);
 	}

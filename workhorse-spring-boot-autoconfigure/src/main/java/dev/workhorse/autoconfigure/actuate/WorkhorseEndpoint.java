@@ -80,7 +80,7 @@ public final class WorkhorseEndpoint {
 	/**
 	 * List jobs, dead letters, keys, queues or nodes, or look at the last hour.
 	 * @param collection one of "jobs", "dead-letters", "dead-letter-groups", "keys",
-	 * "queues", "nodes" and "activity"
+	 * "queues", "lingering-handlers", "nodes" and "activity"
 	 * @param queue only jobs and dead letters of a queue
 	 * @param type only jobs and dead letters of a type
 	 * @param state only jobs in a state
@@ -136,6 +136,7 @@ public final class WorkhorseEndpoint {
 						: this.view.keys(listing.scope(), listing.after(), size);
 			case "recurring-jobs" -> this.recurringJobs.list(listing.after(), size);
 			case "queues" -> new PageDescriptor<>(this.view.queues(), null);
+			case "lingering-handlers" -> this.view.lingeringHandlers();
 			case "nodes" -> new PageDescriptor<>(this.jobs.workers(), null);
 			case "activity" -> ActivityDescriptor.of(this.jobs.lastHour());
 			default -> null;
@@ -194,6 +195,7 @@ public final class WorkhorseEndpoint {
 			case "jobs", "dead-letters" -> this.actions.onJob(id(name), request);
 			case "queues" -> this.actions.onQueue(name, request);
 			case "recurring-jobs" -> this.recurringJobs.act(name, request);
+			case "lingering-handlers" -> this.actions.onLingeringHandlers(id(name), request);
 			case "keys" -> this.actions.onScope(name, request);
 			default -> null;
 		});

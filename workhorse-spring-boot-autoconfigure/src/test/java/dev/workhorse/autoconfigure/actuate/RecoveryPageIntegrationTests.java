@@ -5,16 +5,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -28,8 +33,10 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -90,6 +97,9 @@ class RecoveryPageIntegrationTests {
 		this.handlers.down = false;
 		open("failed", "ChildFailedException");
 		screenshot("failed");
+		browser.look(390, 800, true);
+		screenshot("failed-phone");
+		browser.look(1200, 700, false);
 		open("", "1 × import failed");
 		browser.click("Run 1 again…");
 		confirm("continues at the step that failed", "retry");
@@ -128,6 +138,34 @@ class RecoveryPageIntegrationTests {
 		assertThat(this.handlers.imported).containsExactly(17);
 	}
 
+	@Test
+	void freeingThePlaceOfALingeringHandlerStartsTheNextJobOfItsKey() throws Exception {
+		Conductor conductor = shop.getBean(Conductor.class);
+		UUID stuck = conductor.invoke("sync", true, InvokeOptions.dedupeKey("catalog"));
+		try {
+			await().until(this.handlers.socket::hasQueuedThreads);
+			this.jobs.pause("default", new Audit("test", "let the next job wait"));
+			conductor.invoke("sync", false, InvokeOptions.dedupeKey("catalog"));
+			UUID next = conductor.invoke("sync", false, InvokeOptions.latest("catalog"));
+			this.jobs.resume("default");
+			new JdbcTemplate(database.dataSource())
+				.update("update workhorse.lingering_handler set since = since - interval '1 minute'");
+			open("", "A handler of sync has not returned – it was superseded");
+			assertThat(this.jobs.find(next).orElseThrow().state()).isEqualTo(JobState.READY);
+			browser.click("Free its place…");
+			confirm("The handler keeps running", "lingering");
+			browser.awaitText("The place is free.");
+			TestJobStore.awaitState(shop, next, JobState.SUCCEEDED);
+			assertThat(this.jobs.lingeringHandlers()).isEmpty();
+			assertThat(this.jobs.releaseLingeringHandlers(stuck, new Audit("ada", "again"))).isFalse();
+			assertThat(this.jobs.timeline(stuck)).extracting(TimelineEntry::kind, TimelineEntry::by)
+				.containsOnlyOnce(tuple("handler-released", "ada"));
+		}
+		finally {
+			this.handlers.socket.release();
+		}
+	}
+
 	private UUID failedRow() {
 		UUID job = this.queue.enqueue("import.row", 17);
 		TestJobStore.awaitState(shop, job, JobState.FAILED);
@@ -160,7 +198,16 @@ class RecoveryPageIntegrationTests {
 
 		final List<UUID> mails = new CopyOnWriteArrayList<>();
 
+		final Semaphore socket = new Semaphore(0);
+
 		volatile boolean down = true;
+
+		@JobHandler("sync")
+		void sync(boolean hangs) {
+			if (hangs) {
+				this.socket.acquireUninterruptibly();
+			}
+		}
 
 		@JobHandler(value = "import", maxAttempts = 1)
 		void importFile(JobContext job) {

@@ -102,8 +102,8 @@ public final class Attempt extends StepContext {
 	@Override
 	public int maxAttempts() {
 		Integer own = this.definition.maxAttempts();
-		return (own != null && !this.job.options().isGiven(JobField.MAX_ATTEMPTS)) ? own
-				: this.job.options().maxAttempts();
+		return (own != null && !this.job.options().isGiven(JobField.MAX_ATTEMPTS))
+				? Math.max(own, this.job.options().minAttempts()) : this.job.options().maxAttempts();
 	}
 
 	/**

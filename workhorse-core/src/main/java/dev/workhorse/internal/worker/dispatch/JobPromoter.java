@@ -10,6 +10,7 @@ import java.util.UUID;
 
 import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.operations.RecoveredOccurrences;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -95,6 +96,9 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		if (promoted.childrenToCancel()) {
 			CancelChildren.ofEndedParents(this.jdbc);
 		}
+		if (promoted.occurrencesRecovered()) {
+			RecoveredOccurrences.release(this.jdbc).forEach(this::wakeDispatcher);
+		}
 		if (promoted.eventsPending()) {
 			this.eventDispatcher.onEvent();
 		}
@@ -148,17 +152,19 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 * @param nextOccurrence how long until the next recurring job is due, {@code null} if
 	 * there is none
 	 * @param childrenToCancel whether children of ended jobs are to be cancelled
+	 * @param occurrencesRecovered whether retried or redriven occurrences are live
 	 * @param eventsPending whether events wait to be dispatched
 	 * @param leasesExpired whether a lease is over, if it polls
 	 */
 	private record Promoted(List<String> queues, @Nullable Duration nextDue, @Nullable Duration nextOccurrence,
-			boolean childrenToCancel, boolean eventsPending, boolean leasesExpired) {
+			boolean childrenToCancel, boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired) {
 
 		static Promoted of(ResultSet row) throws SQLException {
 			return new Promoted(SqlValues.texts(row, "queues"),
 					(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 					millis(row, "next_occurrence_ms"), row.getBoolean("children_to_cancel"),
-					row.getBoolean("events_pending"), row.getBoolean("leases_expired"));
+					row.getBoolean("occurrences_recovered"), row.getBoolean("events_pending"),
+					row.getBoolean("leases_expired"));
 		}
 
 		private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {

@@ -13,6 +13,8 @@ select
         and cast(job_event.details ->> 'fence' as bigint) = given.fence
     )
     then 'lost'
+    -- Attempt numbers start again when a dead letter is retried.
+    when given.fence <= (select job.retry_fence from workhorse.job where job.id = given.job_id) then 'lost'
     else coalesce(
       (
         -- an attempt that never ran is not counted
@@ -27,6 +29,9 @@ select
         where job_event.job_id = given.job_id
           and job_event.kind in ('attempt-released', 'attempt-failed')
           and job_event.attempt = given.attempt
+          and job_event.id > all (
+            select retry.id from workhorse.job_event as retry where retry.job_id = given.job_id and kind = 'retried'
+          )
         limit 1
       ),
       (

@@ -134,6 +134,7 @@ select
     where follow_up.kind = 'cancel-children'
       and not exists (select from workhorse.job_run where job_run.job_id = follow_up.job_id)
   ) as children_to_cancel,
+  (select min(job_run.schedule) from workhorse.job_run) is not null as occurrences_recovered,
   exists (select from workhorse.event where event.dispatched_at is null) as events_pending,
   -- not exists (…), for which a planner that hopes for many would read the table
   :polls and coalesce(

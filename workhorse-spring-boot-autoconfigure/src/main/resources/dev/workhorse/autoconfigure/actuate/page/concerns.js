@@ -4,6 +4,7 @@ import { html } from './preact.js';
 import { count, many, number, since, simpleName } from './format.js';
 import { link } from './route.js';
 import { Time } from './parts.js';
+import { lingering } from './lingering.js';
 import { Resume } from './queue.js';
 import { RunAgain, onGroup } from './recover.js';
 
@@ -12,10 +13,11 @@ const LATE = 10000;
 
 const DAY = 24 * 3600 * 1000;
 
-export function concerns(queues, failures) {
+export function concerns(queues, failures, handlers) {
   return [
     ...failures.filter(({ latestAt }) => Date.now() - Date.parse(latestAt) < DAY).map(failed),
     ...queues.flatMap(({ unhandled }) => unhandled).map(unhandled),
+    ...lingering(handlers),
     ...queues.filter(({ paused }) => paused).map(pausedQueue),
     ...queues.filter(isLate).map(late),
   ];

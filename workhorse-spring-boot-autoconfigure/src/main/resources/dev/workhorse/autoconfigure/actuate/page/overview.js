@@ -12,12 +12,13 @@ import { concerns } from './concerns.js';
 export const title = () => 'Overview';
 
 export async function load() {
-  const [queues, failures, activity] = await Promise.all([get('queues'), get('dead-letter-groups'), get('activity')]);
-  return { queues: queues.items, failures: failures.items, activity };
+  const [queues, failures, handlers, activity] = await Promise.all([
+    get('queues'), get('dead-letter-groups'), get('lingering-handlers'), get('activity')]);
+  return { queues: queues.items, failures: failures.items, handlers: handlers.items, activity };
 }
 
-export function View({ data: { queues, failures, activity } }) {
-  const found = concerns(queues, failures);
+export function View({ data: { queues, failures, handlers, activity } }) {
+  const found = concerns(queues, failures, handlers);
   const finished = sum(activity.total.succeeded);
   return html`
     <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>

@@ -17,6 +17,7 @@ const SENTENCES = {
   cancelled: () => 'Cancelled',
   retried: () => 'Run again',
   redriven: () => 'Started over as a new job',
+  'handler-released': () => 'Place of its lingering handler freed',
   dismissed: () => 'Dismissed',
   purged: () => 'Purged',
   superseded: () => 'Superseded by a newer request',

@@ -1,0 +1,5 @@
+-- Lists the lingering handlers of live nodes, oldest first. Locks nothing. Both tables are small.
+select handler.job_id, handler.queue, handler.type, handler.cause, handler.since, worker.name as node
+from workhorse.live_lingering_handler as handler
+join workhorse.worker on worker.id = handler.worker
+order by handler.since, handler.job_id

@@ -1,0 +1,16 @@
+-- Stops counting the lingering handlers of a job. Records who did it, unless retention has removed the job. Locks the
+-- handlers' rows, and keeps the job from being removed. Indexes: lingering_handler_pk, job_pk.
+with released as (
+  delete from workhorse.lingering_handler
+  where lingering_handler.job_id = :id
+  returning lingering_handler.queue
+),
+event as (
+  insert into workhorse.job_event (job_id, at, kind, details)
+  select job.id, workhorse.clock(), 'handler-released', cast(:details as jsonb)
+  from workhorse.job
+  where job.id = :id
+    and exists (select from released)
+  for key share of job
+)
+select distinct released.queue from released

@@ -1,0 +1,39 @@
+// Handlers that still run although their attempt has ended, and the button that frees their place.
+
+import { html } from './preact.js';
+import { post } from './api.js';
+import { link } from './route.js';
+import { Time } from './parts.js';
+import { Act } from './question.js';
+
+/** @typedef {{ jobId: string, queue: string, type: string, node: string, cause: string, since: string }} LingeringHandler */
+
+/** A superseded handler often needs a moment to return, so only older ones need attention. */
+const GRACE_MILLIS = 10000;
+
+/** @type {Record<string, string>} */
+const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped: 'was stopped', 'lease-lost': 'lost its lease' };
+
+/** @param {{ jobId: string }} props */
+const FreePlace = ({ jobId }) => html`
+  <${Act} label="Free its place…" title="Free the handler’s place?" confirm="Free the place"
+    text="Jobs that wait for this handler can start."
+    warning="The handler keeps running. Other jobs will run concurrently with it, whatever their limits or order. To stop it, restart its node."
+    run=${async (/** @type {import('./recover.js').Audit} */ audit) => {
+      const { outcome } = await post(`lingering-handlers/${jobId}`, { action: 'release', ...audit });
+      return outcome === 'released' ? 'The place is free.' : 'The place was already free.';
+    }} />`;
+
+/**
+ * Returns the entries for the overview.
+ * @param {LingeringHandler[]} handlers
+ */
+export const lingering = (handlers) => handlers
+  .filter(({ since }) => Date.now() - Date.parse(since) > GRACE_MILLIS)
+  .map(({ jobId, queue, type, node, cause, since }) => ({
+    key: `lingering/${jobId}/${since}`,
+    level: 'warn',
+    what: html`<strong>A handler of ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
+    details: `It still runs on ${node} and keeps its place in the queue ${queue}.`,
+    buttons: html`<a class="button" href=${link('job', jobId)}>Look</a><${FreePlace} jobId=${jobId} />`,
+  }));
