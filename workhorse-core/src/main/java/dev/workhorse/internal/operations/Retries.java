@@ -71,11 +71,20 @@ final class Retries {
 
 	long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
 		Request request = request(requestId, audit);
-		if (dryRun) {
-			Set<UUID> counted = new HashSet<>();
-			return this.openLetters.forEach(filter, (letter) -> count(letter.id(), request, counted));
-		}
-		return this.openLetters.forEach(filter, (letter) -> retryIfOpen(letter.id(), request).jobIds().size());
+		// Only groups of several jobs are remembered: no other job comes up twice.
+		Set<UUID> covered = new HashSet<>();
+		return this.openLetters.forEach(filter, (letter) -> {
+			if (covered.contains(letter.id())) {
+				return 0;
+			}
+			List<UUID> group = (dryRun) ? groupIfOpen(letter.id(), request)
+					: retryIfOpen(letter.id(), request).jobIds();
+			long added = group.stream().filter((member) -> !covered.contains(member)).count();
+			if (group.size() > 1) {
+				covered.addAll(group);
+			}
+			return added;
+		});
 	}
 
 	private Request request(String requestId, Audit audit) {
@@ -83,21 +92,9 @@ final class Retries {
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
 
-	/**
-	 * Count the jobs that a retry would add.
-	 * @param counted the members of the groups of several jobs that were counted so far
-	 */
-	private long count(UUID jobId, Request request, Set<UUID> counted) {
-		if (counted.contains(jobId)) {
-			return 0;
-		}
-		List<UUID> group = this.transaction.execute((session) -> state(session.jdbc(), jobId, request).isOpen()
+	private List<UUID> groupIfOpen(UUID jobId, Request request) {
+		return this.transaction.execute((session) -> state(session.jdbc(), jobId, request).isOpen()
 				? group(session.jdbc(), jobId) : List.<UUID>of());
-		long added = group.stream().filter((member) -> !counted.contains(member)).count();
-		if (group.size() > 1) {
-			counted.addAll(group);
-		}
-		return added;
 	}
 
 	private Retry retryIfOpen(UUID jobId, Request request) {

@@ -41,7 +41,7 @@ $$;
 
 -- Returns a job and its stored ancestors. The distance is 0 for the job itself and 1 for its parent.
 create function ${schema}.lineage(of_job uuid) returns table (id uuid, distance integer)
-language sql stable strict rows 2
+language sql stable
 as $$
   with recursive line as (
     select job.id, job.parent_id, 0 as distance
@@ -57,46 +57,54 @@ $$;
 
 -- Returns the job that took over the work of a failed job or of a failed ancestor: a newer request or a redrive.
 create function ${schema}.successor(of_job uuid) returns uuid
-language sql stable strict
+language plpgsql stable strict
+set enable_seqscan = off
 as $$
-  select successor.id
-  from ${schema}.lineage(of_job) as line
-  cross join lateral (
-    select coalesce(
-      (select job.newer_id from ${schema}.job where job.id = line.id),
-      (
-        select cast(job_event.details ->> 'as' as uuid)
-        from ${schema}.job_event
-        where job_event.job_id = line.id
-          and job_event.kind in ('redriven', 'superseded')
-        order by job_event.id desc
-        limit 1
-      )
-    ) as id
-    from ${schema}.job_outcome
-    where job_outcome.job_id = line.id
-      and job_outcome.state in ('failed', 'superseded')
+begin
+  return (
+    select successor.id
+    from ${schema}.lineage(of_job) as line
+    cross join lateral (
+      select coalesce(
+        (select job.newer_id from ${schema}.job where job.id = line.id),
+        (
+          select cast(job_event.details ->> 'as' as uuid)
+          from ${schema}.job_event
+          where job_event.job_id = line.id
+            and job_event.kind in ('redriven', 'superseded')
+          order by job_event.id desc
+          limit 1
+        )
+      ) as id
+      from ${schema}.job_outcome
+      where job_outcome.job_id = line.id
+        and job_outcome.state in ('failed', 'superseded')
+      limit 1
+    ) as successor
+    where successor.id is not null
+    order by line.distance
     limit 1
-  ) as successor
-  where successor.id is not null
-  order by line.distance
-  limit 1
+  );
+end
 $$;
 
 -- Returns whether the handler of a failed job caught the failure of a wait and went on to other steps. The job's error
 -- lists such waits. It has no list if the last attempt did not get that far or ran on a node of schema version 1;
 -- then a step that was stored after the failure counts, unless the error names the wait.
 create function ${schema}.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean
-language sql stable
+language plpgsql stable
+set enable_seqscan = off
 as $$
-  select coalesce(
+begin
+  return coalesce(
     error -> 'caughtWaits' @> pg_catalog.to_jsonb(step),
     pg_catalog.strpos(coalesce(error ->> 'message', ''), '''' || step || '''') = 0
       and (
         exists (select from ${schema}.checkpoint where job_id = of_job and stored_at > failed_at)
         or exists (select from ${schema}.job_wait where job_id = of_job and kind <> 'child' and since > failed_at)
       )
-  )
+  );
+end
 $$;
 
 -- Returns whether an attempt ended with this error while it collected the results of children.
@@ -111,9 +119,11 @@ $$;
 -- Returns whether a job and its parent are both dead letters, and the parent cannot continue without this child. A
 -- parent that failed at one child also needs the failed children that it had not got to.
 create function ${schema}.blocks_parent(of_job uuid) returns boolean
-language sql stable strict
+language plpgsql stable strict
+set enable_seqscan = off
 as $$
-  select exists (
+begin
+  return exists (
     select
     from ${schema}.job
     join ${schema}.job_outcome as child on child.job_id = job.id
@@ -126,5 +136,6 @@ as $$
         or (select true from ${schema}.job_wait where job_id = job.parent_id and name = job.child_name)
       )
       and not ${schema}.wait_was_caught(job.parent_id, parent.error, job.child_name, child.finished_at)
-  )
+  );
+end
 $$;
