@@ -28,6 +28,9 @@ public final class RoundTripCheck {
 	private static final String CURE = "Add a getter or @JsonProperty (without WRITE_ONLY or READ_ONLY) to each "
 			+ "property that the handler needs, and mark the others @JsonIgnore or transient";
 
+	/** A copy of a larger payload would take too much memory. */
+	private static final int MAX_SAMPLE_LENGTH = 1 << 20;
+
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
 	private final PayloadCodec codec;
@@ -44,7 +47,9 @@ public final class RoundTripCheck {
 		if (payload != null && (json.equals("{}") || json.equals("{ }"))) {
 			refuseLostAccessors(payload, json);
 		}
-		warnOnce(payload);
+		if (json.length() <= MAX_SAMPLE_LENGTH) {
+			warnOnce(payload);
+		}
 	}
 
 	private void refuseLostAccessors(Object payload, String json) {
