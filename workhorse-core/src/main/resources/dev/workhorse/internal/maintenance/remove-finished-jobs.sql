@@ -84,6 +84,24 @@ old as materialized (
   union all
   select id from kept
 ),
+-- Children that outlive a replaced parent must still know that their content is old.
+orphan as (
+  update workhorse.job
+  set newer_id = workhorse.successor(job.parent_id)
+  where job.id = any (array(
+    select child.id
+    from old
+    cross join lateral (
+      select child.id
+      from workhorse.job as child
+      where child.parent_id = old.id
+        and child.id not in (select removed.id from old as removed)
+        and workhorse.successor(child.parent_id) is not null
+      for no key update skip locked
+    ) as child
+    where cast(:state as text) in ('failed', 'superseded')
+  ))
+),
 checkpoint as (
   delete from workhorse.checkpoint
   using old

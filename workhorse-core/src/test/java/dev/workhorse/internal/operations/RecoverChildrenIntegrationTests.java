@@ -96,6 +96,19 @@ class RecoverChildrenIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	void refusesTheChildOfASupersededParentThatRetentionHasRemoved() {
+		handleImport();
+		UUID old = this.node.conductor().invoke("import", "old", InvokeOptions.latest("key").maxAttempts(2));
+		runDue();
+		UUID newer = this.node.conductor().invoke("import", "new", InvokeOptions.latest("key"));
+		database.clock().advance(Duration.ofDays(2));
+		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		assertThat(this.jobs.find(old)).isEmpty();
+		assertThat(job(letter("call")).newerJob()).isEqualTo(newer);
+		assertThat(Recovery.RETRY.all(this.jobs)).isZero();
+	}
+
+	@Test
 	void concurrentRetriesOfRelativesReviveEachJobOnce() {
 		handleImport();
 		enqueueAndRun("import");
