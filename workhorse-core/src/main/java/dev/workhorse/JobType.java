@@ -19,14 +19,14 @@ import java.lang.annotation.Target;
 public @interface JobType {
 
 	/**
-	 * The job type, 1 to 256 UTF-8 bytes.
+	 * The job type, 1 to 256 UTF-8 bytes. Placeholders are not resolved.
 	 * @return the job type
 	 */
 	String value();
 
 	/**
-	 * How long a repeat with the same {@link JobKey} is recognised, as an ISO-8601
-	 * duration of up to 365 days, for example {@code P90D}.
+	 * How long a repeat with the same {@link JobKey} is recognised, up to 365 days, for
+	 * example {@code 90d}, {@code P90D} or a placeholder.
 	 * @return the ttl; empty stands for {@code workhorse.enqueue.idempotency-ttl}
 	 */
 	String ttl() default "";

@@ -1,12 +1,14 @@
 package dev.workhorse;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the type and the key of jobs off their payload's class, where it is annotated
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * share it.
  */
 public final class PayloadType {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadType.class);
 
 	private static final ClassValue<PayloadType> TYPES = new ClassValue<>() {
 		@Override
@@ -29,6 +33,9 @@ public final class PayloadType {
 	private final @Nullable String jobType;
 
 	private final @Nullable Duration ttl;
+
+	/** The ttl as written, if it contains a placeholder or an expression. */
+	private final @Nullable String configuredTtl;
 
 	/** The most specific types that have a {@link JobType}; several may disagree. */
 	private final List<Class<?>> declaring;
@@ -51,8 +58,18 @@ public final class PayloadType {
 			.toList();
 		JobType declared = (candidates.size() == 1) ? candidates.get(0) : null;
 		this.jobType = (declared != null) ? Bounds.name("@JobType of " + type.getName(), declared.value()) : null;
-		this.ttl = (declared != null && !declared.ttl().isEmpty()) ? ttl(declared.ttl()) : null;
+		String ttl = (declared != null && !declared.ttl().isEmpty()) ? declared.ttl() : null;
+		this.configuredTtl = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
+		this.ttl = (ttl != null && this.configuredTtl == null) ? ttl(ttl) : null;
+		if (this.jobType != null && hasPlaceholder(this.jobType)) {
+			logger.warn("The name '{}' in @JobType on {} is used as written. To configure a job type, "
+					+ "name it in @JobHandler and pass it to enqueue", this.jobType, type.getName());
+		}
 		this.key = new PayloadKey(type, hierarchy);
+	}
+
+	private static boolean hasPlaceholder(String text) {
+		return text.contains("${") || text.contains("#{");
 	}
 
 	private static void collect(@Nullable Class<?> type, Set<Class<?>> hierarchy) {
@@ -76,20 +93,20 @@ public final class PayloadType {
 
 	private Duration ttl(String text) {
 		String field = "ttl of @JobType on " + this.type.getName();
-		try {
-			return Bounds.window(field, Duration.parse(text));
-		}
-		catch (DateTimeParseException ex) {
-			throw new InvalidRequestException(field, "an ISO-8601 duration such as P90D", "'" + text + "'");
-		}
+		return Bounds.window(field, DurationText.parse(field, text));
 	}
 
 	/**
 	 * The ttl of the class's {@link JobType}, declared or inherited.
+	 * @param placeholders resolves placeholders and expressions
 	 * @return the ttl, {@code null} for the configured default
 	 */
-	public @Nullable Duration keyTtl() {
-		return this.ttl;
+	public @Nullable Duration keyTtl(UnaryOperator<String> placeholders) {
+		if (this.configuredTtl == null) {
+			return this.ttl;
+		}
+		String text = placeholders.apply(this.configuredTtl);
+		return (!text.isEmpty()) ? ttl(text) : null;
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package dev.workhorse;
 
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.random.RandomGenerator;
 
 /**
@@ -49,22 +48,19 @@ public sealed interface RetryPolicy {
 	 */
 	static RetryPolicy parse(String text) {
 		String[] parts = text.split(":", -1);
-		try {
-			if (parts.length == 1 && parts[0].equals("polynomial")) {
-				return polynomial();
-			}
-			if (parts.length == 2 && parts[0].equals("fixed")) {
-				return fixed(Duration.parse(parts[1]));
-			}
-			if (parts.length == 3 && parts[0].equals("exponential")) {
-				return exponential(Duration.parse(parts[1]), Duration.parse(parts[2]));
-			}
+		if (parts.length == 1 && parts[0].equals("polynomial")) {
+			return polynomial();
 		}
-		catch (DateTimeParseException ex) {
-			// falls through to the message that lists every form
+		if (parts.length == 2 && parts[0].equals("fixed")) {
+			return fixed(DurationText.parse("retryPolicy", parts[1]));
 		}
+		if (parts.length == 3 && parts[0].equals("exponential")) {
+			return exponential(DurationText.parse("retryPolicy", parts[1]),
+					DurationText.parse("retryPolicy", parts[2]));
+		}
+
 		throw new InvalidRequestException("retryPolicy",
-				"'polynomial', 'fixed:<delay>' or 'exponential:<initial>:<max>' with ISO-8601 durations", text);
+				"'polynomial', 'fixed:<delay>' or 'exponential:<initial>:<max>'", text);
 	}
 
 	/**

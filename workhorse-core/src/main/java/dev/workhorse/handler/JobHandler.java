@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * stored as the job's result; an exception fails the attempt, and the job is retried by
  * its retry policy.
  * <p>
+ * All texts may contain <code>${…}</code> placeholders and <code>#{…}</code> expressions.
+ * <p>
  * Delivery is at least once: an attempt whose node died, or whose result could not be
  * stored in time, is repeated. Make the effects of a handler safe to repeat, for example
  * by passing {@link JobContext#jobId()} on as the idempotency key of an external call, or
@@ -59,9 +61,9 @@ public @interface JobHandler {
 	boolean transactional() default false;
 
 	/**
-	 * How long an attempt may take, as an ISO-8601 duration of 1 ms to 365 days, for
-	 * example {@code PT5M}. A handler that takes longer is interrupted, and the attempt
-	 * fails. A job that is enqueued with a timeout of its own keeps that.
+	 * How long an attempt may take, as a duration of 1 ms to 365 days, for example
+	 * {@code 5m} or {@code PT5M}. A handler that takes longer is interrupted, and the
+	 * attempt fails. A job that is enqueued with a timeout of its own keeps that.
 	 * @return the timeout; empty stands for none
 	 */
 	String executionTimeout() default "";
@@ -75,8 +77,8 @@ public @interface JobHandler {
 	Class<? extends Throwable>[] noRetryFor() default {};
 
 	/**
-	 * How long succeeded jobs stay, as an ISO-8601 duration of 0 to 3,650 days, for
-	 * example {@code PT1H}. Zero removes them the next time that is cleaned up.
+	 * How long succeeded jobs stay, as a duration of 0 to 3,650 days, for example
+	 * {@code PT1H}. Zero removes them the next time that is cleaned up.
 	 * @return the retention; empty stands for {@code workhorse.retention.succeeded}
 	 */
 	String succeededRetention() default "";

@@ -10,7 +10,8 @@ import java.lang.annotation.Target;
 /**
  * Runs a {@code @JobHandler} method again and again: each occurrence is one job, however
  * many nodes there are. The method takes no payload, or one that may be {@code null}, and
- * perhaps the {@link Occurrence}. All texts may contain <code>${…}</code> placeholders.
+ * perhaps the {@link Occurrence}. All texts may contain <code>${…}</code> placeholders
+ * and <code>#{…}</code> expressions.
  *
  * <pre class="code">
  * &#64;JobHandler("invoices.remind")
@@ -33,9 +34,9 @@ public @interface Recurring {
 	String cron() default "";
 
 	/**
-	 * The interval between two runs instead of a cron expression, as an ISO-8601 duration
-	 * in whole seconds. Intervals are counted from the epoch: {@code PT15M} runs at every
-	 * full quarter of an hour.
+	 * The interval between two runs instead of a cron expression, as a duration in whole
+	 * seconds. Intervals are counted from the epoch: {@code 15m} runs at every full
+	 * quarter of an hour.
 	 * @return the interval; {@code -} switches the annotation off
 	 */
 	String every() default "";

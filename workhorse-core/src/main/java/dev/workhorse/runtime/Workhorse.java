@@ -130,7 +130,8 @@ public final class Workhorse {
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
 		KeyHasher hasher = new KeyHasher(this.keySecret);
-		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins);
+		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
+				configuration.placeholders);
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
 				this.wakeUps, interceptor);
 		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);

@@ -63,6 +63,8 @@ public final class WorkhorseBuilder {
 
 	Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins = (key) -> null;
 
+	UnaryOperator<String> placeholders = UnaryOperator.identity();
+
 	PayloadCodec codec = new Jackson2PayloadCodec();
 
 	final List<WorkhorseListener> listeners = new ArrayList<>();
@@ -186,6 +188,16 @@ public final class WorkhorseBuilder {
 	 */
 	public WorkhorseBuilder keyOrigins(Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins) {
 		this.keyOrigins = keyOrigins;
+		return this;
+	}
+
+	/**
+	 * Set how to resolve placeholders and expressions in the ttl of a {@code @JobType}.
+	 * @param placeholders called for each request with the text as written
+	 * @return this builder
+	 */
+	public WorkhorseBuilder placeholders(UnaryOperator<String> placeholders) {
+		this.placeholders = placeholders;
 		return this;
 	}
 

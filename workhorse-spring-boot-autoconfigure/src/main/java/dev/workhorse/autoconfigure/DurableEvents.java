@@ -17,22 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.core.Ordered;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Enqueues a job for each {@link DurableEventListener} of an application event, in the
  * transaction of the publisher.
  */
-final class DurableEvents implements ApplicationListener<PayloadApplicationEvent<?>>, Ordered {
+final class DurableEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableEvents.class);
 
-	private final ObjectProvider<Queue> queue;
+	private final SingletonSupplier<Queue> queue;
 
-	private final ObjectProvider<Workhorse> workhorse;
+	private final SingletonSupplier<Workhorse> workhorse;
 
 	private final List<DurableListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -42,8 +42,8 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 	private final EventKeys keys;
 
 	DurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse, EventKeys keys) {
-		this.queue = queue;
-		this.workhorse = workhorse;
+		this.queue = SingletonSupplier.of(() -> queue.getObject());
+		this.workhorse = SingletonSupplier.of(() -> workhorse.getObject());
 		this.keys = keys;
 	}
 
@@ -51,16 +51,31 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 		this.listeners.add(listener);
 	}
 
-	@Override
-	public void onApplicationEvent(PayloadApplicationEvent<?> event) {
-		ResolvableType type = event.getResolvableType().as(PayloadApplicationEvent.class).getGeneric();
-		List<DurableListener> matching = new ArrayList<>();
-		for (DurableListener listener : this.listeners) {
-			if (listener.event().isAssignableFrom(type)) {
-				matching.add(listener);
-			}
-		}
-		if (matching.size() > 1 && hasKey(event.getPayload()) && this.workhorse.getObject().joinsTransaction()) {
+	boolean hasListeners() {
+		return !this.listeners.isEmpty();
+	}
+
+	List<DurableListener> listenersFor(ResolvableType event) {
+		ResolvableType payload = event.as(PayloadApplicationEvent.class).getGeneric();
+		return this.listeners.stream().filter((listener) -> listener.event().isAssignableFrom(payload)).toList();
+	}
+
+	/**
+	 * Look up the required beans while the context still provides them.
+	 */
+	void retainBeans() {
+		this.queue.obtain();
+		this.workhorse.obtain();
+		this.keys.retainBeans();
+	}
+
+	/**
+	 * Store the jobs of an event. {@link DurableEventsFactory} connects this method.
+	 */
+	@EventListener
+	void store(PayloadApplicationEvent<?> event) {
+		List<DurableListener> matching = listenersFor(event.getResolvableType());
+		if (matching.size() > 1 && hasKey(event.getPayload()) && this.workhorse.obtain().joinsTransaction()) {
 			// The transaction keeps them together. A batch with keys would add a
 			// subtransaction
 			// for each event, and more than 64 of them slow down the whole server.
@@ -100,7 +115,7 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 	}
 
 	private void enqueue(List<EnqueueRequest> requests) {
-		Queue queue = this.queue.getObject();
+		Queue queue = this.queue.obtain();
 		if (requests.size() > 1) {
 			queue.enqueueAll(requests);
 			return;
@@ -117,22 +132,6 @@ final class DurableEvents implements ApplicationListener<PayloadApplicationEvent
 		else {
 			logger.debug(message, repeated.type(), ex.getMessage());
 		}
-	}
-
-	/**
-	 * Stay on the publisher's thread, which has the transaction.
-	 */
-	@Override
-	public boolean supportsAsyncExecution() {
-		return false;
-	}
-
-	/**
-	 * Come before other listeners, whose exceptions end the publication.
-	 */
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
 	}
 
 }

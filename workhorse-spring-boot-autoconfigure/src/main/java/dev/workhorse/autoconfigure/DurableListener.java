@@ -31,12 +31,14 @@ record DurableListener(ResolvableType event, String jobType, String queue, boole
 	 * Describe a handler method.
 	 * @return the listener, {@code null} if the method handles other jobs
 	 */
-	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler) {
+	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,
+			AnnotationValues values) {
 		DurableEventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method,
 				DurableEventListener.class);
 		if (annotation == null) {
 			return null;
 		}
+		annotation = values.resolve(annotation, DurableEventListener.class);
 		ResolvableType event = ResolvableType.forType(handler.payloadType());
 		Class<?> eventClass = event.toClass();
 		check(method, eventClass, handler);

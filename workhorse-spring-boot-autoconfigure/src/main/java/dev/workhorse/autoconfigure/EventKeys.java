@@ -19,6 +19,7 @@ import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Keeps apart events of different classes that reach one listener with the same key. The
@@ -27,15 +28,21 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 final class EventKeys {
 
-	private final ObjectProvider<Jobs> jobs;
+	private final SingletonSupplier<Jobs> jobs;
 
-	private final ObjectProvider<PayloadCodec> codec;
+	private final SingletonSupplier<PayloadCodec> codec;
 
-	private final PayloadCodec defaultCodec = new Jackson2PayloadCodec();
+	private final AnnotationValues values;
 
-	EventKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec) {
-		this.jobs = jobs;
-		this.codec = codec;
+	EventKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec, AnnotationValues values) {
+		this.jobs = SingletonSupplier.of(() -> jobs.getObject());
+		this.codec = SingletonSupplier.of(() -> codec.getIfAvailable(Jackson2PayloadCodec::new));
+		this.values = values;
+	}
+
+	void retainBeans() {
+		this.jobs.obtain();
+		this.codec.obtain();
 	}
 
 	/**
@@ -45,7 +52,7 @@ final class EventKeys {
 	EnqueueRequest request(DurableListener listener, Object event) {
 		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
 		if (key != null) {
-			KeyExplanation.Holder holder = this.jobs.getObject().explain(classScope(listener, event), key).holder();
+			KeyExplanation.Holder holder = this.jobs.obtain().explain(classScope(listener, event), key).holder();
 			if (holder != null && holder.live()) {
 				return inClassScope(listener, event);
 			}
@@ -62,7 +69,7 @@ final class EventKeys {
 		if (!listener.polymorphic() || !conflict.scope().equals(listener.jobType())) {
 			return null;
 		}
-		boolean sameClass = this.jobs.getObject()
+		boolean sameClass = this.jobs.obtain()
 			.find(conflict.existingJobId())
 			.filter((job) -> hasClassOf(event, job, listener))
 			.isPresent();
@@ -71,8 +78,7 @@ final class EventKeys {
 
 	private boolean hasClassOf(Object event, JobDetails job, DurableListener listener) {
 		try {
-			Object held = this.codec.getIfAvailable(() -> this.defaultCodec)
-				.read(job.payload(), listener.event().getType());
+			Object held = this.codec.obtain().read(job.payload(), listener.event().getType());
 			return held != null && held.getClass() == event.getClass();
 		}
 		catch (PayloadException ex) {
@@ -81,11 +87,12 @@ final class EventKeys {
 		}
 	}
 
-	private static EnqueueRequest inClassScope(DurableListener listener, Object event) {
+	private EnqueueRequest inClassScope(DurableListener listener, Object event) {
 		PayloadType type = PayloadType.of(event.getClass());
 		EnqueueKey key = new EnqueueKey(classScope(listener, event), Objects.requireNonNull(type.key(event)));
 		return new EnqueueRequest(listener.jobType(), event,
-				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl())).queue(listener.queue()));
+				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.values::resolveTtl)))
+					.queue(listener.queue()));
 	}
 
 	private static String classScope(DurableListener listener, Object event) {

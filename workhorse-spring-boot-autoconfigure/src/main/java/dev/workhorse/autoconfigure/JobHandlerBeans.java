@@ -3,13 +3,14 @@ package dev.workhorse.autoconfigure;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import dev.workhorse.DurationText;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobType;
 import dev.workhorse.PayloadType;
@@ -39,7 +40,7 @@ import org.springframework.util.StringUtils;
 /**
  * The handler methods of the application's beans. They are looked for when all singletons
  * exist, because only then the class of a bean that was declared by an interface is
- * known; other beans are judged by their declared class and not created.
+ * known. Other beans are created only if their declared type hides handlers.
  */
 final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Collection<HandlerDefinition>> {
 
@@ -51,23 +52,62 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 
 	private final DurableEvents events;
 
+	private final AnnotationValues values;
+
+	private final LateHandlerDetector lateHandlers;
+
+	private final Map<String, HandlerDefinition> found = new LinkedHashMap<>();
+
+	/** The number of handler methods by bean name, for beans that have any. */
+	private final Map<String, Integer> counts = new HashMap<>();
+
+	private final Map<String, Class<?>> inspected = new HashMap<>();
+
+	private @Nullable StartupException earlyFailure;
+
 	private volatile List<HandlerDefinition> definitions = List.of();
 
-	JobHandlerBeans(ConfigurableListableBeanFactory beanFactory, DurableEvents events) {
+	JobHandlerBeans(ConfigurableListableBeanFactory beanFactory, DurableEvents events, AnnotationValues values,
+			LateHandlerDetector lateHandlers) {
+		this.values = values;
+		this.lateHandlers = lateHandlers;
 		this.beanFactory = beanFactory;
 		this.events = events;
-		this.recurrences = new JobHandlerRecurrences(beanFactory);
+		this.recurrences = new JobHandlerRecurrences(values);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		Map<String, HandlerDefinition> found = new LinkedHashMap<>();
+		if (this.earlyFailure != null) {
+			throw this.earlyFailure;
+		}
+		discover();
+		this.lateHandlers.expect(this.counts);
+	}
+
+	/**
+	 * Find handlers before other beans can publish events. A failure is thrown later, so
+	 * that Spring does not blame an {@code @EventListener} for it.
+	 */
+	void discoverEarly() {
+		try {
+			discover();
+		}
+		catch (StartupException ex) {
+			this.earlyFailure = ex;
+		}
+	}
+
+	/**
+	 * Find the handlers of beans that have been added or created since the last call.
+	 */
+	private void discover() {
 		for (String beanName : this.beanFactory.getBeanNamesForType(Object.class, true, false)) {
-			if (!ScopedProxyUtils.isScopedTarget(beanName)) {
-				collect(beanName, found);
+			if (!ScopedProxyUtils.isScopedTarget(beanName) && !this.counts.containsKey(beanName)) {
+				collect(beanName);
 			}
 		}
-		this.definitions = List.copyOf(found.values());
+		this.definitions = List.copyOf(this.found.values());
 	}
 
 	@Override
@@ -75,15 +115,20 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 		return this.definitions;
 	}
 
-	private void collect(String beanName, Map<String, HandlerDefinition> found) {
-		Class<?> beanClass = beanClass(beanName);
-		if (beanClass == null) {
+	private void collect(String beanName) {
+		Class<?> declared = beanClass(beanName);
+		if (declared == null || this.inspected.put(beanName, declared) == declared) {
 			return;
 		}
-		Map<Method, JobHandler> methods = handlerMethods(beanClass);
-		methods.forEach((method, annotation) -> {
-			HandlerDefinition definition = define(beanName, beanClass, method, annotation);
-			HandlerDefinition other = found.putIfAbsent(definition.type(), definition);
+		Object created = HiddenHandlers.createIfAny(this.beanFactory, beanName, declared);
+		Class<?> beanClass = (created != null) ? AopProxyUtils.ultimateTargetClass(created) : declared;
+		handlerMethods(beanClass).forEach((method, annotation) -> {
+			JobHandlerMethod handler = new JobHandlerMethod(this.beanFactory, beanName, beanClass, method);
+			Class<?> type = (created != null) ? created.getClass() : this.beanFactory.getType(beanName, false);
+			handler.checkInvocable((type != null) ? type : beanClass);
+			this.counts.merge(beanName, 1, Integer::sum);
+			HandlerDefinition definition = define(handler, beanClass, method, annotation);
+			HandlerDefinition other = this.found.putIfAbsent(definition.type(), definition);
 			if (other != null) {
 				throw new StartupException("Two handlers for job type '%s': %s and %s".formatted(definition.type(),
 						other.handler(), definition.handler()), "keep one of them or give it another type", null);
@@ -130,16 +175,19 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 		return (type != null) ? ClassUtils.getUserClass(type) : null;
 	}
 
-	private HandlerDefinition define(String beanName, Class<?> beanClass, Method method, JobHandler annotation) {
-		JobHandlerMethod handler = new JobHandlerMethod(this.beanFactory, beanName, beanClass, method);
-		Class<?> type = this.beanFactory.getType(beanName, false);
-		handler.checkInvocable((type != null) ? type : beanClass);
+	private HandlerDefinition define(JobHandlerMethod handler, Class<?> beanClass, Method method, JobHandler written) {
 		try {
-			DurableListener listener = DurableListener.of(method, beanClass, handler);
+			JobHandler annotation = this.values.resolve(written, JobHandler.class);
+			PayloadType payload = PayloadType.of(ResolvableType.forType(handler.payloadType()).toClass());
+			// fails now instead of at the first request
+			payload.keyTtl(this.values::resolveTtl);
+			DurableListener listener = DurableListener.of(method, beanClass, handler, this.values);
 			if (listener != null) {
 				this.events.add(listener);
 			}
-			String jobType = (listener != null) ? listener.jobType() : type(annotation, handler);
+			// the name in @JobType is literal, and so is a repetition of it
+			JobHandler naming = (written.value().equals(payload.jobType())) ? written : annotation;
+			String jobType = (listener != null) ? listener.jobType() : type(naming, handler);
 			return this.recurrences.addTo(define(jobType, handler, annotation), method, handler);
 		}
 		catch (InvalidRequestException ex) {
@@ -195,12 +243,7 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 	}
 
 	private static @Nullable Duration duration(String field, String text) {
-		try {
-			return (StringUtils.hasLength(text)) ? Duration.parse(text) : null;
-		}
-		catch (DateTimeParseException ex) {
-			throw new InvalidRequestException(field, "an ISO-8601 duration such as PT1H", "'" + text + "'");
-		}
+		return (StringUtils.hasLength(text)) ? DurationText.parse(field, text) : null;
 	}
 
 }

@@ -1,16 +1,12 @@
 package dev.workhorse.autoconfigure;
 
 import java.lang.reflect.Method;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
-import java.util.Objects;
 
-import dev.workhorse.InvalidRequestException;
+import dev.workhorse.DurationText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
 
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.StringUtils;
 
@@ -21,17 +17,18 @@ final class JobHandlerRecurrences {
 
 	private static final String OFF = "-";
 
-	private final ConfigurableBeanFactory beanFactory;
+	private final AnnotationValues values;
 
-	JobHandlerRecurrences(ConfigurableBeanFactory beanFactory) {
-		this.beanFactory = beanFactory;
+	JobHandlerRecurrences(AnnotationValues values) {
+		this.values = values;
 	}
 
 	HandlerDefinition addTo(HandlerDefinition definition, Method method, JobHandlerMethod handler) {
 		HandlerDefinition recurring = definition;
-		for (Recurring annotation : AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class)) {
-			String cron = resolve(annotation.cron());
-			String every = resolve(annotation.every());
+		for (Recurring written : AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class)) {
+			Recurring annotation = this.values.resolve(written, Recurring.class);
+			String cron = annotation.cron().strip();
+			String every = annotation.every().strip();
 			if (cron.isEmpty() == every.isEmpty()) {
 				throw new StartupException(handler + " recurs, but neither or both of 'cron' and 'every' say when",
 						"write one of them, for example @Recurring(cron = \"0 0 6 * * *\")", null);
@@ -41,7 +38,7 @@ final class JobHandlerRecurrences {
 						"leave the payload out, or annotate it with @Nullable", null);
 			}
 			if (!cron.equals(OFF) && !every.equals(OFF)) {
-				String name = resolve(annotation.name());
+				String name = annotation.name().strip();
 				recurring = recurring.recurring((name.isEmpty()) ? definition.type() : name,
 						recurrence(annotation, cron, every));
 			}
@@ -50,28 +47,16 @@ final class JobHandlerRecurrences {
 	}
 
 	private Recurrence recurrence(Recurring annotation, String cron, String every) {
-		Recurrence recurrence = ((cron.isEmpty()) ? Recurrence.every(duration(every)) : Recurrence.cron(cron))
+		Recurrence recurrence = ((cron.isEmpty()) ? Recurrence.every(DurationText.parse("every", every))
+				: Recurrence.cron(cron))
 			.overlap(annotation.overlap())
 			.catchUp(annotation.catchUp());
-		String zone = resolve(annotation.zone());
+		String zone = annotation.zone().strip();
 		if (StringUtils.hasLength(zone)) {
 			recurrence = recurrence.zone(zone);
 		}
-		String queue = resolve(annotation.queue());
+		String queue = annotation.queue().strip();
 		return (StringUtils.hasLength(queue)) ? recurrence.queue(queue) : recurrence;
-	}
-
-	private static Duration duration(String text) {
-		try {
-			return Duration.parse(text);
-		}
-		catch (DateTimeParseException ex) {
-			throw new InvalidRequestException("every", "an ISO-8601 duration such as PT15M", "'" + text + "'");
-		}
-	}
-
-	private String resolve(String text) {
-		return Objects.requireNonNullElse(this.beanFactory.resolveEmbeddedValue(text), "").strip();
 	}
 
 }

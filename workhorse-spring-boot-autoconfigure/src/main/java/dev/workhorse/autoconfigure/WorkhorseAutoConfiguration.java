@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
@@ -18,7 +19,6 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -33,6 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
@@ -94,6 +95,12 @@ public final class WorkhorseAutoConfiguration {
 		return new TransactionManagerPostProcessor();
 	}
 
+	@Bean
+	@Lazy(false)
+	PropertyWarnings workhorsePropertyWarnings(Environment environment) {
+		return new PropertyCheck(environment).run();
+	}
+
 	// a child context does not stop what its parent has started
 	@Bean
 	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
@@ -113,6 +120,7 @@ public final class WorkhorseAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(Workhorse.class)
+	@Import(HandlerConfiguration.class)
 	static class JobStoreConfiguration {
 
 		private final WorkhorseProperties properties;
@@ -141,24 +149,13 @@ public final class WorkhorseAutoConfiguration {
 		}
 
 		@Bean
-		static DurableEvents workhorseDurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse,
-				ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec) {
-			return new DurableEvents(queue, workhorse, new EventKeys(jobs, codec));
-		}
-
-		@Bean
-		static JobHandlerBeans workhorseJobHandlerBeans(ConfigurableListableBeanFactory beanFactory,
-				DurableEvents events) {
-			return new JobHandlerBeans(beanFactory, events);
-		}
-
-		@Bean
 		@DependsOnDatabaseInitialization
 		Workhorse workhorse(JobStoreDataSource dataSource, WorkerConnections connections, JobHandlerBeans handlers,
 				ObjectProvider<PayloadCodec> codec, ListableBeanFactory beanFactory, Environment environment) {
 			return this.bounds.check(() -> {
 				WorkhorseBuilder builder = builder(dataSource).workerDataSource(connections.dataSource())
 					.handlers(handlers)
+					.placeholders(beanFactory.getBean(AnnotationValues.class)::resolveTtl)
 					.transactionManager(new JobStoreTransactionManager(beanFactory, dataSource.get()));
 				apply(this.properties.enqueue(), builder);
 				apply(this.properties.worker(), builder, environment);

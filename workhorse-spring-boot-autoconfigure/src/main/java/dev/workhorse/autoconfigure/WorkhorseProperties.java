@@ -13,18 +13,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Everything that can be configured. The bounds are those of the core, which checks them;
- * see {@link PropertyBounds}.
+ * Configuration properties for Workhorse. The core checks their bounds; see
+ * {@link PropertyBounds}.
  *
  * @param schema The database schema
- * @param keys How keys are kept
- * @param enqueue Defaults of requests
- * @param payload Bounds of payloads
+ * @param keys Key storage
+ * @param enqueue Request defaults
+ * @param payload Payload limits
  * @param worker How this node runs jobs
- * @param retention How long finished jobs stay
- * @param events How events are kept
+ * @param retention Retention of finished jobs
+ * @param events Event retention
  * @param recurring When recurring jobs run
- * @param context Values that go with a job
+ * @param context Context propagation
  */
 @ConfigurationProperties("workhorse")
 record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys, @DefaultValue Enqueue enqueue,
@@ -35,17 +35,17 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	 * The database schema.
 	 *
 	 * @param name Schema that holds the jobs
-	 * @param mode How to treat the schema at start
+	 * @param mode Whether to migrate, validate or ignore the schema at startup
 	 */
 	record Schema(@DefaultValue("workhorse") String name, @DefaultValue("migrate") SchemaMode mode) {
 
 	}
 
 	/**
-	 * How keys are kept.
+	 * Key storage.
 	 *
-	 * @param pepper Secret to hash keys with, the same on every node; by default one that
-	 * the schema keeps
+	 * @param pepper Secret used to hash keys. Must be the same on every node. Defaults to
+	 * a generated secret stored in the schema
 	 */
 	record Keys(@Nullable String pepper) {
 
@@ -57,16 +57,17 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	}
 
 	/**
-	 * Defaults of requests.
+	 * Request defaults.
 	 *
-	 * @param idempotencyTtl How long an idempotency key holds when the request does not
-	 * say, from 1 ms to 365 days
-	 * @param maxAttempts Number of attempts, from 1 to 100, of jobs for which neither the
-	 * request nor the handler says it
-	 * @param retryPolicy Delay between attempts where neither the request nor the handler
-	 * says it, such as polynomial, fixed:PT10S or exponential:PT1S:PT1H
-	 * @param keyWait Longest wait for another transaction to decide about a key; by
-	 * default 30 seconds outside a transaction, and no limit within one
+	 * @param idempotencyTtl Default time to live of an idempotency key, from 1 ms to 365
+	 * days
+	 * @param maxAttempts Maximum number of attempts, from 1 to 100. Requests and handlers
+	 * can override it
+	 * @param retryPolicy Delay between attempts, such as polynomial, fixed:10s or
+	 * exponential:1s:1h. Requests and handlers can override it
+	 * @param keyWait Maximum time to wait for another transaction that uses the same key.
+	 * Defaults to 5 seconds for an Idempotency-Key header, otherwise to 30 seconds
+	 * outside a transaction and no limit inside one
 	 */
 	record Enqueue(@DefaultValue("24h") Duration idempotencyTtl, @DefaultValue("25") int maxAttempts,
 			@DefaultValue("polynomial") String retryPolicy, @Nullable Duration keyWait) {
@@ -74,9 +75,9 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	}
 
 	/**
-	 * Bounds of payloads.
+	 * Payload limits.
 	 *
-	 * @param maxSize Largest payload and result as JSON text, up to 16MB
+	 * @param maxSize Maximum size of a payload or result as JSON, up to 16MB
 	 */
 	record Payload(@DefaultValue("1MB") DataSize maxSize) {
 
@@ -85,17 +86,17 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	/**
 	 * How this node runs jobs.
 	 *
-	 * @param enabled Whether this node runs jobs; it accepts them in any case
-	 * @param name Name of this node for people; by default the application's name, host
-	 * and process id
-	 * @param queues Queues this node works on besides 'default'
-	 * @param lease How long a claim holds without a heartbeat, from 100 ms to 1 hour
-	 * @param pollInterval How often to look for jobs in an idle queue, from 1 ms to 1
-	 * minute
-	 * @param shutdownGrace How long handlers may go on when the application stops;
-	 * spring.lifecycle.timeout-per-shutdown-phase does not cut it short
+	 * @param enabled Whether this node runs jobs. It can enqueue jobs either way
+	 * @param name Display name of this node. Defaults to the application name, host and
+	 * process ID
+	 * @param queues Queues that this node processes in addition to 'default'
+	 * @param lease Time without a heartbeat after which other nodes take over a job, from
+	 * 100 ms to 1 hour
+	 * @param pollInterval How often to poll an idle queue, from 1 ms to 1 minute
+	 * @param shutdownGrace Maximum time to wait for running handlers at shutdown,
+	 * regardless of spring.lifecycle.timeout-per-shutdown-phase
 	 * @param connections Size of the connection pool for claims, heartbeats and
-	 * completions, from 2 to 100; 0 to take them from the application's pool
+	 * completions, from 2 to 100. Set to 0 to use the application's pool
 	 */
 	record Worker(@DefaultValue("true") boolean enabled, @Nullable String name, @DefaultValue Map<String, Queue> queues,
 			@DefaultValue("30s") Duration lease, @DefaultValue("1s") Duration pollInterval,
@@ -106,17 +107,17 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	/**
 	 * How this node works on a queue.
 	 *
-	 * @param concurrency How many jobs of the queue this node runs at once, up to 10,000;
-	 * 0 not to work on it
-	 * @param totalConcurrency How many jobs of the queue run at once on all nodes
-	 * together, from 1 to 10,000; unlimited by default
-	 * @param concurrencyPerKey How many jobs of one concurrency key run at once on all
-	 * nodes together, from 1 to 10,000; unlimited by default
-	 * @param rateLimit How many jobs start within the rate period on all nodes together,
+	 * @param concurrency Maximum number of concurrent jobs on this node, up to 10,000.
+	 * Set to 0 to skip the queue
+	 * @param totalConcurrency Maximum number of concurrent jobs across all nodes, from 1
+	 * to 10,000; unlimited by default
+	 * @param concurrencyPerKey Maximum number of concurrent jobs per concurrency key
+	 * across all nodes, from 1 to 10,000; unlimited by default
+	 * @param rateLimit Maximum number of job starts per rate period across all nodes,
 	 * from 1 to 1,000,000; unlimited by default
 	 * @param ratePeriod Period of the rate limit
-	 * @param rateLimitPerKey How many jobs of one concurrency key start within the rate
-	 * period per key on all nodes together, from 1 to 1,000,000; unlimited by default
+	 * @param rateLimitPerKey Maximum number of job starts per concurrency key and period
+	 * across all nodes, from 1 to 1,000,000; unlimited by default
 	 * @param ratePeriodPerKey Period of the rate limit per key
 	 * @param ordered Whether the jobs of one concurrency key run one at a time, in the
 	 * order in which they were accepted
@@ -128,11 +129,11 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	}
 
 	/**
-	 * How long finished jobs stay. A job that a live key answers with stays longer.
+	 * Retention of finished jobs. A job is kept at least as long as its key.
 	 *
-	 * @param succeeded How long succeeded jobs stay, up to 3,650 days
-	 * @param failed How long failed jobs stay, up to 3,650 days
-	 * @param cancelled How long cancelled jobs stay, up to 3,650 days
+	 * @param succeeded How long to keep succeeded jobs, up to 3,650 days
+	 * @param failed How long to keep failed jobs, up to 3,650 days
+	 * @param cancelled How long to keep cancelled jobs, up to 3,650 days
 	 * @param interval How often to remove expired keys and finished jobs, from 1 ms to
 	 * 365 days
 	 */
@@ -144,28 +145,28 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	/**
 	 * When recurring jobs run.
 	 *
-	 * @param zone Time zone of cron expressions that name none, such as Europe/Berlin;
-	 * UTC by default
+	 * @param zone Default time zone of cron expressions, such as Europe/Berlin. UTC if
+	 * not set
 	 */
 	record Recurring(@Nullable ZoneId zone) {
 
 	}
 
 	/**
-	 * Values that go with a job from the thread of its request.
+	 * Context that is propagated from the caller to the handler.
 	 *
-	 * @param mdc Keys of the MDC, such as tenant, whose values are stored with each job
-	 * and set while its handler runs
+	 * @param mdc MDC keys, such as tenant, whose values are stored with each job and set
+	 * while its handler runs
 	 */
 	record Context(@DefaultValue List<String> mdc) {
 
 	}
 
 	/**
-	 * How events are kept.
+	 * Event retention.
 	 *
-	 * @param dedupeRetention How long the dedupe key of an event is remembered after its
-	 * dispatch, from 1 to 2 days
+	 * @param dedupeRetention How long to keep an event's dedupe key after dispatch, from
+	 * 1 to 2 days
 	 */
 	record Events(@DefaultValue("1d") Duration dedupeRetention) {
 

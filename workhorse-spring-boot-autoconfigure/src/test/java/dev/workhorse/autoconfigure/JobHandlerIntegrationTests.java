@@ -243,7 +243,7 @@ class JobHandlerIntegrationTests {
 	void attributesOutOfBoundsFailTheStart() {
 		assertFails(TooManyAttempts.class, "'maxAttempts' must be 1 to 100", "TooManyAttempts.handle()");
 		assertFails(BadPolicy.class, "'retryPolicy' must be 'polynomial', 'fixed:<delay>'");
-		assertFails(BadRetention.class, "'failedRetention' must be an ISO-8601 duration such as PT1H");
+		assertFails(BadRetention.class, "'failedRetention' must be a duration such as 15m, 90d or PT1H");
 		assertFails(NegativeRetention.class, "'cancelledRetention' must be 0 to 3,650 days");
 		assertFails(BadTimeout.class, "'executionTimeout' must be 1 ms to 365 days");
 		assertFails(OnlyRecurring.class, "OnlyRecurring.tidy() recurs, but handles no job", "add @JobHandler");
@@ -756,7 +756,7 @@ class JobHandlerIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	static class BadRetention {
 
-		@JobHandler(value = "bad", failedRetention = "1d")
+		@JobHandler(value = "bad", failedRetention = "30")
 		void handle() {
 		}
 

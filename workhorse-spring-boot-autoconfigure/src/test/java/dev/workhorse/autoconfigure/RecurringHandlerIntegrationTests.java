@@ -148,11 +148,11 @@ class RecurringHandlerIntegrationTests {
 
 	}
 
-	@Says("'every' must be an ISO-8601 duration such as PT15M but was '15m'")
+	@Says("'every' must be a duration such as 15m, 90d or PT1H but was '15'")
 	static class BadInterval {
 
 		@JobHandler("bad")
-		@Recurring(every = "15m")
+		@Recurring(every = "15")
 		void handle() {
 		}
 

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.Debounce;
@@ -51,14 +52,17 @@ public final class RequestReader {
 
 	private final Function<EnqueueKey, @Nullable KeyOrigin> origins;
 
+	private final UnaryOperator<String> placeholders;
+
 	private final TimeOrderedIds ids = new TimeOrderedIds();
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher) {
-		this(settings, codec, hasher, (key) -> null);
+		this(settings, codec, hasher, (key) -> null, UnaryOperator.identity());
 	}
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher,
-			Function<EnqueueKey, @Nullable KeyOrigin> origins) {
+			Function<EnqueueKey, @Nullable KeyOrigin> origins, UnaryOperator<String> placeholders) {
+		this.placeholders = placeholders;
 		this.origins = origins;
 		this.settings = settings;
 		this.jobs = new JobReader(settings, codec);
@@ -130,7 +134,8 @@ public final class RequestReader {
 
 	private Duration defaultTtl(String type, @Nullable Object payload, EnqueueOptions options) {
 		boolean keyGiven = options.key(type, null) != null;
-		Duration ofClass = (payload != null && !keyGiven) ? PayloadType.of(payload.getClass()).keyTtl() : null;
+		Duration ofClass = (payload != null && !keyGiven) ? PayloadType.of(payload.getClass()).keyTtl(this.placeholders)
+				: null;
 		return Objects.requireNonNullElse(ofClass, this.settings.idempotencyTtl());
 	}
 

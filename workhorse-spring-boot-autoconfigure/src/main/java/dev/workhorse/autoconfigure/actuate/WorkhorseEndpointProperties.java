@@ -9,8 +9,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * What the endpoint shows.
  *
- * @param showValues Who is shown payloads, results and the messages of errors
- * @param roles Roles that authorize to be shown them; any authenticated user by default
+ * @param showValues When to show payloads, results and error messages
+ * @param roles Roles that may see values with show-values=when-authorized. If empty, any
+ * authenticated user may
  */
 @ConfigurationProperties("management.endpoint.workhorse")
 record WorkhorseEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles) {

@@ -1,8 +1,12 @@
 package dev.workhorse.autoconfigure.health;
 
+import java.util.List;
+
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.runtime.Workhorse;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,8 +29,10 @@ public final class WorkhorseHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
-	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse) {
-		return new WorkhorseHealthIndicator(workhorse);
+	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse,
+			ObjectProvider<PropertyWarnings> warnings) {
+		return new WorkhorseHealthIndicator(workhorse,
+				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages());
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.health;
 
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -26,9 +27,16 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 
 	private final RecentAnswer<String> troubledRecurringJobs;
 
+	private final List<String> propertyWarnings;
+
 	WorkhorseHealthIndicator(Workhorse workhorse) {
+		this(workhorse, List.of());
+	}
+
+	WorkhorseHealthIndicator(Workhorse workhorse, List<String> propertyWarnings) {
 		super("Workhorse health check failed");
 		this.workhorse = workhorse;
+		this.propertyWarnings = propertyWarnings;
 		this.unhandledTypes = new RecentAnswer<>(workhorse.jobs()::unhandledTypes);
 		this.troubledRecurringJobs = new RecentAnswer<>(() -> workhorse.recurringJobs()
 			.findTroubled(MOST_RECURRING_JOBS)
@@ -39,6 +47,9 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
+		if (!this.propertyWarnings.isEmpty()) {
+			builder.withDetail("propertyWarnings", this.propertyWarnings);
+		}
 		WorkerStatus status = this.workhorse.workerStatus();
 		if (!status.enabled()) {
 			builder.up().withDetail("worker", "disabled");

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * How the meters are fed.
  *
- * @param interval How often jobs and keys are counted, once for all nodes, from 1 second
- * to 1 day; 0 for never
+ * @param interval How often to count jobs and keys for metrics, from 1 second to 1 day.
+ * Nodes share the counts. Set to 0 to disable counting
  */
 @ConfigurationProperties("workhorse.metrics")
 record WorkhorseMetricsProperties(@DefaultValue("30s") Duration interval) {
