@@ -19,6 +19,8 @@ import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.StringUtils;
+
 /**
  * What can be seen through the endpoint.
  */
@@ -50,6 +52,13 @@ final class JobStoreView {
 	PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {
 		return new PageDescriptor<>(this.jobs.lingeringHandlers().stream().map(LingeringHandlerDescriptor::of).toList(),
 				null);
+	}
+
+	PageDescriptor<LiveKey> keysByDigest(String digest, @Nullable String scope) {
+		return new PageDescriptor<>(this.jobs.findKeysByDigest(digest)
+			.stream()
+			.filter((key) -> !StringUtils.hasLength(scope) || scope.equals(key.scope()))
+			.toList(), null);
 	}
 
 	PageDescriptor<LiveKey> keys(@Nullable String scope, @Nullable String after, int size) {

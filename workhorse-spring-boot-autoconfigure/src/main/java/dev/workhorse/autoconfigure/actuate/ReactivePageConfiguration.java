@@ -7,6 +7,7 @@ import dev.workhorse.operations.Jobs;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
@@ -15,7 +16,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
@@ -36,6 +36,11 @@ import org.springframework.web.server.WebHandler;
 @ConditionalOnBean(WorkhorseEndpointWebExtension.class)
 @ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
 final class ReactivePageConfiguration {
+
+	@Bean
+	ReactiveBodyFilter workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
+		return new ReactiveBodyFilter(new RequestBodies(endpoints::getObject));
+	}
 
 	@Bean
 	ResourceWebHandler workhorsePageFiles() {
@@ -72,17 +77,10 @@ final class ReactivePageConfiguration {
 
 	private static WebHandler digest(PageAnswers answers) {
 		return (exchange) -> DataBufferUtils.join(exchange.getRequest().getBody())
-			.map(ReactivePageConfiguration::bytes)
+			.map(ReactiveBodyFilter::bytes)
 			.publishOn(Schedulers.boundedElastic())
 			.map(answers::digest)
 			.flatMap((json) -> write(exchange.getResponse(), json));
-	}
-
-	private static byte[] bytes(DataBuffer buffer) {
-		byte[] bytes = new byte[buffer.readableByteCount()];
-		buffer.read(bytes);
-		DataBufferUtils.release(buffer);
-		return bytes;
 	}
 
 	private static Mono<Void> write(ServerHttpResponse response, byte[] json) {

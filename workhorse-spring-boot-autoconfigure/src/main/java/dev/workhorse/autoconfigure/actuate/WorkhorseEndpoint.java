@@ -131,9 +131,8 @@ public final class WorkhorseEndpoint {
 			case "jobs" -> this.view.jobs(listing.jobFilter(), listing.after(), size);
 			case "dead-letters" -> this.view.deadLetters(listing.deadLetterFilter(), listing.after(), size, values);
 			case "dead-letter-groups" -> this.view.deadLetterGroups(listing.deadLetterFilter(), values);
-			case "keys" ->
-				(listing.digest() != null) ? new PageDescriptor<>(this.jobs.findKeysByDigest(listing.digest()), null)
-						: this.view.keys(listing.scope(), listing.after(), size);
+			case "keys" -> (listing.digest() != null) ? this.view.keysByDigest(listing.digest(), listing.scope())
+					: this.view.keys(listing.scope(), listing.after(), size);
 			case "recurring-jobs" -> this.recurringJobs.list(listing.after(), size);
 			case "queues" -> new PageDescriptor<>(this.view.queues(), null);
 			case "lingering-handlers" -> this.view.lingeringHandlers();

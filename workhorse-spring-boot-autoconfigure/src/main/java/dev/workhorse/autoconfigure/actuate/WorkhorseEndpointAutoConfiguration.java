@@ -36,8 +36,8 @@ public final class WorkhorseEndpointAutoConfiguration {
 	}
 
 	@Bean
-	StrictActionsAdvisor workhorseStrictActionsAdvisor() {
-		return new StrictActionsAdvisor();
+	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs) {
+		return new EndpointRequestReader(new QueueNames(jobs::getObject));
 	}
 
 	@Bean

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -7,22 +8,16 @@ import java.util.regex.Pattern;
 
 import dev.workhorse.PrintableText;
 
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
-import org.springframework.boot.actuate.endpoint.OperationType;
-import org.springframework.boot.actuate.endpoint.invoke.OperationInvoker;
-import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
-import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 
 /**
- * Refuses actions that would do more than the request asks for. The actuator silently
- * drops members that an operation does not declare, so a misspelled filter or dry run
- * would act on everything. An advisor sees the whole request, over MVC, WebFlux and JMX.
+ * Refuses actions that would do more than the request asks for. If a misspelled filter or
+ * dry run were dropped, the action would affect everything.
  */
-final class StrictActionsAdvisor implements OperationInvokerAdvisor {
+final class ActionMembers {
 
 	/** These come from the path or from Spring Security. */
-	private static final Set<String> TRANSPORT = Set.of("collection", "_csrf");
+	private static final Set<String> TRANSPORT = Set.of("collection", "_csrf", "access_token");
 
 	private static final List<String> QUEUE = List.of("action", "by", "reason");
 
@@ -37,20 +32,15 @@ final class StrictActionsAdvisor implements OperationInvokerAdvisor {
 
 	private static final Pattern DRY_RUN = Pattern.compile("dry[-_]?run", Pattern.CASE_INSENSITIVE);
 
-	@Override
-	public OperationInvoker apply(EndpointId endpoint, OperationType type, OperationParameters parameters,
-			OperationInvoker invoker) {
-		if (!WorkhorsePage.ENDPOINT.equals(endpoint) || type != OperationType.WRITE) {
-			return invoker;
-		}
-		boolean hasName = parameters.stream().anyMatch((parameter) -> parameter.getName().equals("name"));
-		return (context) -> {
-			check(context.getArguments(), hasName);
-			return invoker.invoke(context);
-		};
+	private ActionMembers() {
 	}
 
-	private static void check(Map<String, Object> request, boolean hasName) {
+	/**
+	 * Check the members of an action.
+	 * @return a warning for each member that is ignored without harm
+	 */
+	static List<String> check(Map<String, Object> request, boolean hasName) {
+		List<String> warnings = new ArrayList<>();
 		request.forEach((member, value) -> {
 			if (value == null || TRANSPORT.contains(member) || isSwitchedOff(member, value.toString())) {
 				return;
@@ -64,7 +54,23 @@ final class StrictActionsAdvisor implements OperationInvokerAdvisor {
 			else if ("queues".equals(request.get("collection")) && !member.equals("name") && !QUEUE.contains(member)) {
 				throw unsupported(member, QUEUE);
 			}
+			else if (!isUsed(member, request)) {
+				warnings
+					.add("'%s' is not supported by this action and was ignored".formatted(PrintableText.of(member)));
+			}
 		});
+		return warnings;
+	}
+
+	private static boolean isUsed(String member, Map<String, Object> request) {
+		Object action = request.get("action");
+		return switch (member) {
+			case "name", "action", "by", "reason" -> true;
+			case "interrupt" -> "cancel".equals(action);
+			case "requestId" -> "retry".equals(action) || "redrive".equals(action);
+			case "digest" -> "keys".equals(request.get("collection"));
+			default -> false;
+		};
 	}
 
 	private static boolean isSwitchedOff(String member, String value) {

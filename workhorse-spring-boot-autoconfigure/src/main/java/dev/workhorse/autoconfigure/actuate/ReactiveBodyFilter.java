@@ -1,0 +1,79 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.stream.Collectors;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.PathContainer.PathSegment;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+/**
+ * Applies {@link RequestBodies} to the endpoint and the page in a WebFlux application.
+ */
+final class ReactiveBodyFilter implements WebFilter {
+
+	private final RequestBodies bodies;
+
+	ReactiveBodyFilter(RequestBodies bodies) {
+		this.bodies = bodies;
+	}
+
+	@Override
+	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+		ServerHttpRequest request = exchange.getRequest();
+		String path = request.getPath()
+			.pathWithinApplication()
+			.elements()
+			.stream()
+			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch() : element.value())
+			.collect(Collectors.joining());
+		if (!this.bodies.covers(path)) {
+			return chain.filter(exchange);
+		}
+		return DataBufferUtils.join(request.getBody(), RequestBodies.MAX_BYTES)
+			.map(ReactiveBodyFilter::bytes)
+			.defaultIfEmpty(new byte[0])
+			.onErrorResume(DataBufferLimitException.class,
+					(ex) -> refuse(exchange.getResponse(), RequestBodies.TOO_LARGE).then(Mono.empty()))
+			.flatMap((body) -> {
+				Refusal refusal = this.bodies.check(path, request.getQueryParams()::getFirst, body);
+				return (refusal != null) ? refuse(exchange.getResponse(), refusal)
+						: chain.filter(withBody(exchange, body));
+			});
+	}
+
+	static byte[] bytes(DataBuffer buffer) {
+		byte[] bytes = new byte[buffer.readableByteCount()];
+		buffer.read(bytes);
+		DataBufferUtils.release(buffer);
+		return bytes;
+	}
+
+	private static ServerWebExchange withBody(ServerWebExchange exchange, byte[] body) {
+		return exchange.mutate().request(new ServerHttpRequestDecorator(exchange.getRequest()) {
+			@Override
+			public Flux<DataBuffer> getBody() {
+				return (body.length > 0) ? Flux.just(body).map(exchange.getResponse().bufferFactory()::wrap)
+						: Flux.empty();
+			}
+		}).build();
+	}
+
+	private static Mono<Void> refuse(ServerHttpResponse response, Refusal refusal) {
+		response.setStatusCode(HttpStatusCode.valueOf(refusal.status()));
+		response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
+		return response.writeWith(Mono.just(response.bufferFactory().wrap(refusal.json())));
+	}
+
+}

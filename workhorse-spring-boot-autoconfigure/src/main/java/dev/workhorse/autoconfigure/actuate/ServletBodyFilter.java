@@ -1,0 +1,90 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Objects;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.http.MediaType;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Applies {@link RequestBodies} to the endpoint and the page in a servlet application.
+ */
+final class ServletBodyFilter extends OncePerRequestFilter {
+
+	private final RequestBodies bodies;
+
+	ServletBodyFilter(RequestBodies bodies) {
+		this.bodies = bodies;
+	}
+
+	@Override
+	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+			throws ServletException, IOException {
+		String path = Objects.requireNonNullElse(request.getPathInfo(), request.getServletPath());
+		if (!this.bodies.covers(path)) {
+			chain.doFilter(request, response);
+			return;
+		}
+		byte[] body = request.getInputStream().readNBytes(RequestBodies.MAX_BYTES + 1);
+		Refusal refusal = (body.length > RequestBodies.MAX_BYTES) ? RequestBodies.TOO_LARGE
+				: this.bodies.check(path, request::getParameter, body);
+		if (refusal != null) {
+			response.setStatus(refusal.status());
+			response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+			response.getOutputStream().write(refusal.json());
+			return;
+		}
+		ServletInputStream buffered = new BufferedBody(body);
+		chain.doFilter(new HttpServletRequestWrapper(request) {
+			@Override
+			public ServletInputStream getInputStream() {
+				return buffered;
+			}
+		}, response);
+	}
+
+	private static final class BufferedBody extends ServletInputStream {
+
+		private final ByteArrayInputStream bytes;
+
+		BufferedBody(byte[] body) {
+			this.bytes = new ByteArrayInputStream(body);
+		}
+
+		@Override
+		public int read() {
+			return this.bytes.read();
+		}
+
+		@Override
+		public int read(byte[] target, int offset, int length) {
+			return this.bytes.read(target, offset, length);
+		}
+
+		@Override
+		public boolean isFinished() {
+			return this.bytes.available() == 0;
+		}
+
+		@Override
+		public boolean isReady() {
+			return true;
+		}
+
+		@Override
+		public void setReadListener(ReadListener listener) {
+			throw new IllegalStateException("The endpoint does not read requests asynchronously");
+		}
+
+	}
+
+}
