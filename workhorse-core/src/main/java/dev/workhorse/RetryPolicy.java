@@ -52,15 +52,27 @@ public sealed interface RetryPolicy {
 			return polynomial();
 		}
 		if (parts.length == 2 && parts[0].equals("fixed")) {
-			return fixed(DurationText.parse("retryPolicy", parts[1]));
+			return fixed(duration(text, parts[1]));
 		}
 		if (parts.length == 3 && parts[0].equals("exponential")) {
-			return exponential(DurationText.parse("retryPolicy", parts[1]),
-					DurationText.parse("retryPolicy", parts[2]));
+			return exponential(duration(text, parts[1]), duration(text, parts[2]));
 		}
 
-		throw new InvalidRequestException("retryPolicy",
-				"'polynomial', 'fixed:<delay>' or 'exponential:<initial>:<max>'", text);
+		throw invalid(text);
+	}
+
+	private static Duration duration(String policy, String part) {
+		try {
+			return DurationText.parse("retryPolicy", part);
+		}
+		catch (InvalidRequestException ex) {
+			throw invalid(policy);
+		}
+	}
+
+	private static InvalidRequestException invalid(String text) {
+		return new InvalidRequestException("retryPolicy",
+				"'polynomial', 'fixed:<delay>' or 'exponential:<initial>:<max>' with durations such as 10s", text);
 	}
 
 	/**

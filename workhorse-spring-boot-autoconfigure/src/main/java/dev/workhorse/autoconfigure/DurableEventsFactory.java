@@ -1,8 +1,12 @@
 package dev.workhorse.autoconfigure;
 
 import java.lang.reflect.Method;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListenerFactory;
@@ -13,11 +17,13 @@ import org.springframework.core.Ordered;
  * so that both hear the same events. The listener is not a bean, because Spring
  * disconnects those while other beans are still shutting down.
  */
-final class DurableEventsFactory implements EventListenerFactory, Ordered {
+final class DurableEventsFactory implements EventListenerFactory, BeanFactoryAware, Ordered {
 
-	private final BeanFactory beanFactory;
+	private @Nullable BeanFactory beanFactory;
 
-	DurableEventsFactory(BeanFactory beanFactory) {
+	// Autowiring this early would create the application's factory beans prematurely.
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
 		this.beanFactory = beanFactory;
 	}
 
@@ -28,9 +34,10 @@ final class DurableEventsFactory implements EventListenerFactory, Ordered {
 
 	@Override
 	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
-		this.beanFactory.getBean(JobHandlerBeans.class).discoverEarly();
-		DurableEvents events = this.beanFactory.getBean(beanName, DurableEvents.class);
-		this.beanFactory.getBean(EarlyEvents.class).report(events);
+		BeanFactory beans = Objects.requireNonNull(this.beanFactory);
+		beans.getBean(JobHandlerBeans.class).discoverEarly();
+		DurableEvents events = beans.getBean(beanName, DurableEvents.class);
+		beans.getBean(EarlyEvents.class).report(events);
 		return new Listener(events);
 	}
 

@@ -5,7 +5,6 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -43,8 +42,8 @@ final class HandlerConfiguration {
 	}
 
 	@Bean
-	static DurableEventsFactory workhorseDurableEventsFactory(BeanFactory beanFactory) {
-		return new DurableEventsFactory(beanFactory);
+	static DurableEventsFactory workhorseDurableEventsFactory() {
+		return new DurableEventsFactory();
 	}
 
 	@Bean
