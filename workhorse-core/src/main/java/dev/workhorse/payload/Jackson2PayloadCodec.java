@@ -2,6 +2,7 @@ package dev.workhorse.payload;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.lang.reflect.Type;
 import java.util.List;
 
@@ -77,12 +78,27 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			return this.mapper.writeValueAsString(value);
 		}
 		catch (JsonProcessingException ex) {
-			if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
-				throw new PayloadTooDeepException(value.getClass(), ex);
-			}
-			throw new PayloadException("Cannot write %s as JSON: %s; give it properties that Jackson can write"
-				.formatted((value != null) ? value.getClass().getName() : "null", ex.getOriginalMessage()), ex);
+			throw unwritable(value, ex);
 		}
+	}
+
+	@Override
+	public void writeTo(@Nullable Object value, Writer target) throws IOException {
+		try {
+			this.mapper.writeValue(target, value);
+		}
+		catch (IOException ex) {
+			throw unwritable(value, ex);
+		}
+	}
+
+	private static PayloadException unwritable(@Nullable Object value, IOException ex) {
+		if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
+			return new PayloadTooDeepException(value.getClass(), ex);
+		}
+		String reason = (ex instanceof JsonProcessingException json) ? json.getOriginalMessage() : ex.getMessage();
+		return new PayloadException("Cannot write %s as JSON: %s; give it properties that Jackson can write"
+			.formatted((value != null) ? value.getClass().getName() : "null", reason), ex);
 	}
 
 	@Override

@@ -1,5 +1,7 @@
 package dev.workhorse.payload;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.lang.reflect.Type;
 import java.util.List;
 
@@ -27,6 +29,18 @@ public interface PayloadCodec {
 	 * @throws PayloadException if the value cannot be written for another reason
 	 */
 	String write(@Nullable Object value);
+
+	/**
+	 * Write the same JSON as {@link #write(Object)}, piece by piece. Override this so
+	 * that Workhorse can refuse an oversized value before its JSON fills the heap.
+	 * @param value the value
+	 * @param target receives the JSON text
+	 * @throws IOException if the target takes no more
+	 * @throws PayloadException if the value cannot be written
+	 */
+	default void writeTo(@Nullable Object value, Writer target) throws IOException {
+		target.write(write(value));
+	}
 
 	/**
 	 * Read JSON as the declared type.

@@ -1,6 +1,8 @@
 package dev.workhorse.autoconfigure;
 
+import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.lang.reflect.Type;
 import java.util.List;
 
@@ -85,12 +87,30 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			return this.mapper.writeValueAsString(value);
 		}
 		catch (JacksonException ex) {
-			if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
-				throw new PayloadTooDeepException(value.getClass(), ex);
-			}
-			throw new PayloadException("Cannot write %s as JSON; give it properties that Jackson can write"
-				.formatted((value != null) ? value.getClass().getName() : "null"), ex);
+			throw unwritable(value, ex);
 		}
+	}
+
+	@Override
+	public void writeTo(@Nullable Object value, Writer target) throws IOException {
+		if (value instanceof JsonNode) {
+			this.jackson2.writeTo(value, target);
+			return;
+		}
+		try {
+			this.mapper.writeValue(target, value);
+		}
+		catch (JacksonException ex) {
+			throw unwritable(value, ex);
+		}
+	}
+
+	private static PayloadException unwritable(@Nullable Object value, JacksonException ex) {
+		if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
+			return new PayloadTooDeepException(value.getClass(), ex);
+		}
+		return new PayloadException("Cannot write %s as JSON; give it properties that Jackson can write"
+			.formatted((value != null) ? value.getClass().getName() : "null"), ex);
 	}
 
 	@Override

@@ -3,8 +3,10 @@ package dev.workhorse.autoconfigure;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -13,7 +15,7 @@ import org.springframework.util.ClassUtils;
  * because handlers hold every connection. It is kept in here, and is no bean, because
  * another {@code DataSource} bean would change what the rest of the application gets.
  */
-final class WorkerConnections implements AutoCloseable {
+final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			WorkerConnections.class.getClassLoader());
@@ -22,9 +24,14 @@ final class WorkerConnections implements AutoCloseable {
 
 	private final @Nullable HikariDataSource pool;
 
+	private final int minIdle;
+
+	private volatile boolean running;
+
 	private WorkerConnections(DataSource shared, @Nullable HikariDataSource pool) {
 		this.shared = shared;
 		this.pool = pool;
+		this.minIdle = (pool != null) ? pool.getMinimumIdle() : 0;
 	}
 
 	/**
@@ -42,6 +49,41 @@ final class WorkerConnections implements AutoCloseable {
 
 	DataSource dataSource() {
 		return (this.pool != null) ? this.pool : this.shared;
+	}
+
+	@Override
+	public void start() {
+		if (this.pool != null) {
+			this.pool.setMinimumIdle(this.minIdle);
+		}
+		this.running = true;
+	}
+
+	/**
+	 * Close the connections but keep the pool, because the context may start again.
+	 */
+	@Override
+	public void stop() {
+		this.running = false;
+		if (this.pool != null) {
+			this.pool.setMinimumIdle(0);
+			HikariPoolMXBean started = this.pool.getHikariPoolMXBean();
+			if (started != null) {
+				started.softEvictConnections();
+			}
+		}
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	// Spring stops the beans that depend on this one first, the worker among them. The
+	// lowest phase leaves their order as it is.
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
 	}
 
 	@Override

@@ -25,8 +25,8 @@ public final class PgBouncer implements AutoCloseable {
 			listen_port = %d
 			unix_socket_dir =
 			auth_type = any
-			pool_mode = transaction
-			default_pool_size = 2
+			pool_mode = %s
+			default_pool_size = %d
 			ignore_startup_parameters = extra_float_digits
 			""";
 
@@ -51,12 +51,25 @@ public final class PgBouncer implements AutoCloseable {
 	 * @param database the database it leads to
 	 */
 	public static PgBouncer inFrontOf(TestDatabase database) {
+		return start(database, "transaction", 2);
+	}
+
+	/**
+	 * Start one that gives each client a session of its own.
+	 * @param database the database behind it
+	 * @return the running pooler
+	 */
+	public static PgBouncer inSessionMode(TestDatabase database) {
+		return start(database, "session", 20);
+	}
+
+	private static PgBouncer start(TestDatabase database, String mode, int sessions) {
 		URI address = URI.create(database.jdbcUrl().substring("jdbc:".length()));
 		try {
 			int port = freePort();
 			Path settings = Files.createTempFile("pgbouncer", ".ini");
 			Files.writeString(settings, SETTINGS.formatted(address.getHost(), address.getPort(), database.username(),
-					database.password(), port));
+					database.password(), port, mode, sessions));
 			List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
 			if (System.getProperty("user.name").equals("root")) {
 				// it refuses to run as root

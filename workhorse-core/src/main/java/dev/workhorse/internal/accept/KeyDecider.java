@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.internal.accept.PostgresRequests.Answer;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.Rounds;
@@ -26,6 +27,9 @@ import org.springframework.dao.CannotAcquireLockException;
 final class KeyDecider {
 
 	private static final int RECENT_KEYS = 8_192;
+
+	/** Stored requests may be far larger than their repeats: allow 2 MiB for each. */
+	private static final int COMPARED_AT_ONCE = Math.max(1, HeapShare.CALL / (2 * 1024 * 1024));
 
 	private final PostgresRequests statements;
 
@@ -142,10 +146,17 @@ final class KeyDecider {
 	 * @return a decision for each request, or none at all if a key has changed hands
 	 */
 	private List<Decision> decide(Session session, List<JobRequest> requests, List<Answer> answers) {
-		Map<UUID, JobRequest> stored = this.statements.findRequests(session,
-				answers.stream().map(Answer::holder).filter(Objects::nonNull).toList());
+		Map<UUID, JobRequest> stored = Map.of();
 		List<Decision> decisions = new ArrayList<>(requests.size());
 		for (int i = 0; i < requests.size(); i++) {
+			if (i % COMPARED_AT_ONCE == 0) {
+				stored = this.statements.findRequests(session,
+						answers.subList(i, Math.min(i + COMPARED_AT_ONCE, answers.size()))
+							.stream()
+							.map(Answer::holder)
+							.filter(Objects::nonNull)
+							.toList());
+			}
 			JobRequest request = requests.get(i);
 			JobRequest earlier = stored.get(answers.get(i).holder());
 			Decision decision = (earlier != null) ? request.repeat(earlier, earlier.id()) : answers.get(i).decision();

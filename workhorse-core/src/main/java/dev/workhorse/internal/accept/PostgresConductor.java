@@ -74,7 +74,7 @@ public final class PostgresConductor implements Conductor {
 			return List.of();
 		}
 		this.transaction.requireWritable("invoke");
-		List<JobRequest> read = JobReader.readAll(requests, this.reader::read);
+		List<JobRequest> read = JobReader.readAll(requests, this.reader::read, JobRequest::definition);
 		return this.acceptance.acceptAll(read, this.door).stream().map(PostgresConductor::result).toList();
 	}
 

@@ -71,7 +71,8 @@ public final class PostgresQueue implements Queue {
 		}
 		this.transaction.requireWritable("enqueue");
 		List<JobRequest> read = JobReader.readAll(requests,
-				(request) -> this.reader.read(request.type(), request.payload(), request.options()));
+				(request) -> this.reader.read(request.type(), request.payload(), request.options()),
+				JobRequest::definition);
 		return this.acceptance.acceptAll(read, this.door).stream().map(PostgresQueue::result).toList();
 	}
 

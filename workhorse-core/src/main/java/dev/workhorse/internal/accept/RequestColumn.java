@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.internal.accept.RequestKey.Timing;
 import dev.workhorse.internal.job.JobDefinition;
+import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SqlArrays;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +97,7 @@ enum RequestColumn {
 	 * @return the parameters, to which those that are no columns can be added
 	 */
 	static MapSqlParameterSource parameters(JobRequest request) {
-		return new Parameters((column) -> column.value.apply(request), (column) -> column.sqlType);
+		return new Parameters((column) -> column.parameter(request), (column) -> column.sqlType);
 	}
 
 	/**
@@ -104,8 +105,18 @@ enum RequestColumn {
 	 * @return the parameters, to which those that are no columns can be added
 	 */
 	static MapSqlParameterSource parameters(List<JobRequest> requests) {
-		return new Parameters((column) -> SqlArrays.of(column.type, requests.stream().map(column.value).toArray()),
-				(column) -> Types.ARRAY);
+		return new Parameters((column) -> column.parameter(requests), (column) -> Types.ARRAY);
+	}
+
+	private @Nullable Object parameter(JobRequest request) {
+		Object value = this.value.apply(request);
+		return (this == KEY_PREVIEW) ? DisplayText.of((String) value) : value;
+	}
+
+	private Object parameter(List<JobRequest> requests) {
+		return (this == KEY_PREVIEW)
+				? DisplayText.array(requests.stream().map(this.value).map(String.class::cast).toList())
+				: SqlArrays.of(this.type, requests.stream().map(this.value).toArray());
 	}
 
 	private static Function<JobRequest, @Nullable Object> job(Function<JobDefinition, @Nullable Object> column) {

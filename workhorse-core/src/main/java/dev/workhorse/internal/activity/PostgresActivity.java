@@ -14,6 +14,9 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
+import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
+import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobActivity;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -29,6 +32,9 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	private static final SqlStatement FIND_ACTIVITY = SqlStatement.load(PostgresActivity.class, "find-activity.sql");
 
 	private static final long MINUTE = 60_000;
+
+	/** Further queues share their counters until the counts are stored. */
+	private static final int MAX_COUNTERS = 20_000;
 
 	private final SchemaJdbc jdbc;
 
@@ -77,7 +83,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	}
 
 	private void add(Counter counter, long more) {
-		this.counts.merge(counter, more, Long::sum);
+		boolean fits = this.counts.size() < MAX_COUNTERS || this.counts.containsKey(counter);
+		this.counts.merge((fits) ? counter : new Counter("other", counter.kind()), more, Long::sum);
 	}
 
 	@Override

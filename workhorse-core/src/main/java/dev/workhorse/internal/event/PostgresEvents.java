@@ -21,6 +21,7 @@ import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.Rounds;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.TraceContext;
+import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.TimeOrderedIds;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -114,7 +115,7 @@ public final class PostgresEvents {
 			.addValue("payload", json, Types.VARCHAR)
 			.addValue("retention_ms", this.dedupeRetention.toMillis())
 			.addValue("key_hash", (key != null) ? digests.get(0).bytes() : null, Types.BINARY)
-			.addValue("key_preview", (key != null) ? key.preview() : null, Types.VARCHAR)
+			.addValue("key_preview", (key != null) ? DisplayText.of(key.preview()) : null, Types.VARCHAR)
 			.addValue("key_length", (key != null) ? key.length() : null, Types.SMALLINT);
 		EmitCall call = new EmitCall(event);
 		return this.interceptor.aroundEmit(call, () -> {

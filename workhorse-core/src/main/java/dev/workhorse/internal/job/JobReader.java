@@ -39,12 +39,13 @@ public final class JobReader {
 	 * @param reader reads one
 	 * @return what was read, in the order of the requests
 	 */
-	public static <R, J> List<J> readAll(List<R> requests, Function<R, J> reader) {
+	public static <R, J> List<J> readAll(List<R> requests, Function<R, J> reader, Function<J, JobDefinition> job) {
 		if (requests.size() > Bounds.MAX_BATCH) {
 			throw new InvalidRequestException("requests", "at most %,d".formatted(Bounds.MAX_BATCH),
 					"%,d".formatted(requests.size()));
 		}
 		List<J> read = new ArrayList<>(requests.size());
+		BatchSize size = new BatchSize();
 		for (int i = 0; i < requests.size(); i++) {
 			try {
 				read.add(reader.apply(requests.get(i)));
@@ -55,6 +56,7 @@ public final class JobReader {
 			catch (PayloadException ex) {
 				throw new PayloadException("requests[%d]: %s".formatted(i, ex.getMessage()), ex);
 			}
+			size.add(job.apply(read.get(i)).payload());
 		}
 		return read;
 	}

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.job;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.payload.PayloadCodec;
@@ -14,12 +15,15 @@ public final class PayloadText {
 
 	private final PayloadCodec codec;
 
+	private final int maxBytes;
+
 	private final JsonCanonicalizer canonicalizer;
 
 	private final RoundTripCheck roundTrip;
 
 	public PayloadText(PayloadCodec codec, int maxBytes) {
 		this.codec = codec;
+		this.maxBytes = maxBytes;
 		this.roundTrip = new RoundTripCheck(codec);
 		this.canonicalizer = new JsonCanonicalizer("payload", maxBytes);
 	}
@@ -30,7 +34,7 @@ public final class PayloadText {
 	 */
 	String write(@Nullable Object payload) {
 		try {
-			String json = this.codec.write(payload);
+			String json = BoundedJson.of(this.codec, "payload", payload, this.maxBytes);
 			this.roundTrip.checkPayload(payload, json);
 			return json;
 		}

@@ -52,7 +52,7 @@ final class CheckedTokens implements AutoCloseable {
 	CheckedTokens(String field, String json, int maxBytes) throws IOException {
 		this.field = field;
 		this.maxBytes = maxBytes;
-		this.bytes = utf8Length(json);
+		this.bytes = BoundedJson.utf8Length(json);
 		checkSize();
 		this.parser = FACTORY.createParser(json);
 		this.unpairedSurrogate = Bounds.unpairedSurrogate(json) >= 0;
@@ -100,16 +100,6 @@ final class CheckedTokens implements AutoCloseable {
 		if (this.bytes > this.maxBytes) {
 			throw invalid("at most %,d bytes of JSON".formatted(this.maxBytes), "%,d bytes".formatted(this.bytes));
 		}
-	}
-
-	private static long utf8Length(String text) {
-		long bytes = 0;
-		for (int i = 0; i < text.length(); i++) {
-			char character = text.charAt(i);
-			// the two halves of a surrogate pair make four bytes together
-			bytes += (character < 0x80) ? 1 : (character < 0x800 || Character.isSurrogate(character)) ? 2 : 3;
-		}
-		return bytes;
 	}
 
 	private void checkNumber(JsonToken token) throws IOException {

@@ -1,6 +1,9 @@
 package dev.workhorse.internal.loop;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
@@ -21,6 +24,9 @@ public abstract class Loop {
 
 	private static final Duration LONGEST_BACK_OFF = Duration.ofMillis(500);
 
+	/** Shorter failures are not reported, so that one lost connection raises no alarm. */
+	private static final Duration PERSISTENT = Duration.ofSeconds(3);
+
 	private static final long NEVER = Duration.ofDays(10_000).toNanos();
 
 	protected final Logger logger = LoggerFactory.getLogger(getClass());
@@ -37,6 +43,10 @@ public abstract class Loop {
 	private volatile Duration backOff = Duration.ZERO;
 
 	private @Nullable Thread thread;
+
+	private long failingSince;
+
+	private volatile @Nullable String persistentFailure;
 
 	protected Loop(String name) {
 		this.name = name;
@@ -68,6 +78,8 @@ public abstract class Loop {
 	protected final synchronized void start(Duration delay) {
 		this.running = true;
 		this.abandoned = false;
+		this.backOff = Duration.ZERO;
+		this.persistentFailure = null;
 		this.next = after(delay);
 		this.thread = new Thread(this::run, "workhorse-" + this.name);
 		this.thread.setDaemon(isDaemon());
@@ -111,6 +123,20 @@ public abstract class Loop {
 	 */
 	public final boolean isFailing() {
 		return !this.backOff.isZero();
+	}
+
+	/**
+	 * The last error of each running loop that keeps failing, by the name of the loop.
+	 */
+	public static Map<String, String> persistentFailures(Collection<? extends Loop> loops) {
+		Map<String, String> failures = new TreeMap<>();
+		for (Loop loop : loops) {
+			String failure = loop.persistentFailure;
+			if (failure != null && loop.running) {
+				failures.put(loop.name, failure);
+			}
+		}
+		return failures;
 	}
 
 	/**
@@ -174,6 +200,7 @@ public abstract class Loop {
 			Duration wait = round();
 			if (isFailing()) {
 				this.logger.info("{} works again", StringUtils.capitalize(this.name));
+				this.persistentFailure = null;
 				this.backOff = Duration.ZERO;
 			}
 			return wait;
@@ -182,6 +209,12 @@ public abstract class Loop {
 			if (this.running && !isFailing()) {
 				DatabaseFailure.log(this.logger,
 						StringUtils.capitalize(this.name) + " failed and is tried again until it succeeds", ex);
+			}
+			if (!isFailing()) {
+				this.failingSince = System.nanoTime();
+			}
+			else if (System.nanoTime() - this.failingSince >= PERSISTENT.toNanos()) {
+				this.persistentFailure = DatabaseFailure.cause(ex);
 			}
 			Duration longer = (isFailing()) ? this.backOff.multipliedBy(2) : FIRST_BACK_OFF;
 			this.backOff = (longer.compareTo(LONGEST_BACK_OFF) < 0) ? longer : LONGEST_BACK_OFF;

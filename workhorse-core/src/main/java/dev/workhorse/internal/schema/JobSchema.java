@@ -7,6 +7,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.SchemaName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,6 +111,19 @@ public final class JobSchema {
 		}
 	}
 
+	/**
+	 * Whether the database answers, and has no such schema.
+	 */
+	public boolean isAbsent() {
+		try {
+			return version(new JdbcTemplate(this.dataSource), this.name) == null;
+		}
+		catch (DataAccessException ex) {
+			logger.debug("Could not look for the schema", ex);
+			return false;
+		}
+	}
+
 	private void checkVersion(@Nullable Integer found) {
 		if (found == null) {
 			throw new SchemaException(("Schema '%s' is absent, but version %d is needed; "
@@ -123,7 +137,7 @@ public final class JobSchema {
 				.formatted(this.name, found, VERSION, preparation, sqlCommand()), null);
 		}
 		if (found > VERSION && !isTrue(new JdbcTemplate(this.dataSource),
-				"select " + this.name + ".oldest_supported_version() <= ?", VERSION)) {
+				"select " + SchemaName.inSql(this.name) + ".oldest_supported_version() <= ?", VERSION)) {
 			throw new SchemaException(("Schema '%s' is of version %d, which no longer supports nodes of version %d; "
 					+ "use the release of Workhorse that upgraded it, or restore a backup from before the upgrade")
 				.formatted(this.name, found, VERSION), null);
@@ -149,7 +163,7 @@ public final class JobSchema {
 	 */
 	static @Nullable Integer version(JdbcTemplate jdbc, String name) {
 		checkOwner(jdbc, name);
-		String function = name + ".schema_version()";
+		String function = SchemaName.inSql(name) + ".schema_version()";
 		if (!isTrue(jdbc, "select to_regprocedure(?) is not null", function)) {
 			return null;
 		}

@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.sql.SchemaName;
+
 /**
  * The command that exports the SQL for Flyway or psql. Depends on the JDK alone.
  */
@@ -79,7 +81,7 @@ public final class SchemaExport {
 					+ SchemaScripts.upgradeInOneTransaction(schema, version(from), JobSchema.VERSION));
 		}
 		else {
-			out.print("create schema if not exists " + schema + ";\n" + SchemaScripts.create(schema));
+			out.print("create schema if not exists " + SchemaName.inSql(schema) + ";\n" + SchemaScripts.create(schema));
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.sql.SchemaName;
 import liquibase.UpdateSummaryEnum;
 import liquibase.exception.LiquibaseException;
 import liquibase.integration.spring.SpringLiquibase;
@@ -174,7 +175,7 @@ final class SchemaMigrator {
 	// "if not exists" asks for the right to create even where nothing has to be created
 	private void createSchema(JdbcTemplate jdbc) {
 		if (JobSchema.isTrue(jdbc, "select to_regnamespace(?) is null", this.schema)) {
-			jdbc.execute("create schema if not exists " + this.schema);
+			jdbc.execute("create schema if not exists " + SchemaName.inSql(this.schema));
 		}
 	}
 
@@ -183,7 +184,7 @@ final class SchemaMigrator {
 	 * advisory lock.
 	 */
 	static void releaseAbandonedLock(JdbcTemplate jdbc, String schema) {
-		String table = schema + ".databasechangeloglock";
+		String table = SchemaName.inSql(schema) + ".databasechangeloglock";
 		if (JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", table)) {
 			jdbc.update("delete from " + table + " where locked");
 		}
@@ -195,7 +196,7 @@ final class SchemaMigrator {
 		liquibase.setResourceLoader(new DefaultResourceLoader(SchemaMigrator.class.getClassLoader()));
 		liquibase.setChangeLog("classpath:dev/workhorse/db/" + changelog);
 		liquibase.setLiquibaseSchema(schema);
-		liquibase.setChangeLogParameters(Map.of("schema", schema));
+		liquibase.setChangeLogParameters(Map.of("schema", SchemaName.inSql(schema)));
 		liquibase.setShowSummary(UpdateSummaryEnum.OFF);
 		liquibase.setAnalyticsEnabled(false);
 		return liquibase;

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import dev.workhorse.internal.sql.SchemaName;
+
 /**
  * The SQL files that create and upgrade the schema. Depends on the JDK alone.
  */
@@ -56,7 +58,7 @@ public final class SchemaScripts {
 					"The schema must be a lower-case identifier of at most 63 characters, but is '%s'"
 						.formatted(schema));
 		}
-		return read(file).replace("${schema}", schema);
+		return read(file).replace("${schema}", SchemaName.inSql(schema));
 	}
 
 	static String read(String file) {

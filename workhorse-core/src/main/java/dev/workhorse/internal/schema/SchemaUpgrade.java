@@ -112,7 +112,7 @@ final class SchemaUpgrade {
 			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(
 					((JdbcConnection) database.getConnection()).getUnderlyingConnection(), true));
 			List<String> tables = jdbc.queryForList(
-					"select schemaname || '.' || tablename from pg_tables where schemaname = ? order by tablename",
+					"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? order by tablename",
 					String.class, SchemaUpgrade.this.schema);
 			String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
 			if (changeSet.isRunInTransaction()) {

@@ -24,7 +24,7 @@ public final class SqlArrays {
 	 * @return the parameter
 	 */
 	public static SqlArrayValue text(Collection<? extends @Nullable String> values) {
-		return new SqlArrayValue("text", values.toArray());
+		return of("text", values.toArray());
 	}
 
 	/**
@@ -34,9 +34,14 @@ public final class SqlArrays {
 	 * @return the parameter
 	 */
 	public static SqlArrayValue of(String type, @Nullable Object[] values) {
-		// the driver wants an array of byte arrays, not of objects
-		return new SqlArrayValue(type,
-				(type.equals("bytea")) ? Arrays.copyOf(values, values.length, byte[][].class) : values);
+		// The driver sends typed arrays in binary form, without building an escaped
+		// literal of several times their size.
+		@Nullable Object[] typed = switch (type) {
+			case "bytea" -> Arrays.copyOf(values, values.length, byte[][].class);
+			case "text" -> Arrays.copyOf(values, values.length, String[].class);
+			default -> values;
+		};
+		return new SqlArrayValue(type, typed);
 	}
 
 	/**

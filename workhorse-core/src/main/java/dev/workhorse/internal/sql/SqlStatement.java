@@ -85,8 +85,9 @@ public final class SqlStatement {
 		if (schema.equals(DEFAULT_SCHEMA)) {
 			return this;
 		}
-		return this.inOtherSchemas.computeIfAbsent(schema, (other) -> new SqlStatement(
-				SCHEMA_PREFIX.matcher(this.source).replaceAll(Matcher.quoteReplacement(other + "."))));
+		return this.inOtherSchemas.computeIfAbsent(schema,
+				(other) -> new SqlStatement(SCHEMA_PREFIX.matcher(this.source)
+					.replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + "."))));
 	}
 
 	/**

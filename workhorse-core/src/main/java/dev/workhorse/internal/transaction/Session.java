@@ -70,7 +70,12 @@ public final class Session {
 	 * it themselves, which saves a round trip.
 	 */
 	public void limitWaits(Duration limit) {
-		this.mostWait = limit.toMillis() + "ms";
+		this.mostWait = lockTimeout(limit);
+	}
+
+	// PostgreSQL accepts no more than about 24 days.
+	private static String lockTimeout(Duration limit) {
+		return Math.min(limit.toMillis(), Integer.MAX_VALUE) + "ms";
 	}
 
 	/**
@@ -143,7 +148,7 @@ public final class Session {
 		}
 		JdbcTemplate template = this.jdbc.template();
 		String before = template.queryForObject("select current_setting('lock_timeout')", String.class);
-		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, limit.toMillis() + "ms");
+		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, lockTimeout(limit));
 		T answer = work.get();
 		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, before);
 		return answer;

@@ -6,6 +6,7 @@ import java.sql.Statement;
 import java.time.Duration;
 
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.transaction.OwnConnections;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -29,6 +30,8 @@ public final class Notifications extends Loop {
 	 * How long others wait for a connection before the one that listens is given back.
 	 */
 	private static final Duration LONGEST_SHORTAGE = Duration.ofSeconds(1);
+
+	private static final Duration RETRY_BEHIND_A_POOLER = Duration.ofMinutes(10);
 
 	private static final int LISTEN_MILLIS = 200;
 
@@ -96,6 +99,14 @@ public final class Notifications extends Loop {
 	@Override
 	protected Duration round() {
 		try (Connection connection = this.connections.getConnection()) {
+			if (SharedSessions.mayServe(connection, this.connections)) {
+				if (!this.polls) {
+					this.logger
+						.info("Polling for new jobs instead of listening, because a pooler may share the session");
+				}
+				this.polls = true;
+				return RETRY_BEHIND_A_POOLER;
+			}
 			listen(connection, connection.unwrap(PGConnection.class));
 			if (isRunning() && !this.polls) {
 				this.logger.info("Polls for new jobs instead of listening, because others wait for the connection; "
@@ -118,14 +129,14 @@ public final class Notifications extends Loop {
 
 	private void listen(Connection connection, PGConnection postgres) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.execute("listen " + this.channel);
+			statement.execute("listen " + SchemaName.inSql(this.channel));
 			try {
 				forward(postgres);
 			}
 			finally {
 				// a pool does not see what fails beneath it and would hand a broken
 				// connection to the next caller; it does see this fail
-				statement.execute("unlisten " + this.channel);
+				statement.execute("unlisten " + SchemaName.inSql(this.channel));
 			}
 		}
 	}
@@ -162,20 +173,17 @@ public final class Notifications extends Loop {
 					"LISTEN succeeds, but notifications do not arrive, as behind a pooler in transaction mode");
 		}
 		this.echoed = false;
-		this.notifier.onReady(Notifier.ECHO);
+		this.notifier.send(Hint.ECHO);
 	}
 
 	private void receive(String message) {
-		String queue = message.substring(message.indexOf(' ') + 1);
 		if (message.startsWith(this.notifier.sender)) {
 			this.echoed = true;
 			this.listening = true;
 		}
-		else if (queue.equals(Notifier.EVENTS)) {
-			this.wakeUps.received(this.notifier, WakeUps.Listener::onEvent);
-		}
-		else if (!queue.equals(Notifier.ECHO)) {
-			this.wakeUps.received(this.notifier, (listener) -> listener.onReady(queue));
+		else {
+			Hint hint = Hint.parse(message.substring(message.indexOf(' ') + 1));
+			this.wakeUps.received(this.notifier, hint::deliverTo);
 		}
 	}
 

@@ -18,12 +18,6 @@ import dev.workhorse.internal.transaction.OwnConnections;
  */
 final class Notifier extends Loop implements WakeUps.Listener {
 
-	/** Stands for events where a queue is named; no queue is called so. */
-	static final String EVENTS = "";
-
-	/** Stands for nothing but itself; no queue is called so either. */
-	static final String ECHO = " ";
-
 	private static final Duration COALESCE = Duration.ofMillis(5);
 
 	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
@@ -35,7 +29,7 @@ final class Notifier extends Loop implements WakeUps.Listener {
 	/** The beginning of its messages. */
 	final String sender = UUID.randomUUID().toString();
 
-	private final Set<String> pending = ConcurrentHashMap.newKeySet();
+	private final Set<Hint> pending = ConcurrentHashMap.newKeySet();
 
 	Notifier(OwnConnections connections, String channel) {
 		super("notifier");
@@ -45,14 +39,18 @@ final class Notifier extends Loop implements WakeUps.Listener {
 
 	@Override
 	public void onReady(String queue) {
-		if (this.pending.add(queue)) {
+		send(new Hint.Ready(queue));
+	}
+
+	void send(Hint hint) {
+		if (this.pending.add(hint)) {
 			wake();
 		}
 	}
 
 	@Override
 	public void onEvent() {
-		onReady(EVENTS);
+		send(Hint.EVENTS);
 	}
 
 	@Override
@@ -64,16 +62,16 @@ final class Notifier extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected void last() {
-		Set<String> queues = Set.copyOf(this.pending);
-		this.pending.removeAll(queues);
-		if (queues.isEmpty()) {
+		Set<Hint> hints = Set.copyOf(this.pending);
+		this.pending.removeAll(hints);
+		if (hints.isEmpty()) {
 			return;
 		}
 		try (Connection connection = this.connections.getConnection();
-				var statement = connection.prepareStatement("select pg_notify(?, ? || unnest(?))")) {
+				var statement = connection.prepareStatement("select pg_notify(?, ? || unnest(cast(? as text[])))")) {
 			statement.setString(1, this.channel);
 			statement.setString(2, this.sender + " ");
-			statement.setArray(3, connection.createArrayOf("text", queues.toArray()));
+			statement.setArray(3, connection.createArrayOf("text", hints.stream().map(Hint::text).toArray()));
 			statement.execute();
 		}
 		catch (SQLException | RuntimeException ex) {

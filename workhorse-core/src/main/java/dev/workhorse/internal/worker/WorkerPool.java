@@ -257,10 +257,23 @@ public final class WorkerPool {
 	}
 
 	/**
-	 * Whether the worker runs and its heartbeat reaches the database.
+	 * Whether the worker runs, its heartbeat reaches the database, and it can claim jobs
+	 * and record results.
 	 */
 	public boolean isWorking() {
-		return this.running && !this.heartbeat.isFailing();
+		return this.running && !this.heartbeat.isFailing() && Loop.persistentFailures(essentialLoops()).isEmpty();
+	}
+
+	private List<Loop> essentialLoops() {
+		List<Loop> loops = new ArrayList<>(this.dispatchers.values());
+		loops.addAll(List.of(this.heartbeat, this.promoter, this.recorder));
+		return loops;
+	}
+
+	public List<Loop> loops() {
+		List<Loop> loops = new ArrayList<>(essentialLoops());
+		loops.addAll(List.of(this.progress, this.eventDispatcher, this.recurringDispatcher));
+		return loops;
 	}
 
 	/**

@@ -14,7 +14,7 @@ public final class DispatchingJvm {
 	private DispatchingJvm() {
 	}
 
-	public static void main(String[] args) {
+	public static void main(String[] args) throws InterruptedException {
 		PGSimpleDataSource dataSource = new PGSimpleDataSource();
 		dataSource.setUrl(args[0]);
 		dataSource.setApplicationName("dispatching-jvm");
@@ -22,6 +22,8 @@ public final class DispatchingJvm {
 		node.start();
 		Await.until("working", Emitters.PATIENCE, () -> node.workerStatus().working());
 		System.out.println("working");
+		// a node without handlers does not keep the JVM alive
+		Thread.currentThread().join();
 	}
 
 }

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -23,9 +25,18 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
  */
 final class Values {
 
-	private static final ObjectMapper mapper = JsonMapper.builder()
+	private static final ObjectMapper mapper = JsonMapper
+		.builder(JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder()
+				.maxNameLength(Integer.MAX_VALUE)
+				.maxStringLength(Integer.MAX_VALUE)
+				.build())
+			.build())
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 		.build();
+
+	/** Jackson 3 writes 500 levels, including those of the response around the value. */
+	private static final int MAX_DEPTH = 490;
 
 	private final Sanitizer sanitizer;
 
@@ -41,7 +52,7 @@ final class Values {
 			return text(path, json);
 		}
 		try {
-			return sanitized(path, mapper.readValue(json, Object.class));
+			return sanitized(path, mapper.readValue(json, Object.class), 0);
 		}
 		catch (JsonProcessingException ex) {
 			throw new IllegalStateException("The database keeps valid JSON only", ex);
@@ -52,16 +63,20 @@ final class Values {
 		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.shown) : null;
 	}
 
-	private @Nullable Object sanitized(String path, @Nullable Object value) {
+	private @Nullable Object sanitized(String path, @Nullable Object value, int depth) {
+		if (depth == MAX_DEPTH && (value instanceof Map || value instanceof List)) {
+			return "(not shown: deeper than %d levels)".formatted(MAX_DEPTH);
+		}
 		if (value instanceof Map<?, ?> map) {
 			Map<String, @Nullable Object> result = new LinkedHashMap<>();
-			map.forEach((name, member) -> result.put(String.valueOf(name), sanitized(path + "." + name, member)));
+			map.forEach((name, member) -> result.put(String.valueOf(name),
+					sanitized(path + "." + name, member, depth + 1)));
 			return result;
 		}
 		if (value instanceof List<?> list) {
 			List<@Nullable Object> result = new ArrayList<>();
 			for (int i = 0; i < list.size(); i++) {
-				result.add(sanitized(path + "[" + i + "]", list.get(i)));
+				result.add(sanitized(path + "[" + i + "]", list.get(i), depth + 1));
 			}
 			return result;
 		}

@@ -9,6 +9,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.autoconfigure.internal.TagNames;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
+import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
+import dev.workhorse.observation.WorkhorseListener.EmitDecided;
+import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
+import dev.workhorse.observation.WorkhorseListener.OccurrenceDecided;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
@@ -26,6 +31,8 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private final TagNames types = new TagNames();
 
+	private final TagNames queues = new TagNames();
+
 	private final TagNames events = new TagNames();
 
 	private final Map<Tags, AtomicInteger> overdue = new ConcurrentHashMap<>();
@@ -37,6 +44,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	@Override
 	public void onStart(Set<String> queues, Set<String> types) {
 		this.types.addAll(types);
+		this.queues.addAll(queues);
 		// from 0 on, or Prometheus would not see the first one as an increase
 		queues.forEach((queue) -> types.forEach((type) -> {
 			retries(queue, type);
@@ -57,7 +65,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	private void count(String name, String description, EnqueueDecided decided) {
 		count(name, description, 1, "mode", decided.mode().label(), "outcome", decided.outcome().label(), "queue",
-				decided.queue(), "type", this.types.tag(decided.type()));
+				this.queues.tag(decided.queue()), "type", this.types.tag(decided.type()));
 	}
 
 	@Override
@@ -70,9 +78,9 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	public void onOccurrence(OccurrenceDecided decided) {
 		String type = this.types.tag(decided.type());
 		count("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
-				"queue", decided.queue(), "type", type);
+				"queue", this.queues.tag(decided.queue()), "type", type);
 		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was made", "queue",
-				decided.queue(), "type", type)
+				this.queues.tag(decided.queue()), "type", type)
 			.record(decided.late());
 	}
 

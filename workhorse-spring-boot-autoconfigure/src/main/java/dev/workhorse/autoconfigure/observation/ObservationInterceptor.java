@@ -16,6 +16,8 @@ import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.EmitDecided;
+import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
@@ -38,6 +40,8 @@ final class ObservationInterceptor implements WorkhorseInterceptor, WorkhorseLis
 
 	private final TagNames types = new TagNames();
 
+	private final TagNames queues = new TagNames();
+
 	ObservationInterceptor(ObservationRegistry registry) {
 		this.registry = registry;
 	}
@@ -45,6 +49,7 @@ final class ObservationInterceptor implements WorkhorseInterceptor, WorkhorseLis
 	@Override
 	public void onStart(Set<String> queues, Set<String> types) {
 		this.types.addAll(types);
+		this.queues.addAll(queues);
 	}
 
 	@Override
@@ -99,7 +104,7 @@ final class ObservationInterceptor implements WorkhorseInterceptor, WorkhorseLis
 		context.setCarrier(carrier);
 		return Observation.createNotStarted(REQUEST, () -> context, this.registry)
 			.contextualName(operation + " " + type)
-			.lowCardinalityKeyValue("queue", queue)
+			.lowCardinalityKeyValue("queue", this.queues.tag(queue))
 			// the meter gets a bounded number of types, the span always the real one
 			.lowCardinalityKeyValue("type", this.types.tag(type))
 			.highCardinalityKeyValue("type", type);

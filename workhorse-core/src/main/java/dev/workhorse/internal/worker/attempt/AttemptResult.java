@@ -76,7 +76,8 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * How much text there is to record.
 	 */
 	int length() {
-		return length(this.waitsFor) + length(this.result) + length(this.error);
+		return length(this.waitsFor) + length(this.result) + length(this.error)
+				+ length(this.attempt.unstoredProgress().get());
 	}
 
 	private static int length(@Nullable String text) {

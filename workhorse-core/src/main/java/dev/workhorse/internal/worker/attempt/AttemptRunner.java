@@ -163,6 +163,14 @@ public final class AttemptRunner {
 		return this.recorder.isSaturated();
 	}
 
+	/**
+	 * Whether unrecorded results take so much memory that jobs claimed ahead must not
+	 * begin.
+	 */
+	public boolean isResultBufferFull() {
+		return this.recorder.isFull();
+	}
+
 	public void stop() {
 		this.timer.shutdownNow();
 	}

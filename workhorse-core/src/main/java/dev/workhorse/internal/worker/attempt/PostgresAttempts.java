@@ -15,6 +15,7 @@ import java.util.function.Function;
 import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -231,7 +232,7 @@ public final class PostgresAttempts {
 					SqlArrays.bigint(batch.stream().map((result) -> (long) result.countedAttempts()).toList()))
 			.addValue("ends", text(batch, (result) -> result.outcome().label()))
 			.addValue("results", text(batch, AttemptResult::result))
-			.addValue("errors", text(batch, AttemptResult::error))
+			.addValue("errors", DisplayText.array(batch.stream().map(AttemptResult::error).toList()))
 			.addValue("delays_ms", millis(batch, AttemptResult::delay));
 	}
 

@@ -9,8 +9,10 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.observation.AttemptOutcome;
@@ -26,9 +28,6 @@ import org.springframework.dao.DataIntegrityViolationException;
 public final class ResultRecorder extends Loop {
 
 	private static final int MOST = 500;
-
-	/** How many characters of results and errors one statement carries at the most. */
-	private static final int MOST_LENGTH = 8 * 1024 * 1024;
 
 	/** Jobs whose results are not recorded run again if the node dies. */
 	private static final int MOST_UNRECORDED = 4 * MOST;
@@ -46,9 +45,11 @@ public final class ResultRecorder extends Loop {
 
 	private final Listeners listeners;
 
-	private final Queue<AttemptResult> waiting = new ConcurrentLinkedQueue<>();
+	private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
 
 	private final AtomicInteger unrecorded = new AtomicInteger();
+
+	private final AtomicLong unrecordedBytes = new AtomicLong();
 
 	public ResultRecorder(PostgresAttempts attempts, HeldAttempts held, Listeners listeners) {
 		super("result-recorder");
@@ -60,7 +61,9 @@ public final class ResultRecorder extends Loop {
 
 	public void record(AttemptResult result) {
 		this.unrecorded.incrementAndGet();
-		this.waiting.add(result);
+		Pending pending = new Pending(result, (long) Character.BYTES * result.length());
+		this.unrecordedBytes.addAndGet(pending.bytes());
+		this.waiting.add(pending);
 		wake();
 	}
 
@@ -68,7 +71,11 @@ public final class ResultRecorder extends Loop {
 	 * Whether so many results wait that no more jobs are to be claimed.
 	 */
 	public boolean isSaturated() {
-		return this.unrecorded.get() >= MOST_UNRECORDED;
+		return this.unrecorded.get() >= MOST_UNRECORDED || isFull();
+	}
+
+	boolean isFull() {
+		return this.unrecordedBytes.get() >= HeapShare.UNRECORDED_RESULTS;
 	}
 
 	/**
@@ -86,10 +93,10 @@ public final class ResultRecorder extends Loop {
 
 	@Override
 	protected Duration round() {
-		Map<Lease, AttemptResult> left = takeBatch();
+		Map<Lease, Pending> left = takeBatch();
 		int taken = left.size();
 		try {
-			record(List.copyOf(left.values()), left);
+			record(left.values().stream().map(Pending::result).toList(), left);
 			explain(left);
 			this.held.lingering().report(this.attempts).forEach(this.held::freed);
 		}
@@ -111,16 +118,16 @@ public final class ResultRecorder extends Loop {
 		}
 	}
 
-	private Map<Lease, AttemptResult> takeBatch() {
-		Map<Lease, AttemptResult> batch = new LinkedHashMap<>();
-		int length = 0;
+	private Map<Lease, Pending> takeBatch() {
+		Map<Lease, Pending> batch = new LinkedHashMap<>();
+		long bytes = 0;
 		while (batch.size() < MOST && !this.waiting.isEmpty()) {
-			AttemptResult next = this.waiting.element();
-			length += next.length();
-			if (length > MOST_LENGTH && !batch.isEmpty()) {
+			Pending next = this.waiting.element();
+			bytes += next.bytes();
+			if (bytes > HeapShare.STATEMENT && !batch.isEmpty()) {
 				break;
 			}
-			batch.put(next.attempt().lease(), this.waiting.remove());
+			batch.put(next.result().attempt().lease(), this.waiting.remove());
 		}
 		return batch;
 	}
@@ -129,7 +136,7 @@ public final class ResultRecorder extends Loop {
 	 * Record a part of a batch. A result that the database refuses must not hold back the
 	 * others.
 	 */
-	private void record(List<AttemptResult> part, Map<Lease, AttemptResult> left) {
+	private void record(List<AttemptResult> part, Map<Lease, Pending> left) {
 		try {
 			Map<Lease, String> endings = this.attempts.record(part);
 			if (!endings.isEmpty()) {
@@ -150,18 +157,20 @@ public final class ResultRecorder extends Loop {
 		}
 	}
 
-	private AttemptResult take(Lease lease, Map<Lease, AttemptResult> left) {
-		AttemptResult taken = Objects.requireNonNull(left.remove(lease));
+	private AttemptResult take(Lease lease, Map<Lease, Pending> left) {
+		Pending taken = Objects.requireNonNull(left.remove(lease));
 		this.unrecorded.decrementAndGet();
-		return taken;
+		this.unrecordedBytes.addAndGet(-taken.bytes());
+		return taken.result();
 	}
 
 	/**
 	 * Find out why results were passed over: leases were lost, or a statement has
 	 * recorded them whose answer was lost. Leaves those whose rows are locked.
 	 */
-	private void explain(Map<Lease, AttemptResult> left) {
-		Map<Lease, String> endings = this.attempts.endings(left.values().stream().map(AttemptResult::attempt).toList());
+	private void explain(Map<Lease, Pending> left) {
+		Map<Lease, String> endings = this.attempts
+			.endings(left.values().stream().map(Pending::result).map(AttemptResult::attempt).toList());
 		endings.forEach((lease, ending) -> {
 			AttemptResult result = take(lease, left);
 			boolean superseded = ending.equals(AttemptOutcome.SUPERSEDED.label());
@@ -193,6 +202,15 @@ public final class ResultRecorder extends Loop {
 		// Spring takes a limit that a value exceeds for a lack of resources
 		return ex instanceof DataIntegrityViolationException || (ex.getRootCause() instanceof SQLException cause
 				&& cause.getSQLState() != null && cause.getSQLState().startsWith(LIMIT_EXCEEDED));
+	}
+
+	/**
+	 * A result that waits to be recorded.
+	 *
+	 * @param result the result
+	 * @param bytes its size when it arrived; the progress of its attempt may change later
+	 */
+	private record Pending(AttemptResult result, long bytes) {
 	}
 
 }

@@ -90,6 +90,10 @@ public final class JobClaimer {
 		return this.countsStarts;
 	}
 
+	boolean hasHandlers() {
+		return !this.types.isEmpty();
+	}
+
 	/**
 	 * Claim jobs for free slots.
 	 */

@@ -69,7 +69,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected boolean isDaemon() {
-		return false;
+		return !this.claimer.hasHandlers();
 	}
 
 	@Override
@@ -241,7 +241,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 		@Override
 		public void run() {
-			if (isStale()) {
+			if (isStale() || (this.ahead && QueueDispatcher.this.runner.isResultBufferFull())) {
 				this.attempt.release();
 			}
 			QueueDispatcher.this.run(this.attempt);

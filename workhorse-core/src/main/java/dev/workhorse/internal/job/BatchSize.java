@@ -1,0 +1,43 @@
+package dev.workhorse.internal.job;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.json.BoundedJson;
+import dev.workhorse.internal.json.HeapShare;
+
+/**
+ * Adds up the payloads of a batch while it is read, and refuses it before it fills the
+ * heap.
+ */
+final class BatchSize {
+
+	private static final int MAX_BYTES_PER_CHAR = 3;
+
+	private final List<String> payloads = new ArrayList<>();
+
+	private long characters;
+
+	private int measured;
+
+	private long bytes;
+
+	void add(String payload) {
+		this.payloads.add(payload);
+		this.characters += payload.length();
+		// most batches are too short to need measuring
+		if (this.characters * MAX_BYTES_PER_CHAR <= HeapShare.CALL || this.payloads.size() == 1) {
+			return;
+		}
+		while (this.measured < this.payloads.size()) {
+			this.bytes += BoundedJson.utf8Length(this.payloads.get(this.measured++));
+		}
+		if (this.bytes > HeapShare.CALL) {
+			throw new InvalidRequestException("requests",
+					"split into batches of at most %,d bytes of payloads on this heap".formatted(HeapShare.CALL),
+					"%,d bytes in the first %,d".formatted(this.bytes, this.measured));
+		}
+	}
+
+}

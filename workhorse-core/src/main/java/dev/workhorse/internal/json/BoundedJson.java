@@ -1,0 +1,98 @@
+package dev.workhorse.internal.json;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the JSON of a value, and stops the codec once the text is far too long.
+ * {@link JsonCanonicalizer} checks the exact size afterwards.
+ */
+public final class BoundedJson extends Writer {
+
+	/**
+	 * Text that exceeds its bound by less is completed, so that the error can name its
+	 * size.
+	 */
+	private static final int MARGIN = 1024 * 1024;
+
+	private final List<String> pieces = new ArrayList<>(1);
+
+	private long remaining;
+
+	private BoundedJson(int maxBytes) {
+		this.remaining = (long) maxBytes + MARGIN;
+	}
+
+	public static String of(PayloadCodec codec, String field, @Nullable Object value, int maxBytes) {
+		BoundedJson json = new BoundedJson(maxBytes);
+		try {
+			codec.writeTo(value, json);
+			if (json.pieces.isEmpty()) {
+				// a proxy of the interface may not pass on its default methods
+				json.write(codec.write(value));
+			}
+		}
+		catch (IOException ex) {
+			json.refuseOverflow(field, maxBytes);
+			throw new PayloadException("Cannot write the %s as JSON; check the PayloadCodec".formatted(field), ex);
+		}
+		catch (RuntimeException ex) {
+			// codecs wrap the exception of their target
+			json.refuseOverflow(field, maxBytes);
+			throw ex;
+		}
+		return (json.pieces.size() == 1) ? json.pieces.get(0) : String.join("", json.pieces);
+	}
+
+	public static long utf8Length(String text) {
+		long bytes = 0;
+		for (int i = 0; i < text.length(); i++) {
+			char character = text.charAt(i);
+			// the two halves of a surrogate pair make four bytes together
+			bytes += (character < 0x80) ? 1 : (character < 0x800 || Character.isSurrogate(character)) ? 2 : 3;
+		}
+		return bytes;
+	}
+
+	private void refuseOverflow(String field, int maxBytes) {
+		if (this.remaining < 0) {
+			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
+					"more than %,d bytes".formatted((long) maxBytes + MARGIN));
+		}
+	}
+
+	@Override
+	public void write(char[] text, int offset, int length) throws IOException {
+		reserve(length);
+		this.pieces.add(new String(text, offset, length));
+	}
+
+	@Override
+	public void write(String text, int offset, int length) throws IOException {
+		reserve(length);
+		this.pieces.add(text.substring(offset, offset + length));
+	}
+
+	private void reserve(int length) throws IOException {
+		this.remaining -= length;
+		if (this.remaining < 0) {
+			throw new IOException("The JSON is too long");
+		}
+	}
+
+	@Override
+	public void flush() {
+	}
+
+	@Override
+	public void close() {
+	}
+
+}

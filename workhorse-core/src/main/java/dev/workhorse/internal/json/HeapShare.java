@@ -1,0 +1,27 @@
+package dev.workhorse.internal.json;
+
+/**
+ * How much JSON each buffer and batch may hold. The bounds grow with the heap, and leave
+ * room for the copies that the driver makes.
+ */
+public final class HeapShare {
+
+	private static final int MIB = 1024 * 1024;
+
+	/** Bytes that one call sends or receives. PostgreSQL's messages end at 1 GiB. */
+	public static final int CALL = of(10, 900 * MIB);
+
+	/** Results that wait to be recorded, at two bytes for each character. */
+	public static final int UNRECORDED_RESULTS = of(16, 512 * MIB);
+
+	/** One statement of work that Workhorse can split by itself. */
+	public static final int STATEMENT = of(64, 16 * MIB);
+
+	private HeapShare() {
+	}
+
+	private static int of(int divisor, int max) {
+		return (int) Math.min(Runtime.getRuntime().maxMemory() / divisor, max);
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.workhorse.internal.wakeup;
+
+/**
+ * A message from one node to the others. Its text is shared with earlier releases: the
+ * name of a queue, or a blank text, which no queue can have.
+ */
+sealed interface Hint {
+
+	/** Announces events. */
+	Hint EVENTS = new Events();
+
+	/** Tests the connection that listens. */
+	Hint ECHO = new Echo();
+
+	String text();
+
+	void deliverTo(WakeUps.Listener listener);
+
+	static Hint parse(String text) {
+		if (text.equals(EVENTS.text())) {
+			return EVENTS;
+		}
+		return (text.equals(ECHO.text())) ? ECHO : new Ready(text);
+	}
+
+	/**
+	 * A queue has a job that is due.
+	 *
+	 * @param queue the queue
+	 */
+	record Ready(String queue) implements Hint {
+
+		@Override
+		public String text() {
+			return this.queue;
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+			listener.onReady(this.queue);
+		}
+
+	}
+
+	/**
+	 * Events wait to be dispatched.
+	 */
+	record Events() implements Hint {
+
+		@Override
+		public String text() {
+			return "";
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+			listener.onEvent();
+		}
+
+	}
+
+	/**
+	 * The sender tests whether it receives notifications. Other nodes ignore it.
+	 */
+	record Echo() implements Hint {
+
+		@Override
+		public String text() {
+			return " ";
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+		}
+
+	}
+
+}

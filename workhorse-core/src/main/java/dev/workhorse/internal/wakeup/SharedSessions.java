@@ -1,0 +1,96 @@
+package dev.workhorse.internal.wakeup;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.sql.DatabaseFailure;
+import org.postgresql.PGConnection;
+
+import org.springframework.jdbc.support.JdbcUtils;
+
+/**
+ * Recognizes a pooler in transaction mode, without changing any session. There,
+ * {@code LISTEN} would stay on a session that others use, and fill their connections with
+ * notifications that nobody reads.
+ */
+final class SharedSessions {
+
+	private static final int SAMPLES = 20;
+
+	private static final Duration MAX_CONNECTION_WAIT = Duration.ofSeconds(2);
+
+	private SharedSessions() {
+	}
+
+	/**
+	 * Whether a connection may share its session with others. Also true behind a pooler
+	 * if no second connection is free to find out.
+	 */
+	static boolean mayServe(Connection connection, DataSource pool) throws SQLException {
+		int session = session(connection);
+		// a pooler gives its clients a process id of its own
+		if (session == connection.unwrap(PGConnection.class).getBackendPID()) {
+			return false;
+		}
+		// on another thread, because a pool of one would block until its own timeout
+		CompletableFuture<Connection> second = CompletableFuture.supplyAsync(() -> connect(pool),
+				SharedSessions::startThread);
+		try {
+			Connection other = second.get(MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+			for (int i = 0; i < SAMPLES; i++) {
+				if (session(other) == session || session(connection) != session) {
+					return true;
+				}
+			}
+			return false;
+		}
+		catch (ExecutionException ex) {
+			throw new SQLException(DatabaseFailure.cause(ex), ex);
+		}
+		catch (TimeoutException ex) {
+			return true;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return true;
+		}
+		finally {
+			Future<?> unused = second.thenAccept(JdbcUtils::closeConnection);
+		}
+	}
+
+	private static void startThread(Runnable task) {
+		Thread thread = new Thread(task, "workhorse-pooler-check");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	private static Connection connect(DataSource pool) {
+		try {
+			return pool.getConnection();
+		}
+		catch (SQLException ex) {
+			throw new CompletionException(ex);
+		}
+	}
+
+	private static int session(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
+			row.next();
+			return row.getInt(1);
+		}
+	}
+
+}

@@ -1,0 +1,109 @@
+package dev.workhorse.internal.worker;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Idempotency;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Goes up to each bound and past it. Throws if the outcome is wrong.
+ */
+public final class BoundsJvm {
+
+	private static final int MIB = 1024 * 1024;
+
+	/**
+	 * Nearly 1 MiB of JSON. One character beyond Latin-1 doubles its size on the heap.
+	 */
+	private static final String LARGE = "€" + "x".repeat(MIB - 10);
+
+	/** 200 GiB of JSON: only a refusal that stops the codec ever returns. */
+	private static final List<String> ENDLESS = Collections.nCopies(200 * 1024, LARGE);
+
+	private final HikariDataSource pool = new HikariDataSource();
+
+	private final Workhorse client;
+
+	private BoundsJvm(String url) {
+		this.pool.setJdbcUrl(url);
+		this.client = Workhorse.builder(this.pool).build();
+	}
+
+	public static void main(String[] args) {
+		BoundsJvm jvm = new BoundsJvm(args[0]);
+		jvm.requests();
+		jvm.results();
+		// a node without handlers, never stopped, must let the JVM exit
+		jvm.client.start();
+	}
+
+	private void requests() {
+		Queue queue = this.client.queue();
+		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueue("stored", ENDLESS))
+			.withMessageContaining("'payload' must be at most 1,048,576 bytes");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.client.conductor().emit("noted", ENDLESS))
+			.withMessageContaining("'payload' must be at most 1,048,576 bytes");
+		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(1_000, LARGE)))
+			.withMessageContaining("batches of at most %,d bytes".formatted(HeapShare.CALL));
+		int fitting = HeapShare.CALL / MIB;
+		assertThat(queue.enqueueAll(batch(fitting, LARGE))).hasSize(fitting);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> queue.enqueueAll(batch(fitting, "small")));
+	}
+
+	private static List<EnqueueRequest> batch(int size, String payload) {
+		return IntStream.range(0, size)
+			.mapToObj((i) -> new EnqueueRequest("stored", payload,
+					EnqueueOptions.idempotency(Idempotency.key("key-" + i))))
+			.toList();
+	}
+
+	private void results() {
+		// quick jobs first, after which the large ones are claimed ahead
+		this.client.queue()
+			.enqueueAll(Collections.nCopies(500, new EnqueueRequest("result", false, EnqueueOptions.defaults())));
+		this.client.queue()
+			.enqueueAll(Collections.nCopies(150, new EnqueueRequest("result", true, EnqueueOptions.defaults())));
+		run(650, HandlerDefinition.of("result", Boolean.class, (large, job) -> (large) ? LARGE : null));
+	}
+
+	/**
+	 * Work until this many jobs of the first handler have succeeded at their first
+	 * attempt.
+	 */
+	private void run(int jobs, HandlerDefinition... handlers) {
+		Workhorse worker = Workhorse.builder(this.pool).handlers(() -> List.of(handlers)).build();
+		worker.start();
+		try {
+			List<String> outcomes = await().atMost(Duration.ofMinutes(2))
+				.until(() -> new JdbcTemplate(this.pool).queryForList("""
+						select concat_ws(' ', state, attempt, error)
+						from workhorse.job_outcome
+						join workhorse.job on id = job_id
+						where type = ?
+						""", String.class, handlers[0].type()), (found) -> found.size() >= jobs);
+			assertThat(outcomes).containsOnly("succeeded 1");
+		}
+		finally {
+			worker.stop(Duration.ZERO);
+		}
+	}
+
+}

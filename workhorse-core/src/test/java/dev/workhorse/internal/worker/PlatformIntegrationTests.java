@@ -1,0 +1,196 @@
+package dev.workhorse.internal.worker;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.Idempotency;
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.SchemaSql;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.PgBouncer;
+import dev.workhorse.testsupport.PostgresServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Workhorse on databases, drivers and poolers that are not set up in the usual way.
+ */
+class PlatformIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private static final HandlerDefinition ECHO = HandlerDefinition.of("echo", String.class,
+			(text, job) -> job.checkpoint("step", String.class, () -> text));
+
+	private final List<Workhorse> nodes = new ArrayList<>();
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	@AfterEach
+	void stopNodes() {
+		this.nodes.forEach((node) -> node.stop(Duration.ZERO));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "preferQueryMode=simple", "prepareThreshold=-1" })
+	void jobsRunAndNotificationsArriveWithDriverSetting(String setting) {
+		try (HikariDataSource pool = pool(database.database().jdbcUrl() + "&" + setting)) {
+			exercise(start(Workhorse.builder(pool)
+				.handler(ECHO)
+				.workOn("default", 2)
+				.workOn("limited", 2)
+				.limitPerKey("limited", 1)
+				.limitRate("limited", 100, Duration.ofSeconds(1))), "limited");
+			new Maintenance(pool, "workhorse", new RetentionSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO,
+					Duration.ofDays(1), Duration.ofDays(1)))
+				.run();
+			stopNodes();
+			assertThat(this.logs.warnings()).isEmpty();
+		}
+	}
+
+	@Test
+	void schemaMayBeNamedLikeAKeyword() {
+		WorkhorseBuilder builder = database.builder().schema("order").handler(ECHO);
+		builder.build().prepareSchema();
+		exercise(start(builder), "default");
+		assertThat(
+				database.jdbc().queryForList("select word from pg_get_keywords() where catcode <> 'U'", String.class))
+			.isNotEmpty()
+			.allSatisfy((word) -> assertThat(SchemaName.inSql(word)).isEqualTo('"' + word + '"'));
+	}
+
+	@Test
+	void latin1DatabaseTakesAnyKeyAndAnyError() {
+		String name = database.database().name() + "_latin1";
+		database.jdbc().execute("create database " + name + " encoding 'LATIN1' locale 'C' template template0");
+		try (HikariDataSource pool = pool(PostgresServer.shared().jdbcUrl(name))) {
+			new JdbcTemplate(pool).execute("create schema workhorse;" + SchemaSql.create("workhorse"));
+			Workhorse node = start(Workhorse.builder(pool)
+				.handler(ECHO)
+				.handler(HandlerDefinition.of("fail", String.class, (text, job) -> {
+					throw new IllegalStateException("Gebühr: 5 €");
+				})));
+			exercise(node, "default");
+			UUID failed = node.queue().enqueue("fail", "x", EnqueueOptions.defaults().maxAttempts(1));
+			awaitState(node, failed, JobState.FAILED);
+			assertThat(node.jobs().deadLetterGroups(DeadLetterFilter.all())).extracting(DeadLetterGroup::errorMessage)
+				.containsExactly("Gebühr: 5 ?");
+			stopNodes();
+		}
+		finally {
+			database.jdbc().execute("drop database " + name + " with (force)");
+		}
+	}
+
+	@Test
+	void keyWaitMayExceedTheLongestLockTimeout() {
+		Queue queue = database.builder().keyWait(Duration.ofDays(30)).build().queue();
+		UUID first = queue.enqueue("echo", "x", keyed("patient"));
+		UUID second = database.transaction().execute((status) -> queue.enqueue("echo", "x", keyed("more patient")));
+		assertThat(List.of(first, second)).allSatisfy((id) -> assertThat(database.jobs().find(id)).isPresent());
+	}
+
+	@Test
+	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	void noSharedSessionListensBehindAPoolerInTransactionMode() throws SQLException {
+		try (PgBouncer bouncer = PgBouncer.inFrontOf(database.database());
+				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
+			start(Workhorse.builder(pool).handler(ECHO));
+			await().atMost(Nodes.PATIENCE).until(() -> !this.logs.containing("a pooler may share").isEmpty());
+			// two open transactions occupy both sessions of the pooler
+			try (Connection first = pool.getConnection(); Connection second = pool.getConnection()) {
+				for (Connection connection : List.of(first, second)) {
+					connection.setAutoCommit(false);
+					assertThat(new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+						.queryForList("select pg_listening_channels()")).isEmpty();
+				}
+			}
+			stopNodes();
+		}
+	}
+
+	@Test
+	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	void nodeListensBehindAPoolerInSessionMode() {
+		try (PgBouncer bouncer = PgBouncer.inSessionMode(database.database());
+				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
+			exercise(start(Workhorse.builder(pool).handler(ECHO)), "default");
+			stopNodes();
+		}
+	}
+
+	private Workhorse start(WorkhorseBuilder builder) {
+		Workhorse node = builder.build();
+		this.nodes.add(node);
+		node.start();
+		return node;
+	}
+
+	private static HikariDataSource pool(String url) {
+		return database.database().newDataSource((config) -> {
+			config.setJdbcUrl(url);
+			config.setInitializationFailTimeout(60_000);
+		});
+	}
+
+	private static void exercise(Workhorse node, String queue) {
+		await().atMost(Nodes.PATIENCE).until(() -> node.workerStatus().listening());
+		EnqueueOptions shortKey = keyed(database.unique("k")).queue(queue);
+		UUID single = node.queue().enqueue("echo", "Grüße", shortKey);
+		List<EnqueueResult> batch = node.queue()
+			.enqueueAll(List.of(new EnqueueRequest("echo", "Grüße", shortKey),
+					new EnqueueRequest("echo", "x", keyed(database.unique("注文-with-a-rather-long-key")))));
+		assertThat(batch.get(0).jobId()).isEqualTo(single);
+		awaitState(node, single, JobState.SUCCEEDED);
+		awaitState(node, batch.get(1).jobId(), JobState.SUCCEEDED);
+		EmitOptions once = EmitOptions.dedupeKey(database.unique("e"));
+		UUID event = node.conductor().emit("noted", "x", once);
+		assertThat(node.conductor().emit("noted", "x", once)).isEqualTo(event);
+		assertThat(node.jobs().statistics(Duration.ZERO).keys()).containsKey("idempotency");
+		node.recurringJobs().put("daily", "echo", "x", Recurrence.every(Duration.ofDays(1)));
+		assertThat(node.recurringJobs().remove("daily")).isTrue();
+	}
+
+	private static EnqueueOptions keyed(String key) {
+		return EnqueueOptions.idempotency(Idempotency.key(key));
+	}
+
+	private static void awaitState(Workhorse node, UUID job, JobState state) {
+		await().atMost(Nodes.PATIENCE)
+			.untilAsserted(() -> assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(state));
+	}
+
+}
