@@ -71,8 +71,8 @@ final class OpenLetters {
 	 * A dead letter that needs attention.
 	 *
 	 * @param id the job
-	 * @param originId the first job of its chain of redrives, or the job itself
-	 * @param dueAt when that job was first due
+	 * @param originId orders jobs with the same due time
+	 * @param dueAt when the job, or the first job of its chain of redrives, was first due
 	 * @param ancestorListed whether the same bulk action covers one of its ancestors
 	 */
 	record OpenLetter(UUID id, UUID originId, Instant dueAt, boolean ancestorListed) {

@@ -4,6 +4,14 @@
 alter table ${schema}.job add column retry_fence bigint;
 comment on column ${schema}.job.retry_fence is 'The fence that the job started from when an operator last retried it; null if nobody has.';
 
+--changeset workhorse:2-job-due-at
+alter table ${schema}.job add column due_at timestamptz;
+comment on column ${schema}.job.due_at is 'The time of its place in the queue, kept for recovery after its run is gone; null if it follows from the request.';
+
+--changeset workhorse:2-job-place-id
+alter table ${schema}.job add column place_id uuid;
+comment on column ${schema}.job.place_id is 'Orders jobs whose places have the same time; null for its own id.';
+
 --changeset workhorse:2-job-outcome-dismissed
 alter table ${schema}.job_outcome add column dismissed boolean not null default false;
 comment on column ${schema}.job_outcome.dismissed is 'Whether an operator decided that this dead letter needs no attention.';
@@ -31,12 +39,12 @@ alter table ${schema}.job_event drop constraint job_event_kind_ck;
 create function ${schema}.first_due_at(job ${schema}.job) returns timestamptz
 language sql stable
 as $$
-  select greatest(
+  select coalesce(job.due_at, greatest(
     job.created_at,
     job.run_at,
     job.created_at + cast(job.options ->> 'delay' as bigint) * interval '1 millisecond',
     case when job.key_mode like '%debounce%' then job.key_expires_at end
-  )
+  ))
 $$;
 
 -- Returns a job and its stored ancestors. The distance is 0 for the job itself and 1 for its parent.

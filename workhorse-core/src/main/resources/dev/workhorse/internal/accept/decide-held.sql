@@ -191,7 +191,8 @@ replaced_run as (
   where job_run.job_id = judged.id
     and judged.decision = 'replaced'
   returning
-    judged.ord, job_run.job_id, job_run.run_at,
+    judged.ord, job_run.job_id, job_run.run_at, greatest(job_run.run_at, job_run.placed_at) as due_at, job_run.place_id,
+    kept.key and judged.stage in ('started', 'retried') as keeps_place,
     case when judged.stage <> 'behind' then extract(epoch from job_run.run_at - judged.at) * 1000 end as delay_ms
 ),
 replaced_job as (
@@ -216,6 +217,8 @@ replaced_job as (
         else '{}'
       end,
       trace_context = cast(request.trace_context as jsonb),
+      due_at = case when replaced_run.keeps_place then workhorse.first_due_at(job) else replaced_run.due_at end,
+      place_id = case when replaced_run.keeps_place then job.place_id else replaced_run.place_id end,
       key_exclusive = request.follow_up,
       key_fingerprint = request.key_fingerprint,
       key_window_ms = request.key_window_ms,
@@ -298,7 +301,7 @@ accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context, key_exclusive
+    trace_context, key_exclusive, due_at
   )
   select
     request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
@@ -307,7 +310,12 @@ accepted as (
     request.key_hash, request.key_mode, request.key_scope, request.key_preview, request.key_length,
     request.key_fingerprint, request.key_window_ms,
     coalesce(workhorse.slot_end(freed.at, request.slot_ms), freed.at + make_interval(secs => request.hold_ms / 1000.0)),
-    cast(request.trace_context as jsonb), request.follow_up
+    cast(request.trace_context as jsonb), request.follow_up,
+    case when request.key_mode not in ('debounce', 'debounce-slot') then greatest(
+      request.run_at,
+      freed.placed_at
+        + make_interval(secs => coalesce(cast(cast(request.options as jsonb) ->> 'delay' as bigint), 0) / 1000.0)
+    ) end
   from freed
   join request on request.ord = freed.ord
   returning

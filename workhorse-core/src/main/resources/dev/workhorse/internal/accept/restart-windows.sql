@@ -6,6 +6,7 @@ with moment as materialized (
 restarted as (
   update workhorse.job
   set created_at = moment.at,
+      due_at = case when key_mode not in ('debounce', 'debounce-slot') then workhorse.first_due_at(job) end,
       key_expires_at = case
         when key_mode in ('throttle-slot', 'debounce-slot') then workhorse.slot_end(moment.at, key_window_ms)
         else job.key_expires_at + (moment.at - job.created_at)

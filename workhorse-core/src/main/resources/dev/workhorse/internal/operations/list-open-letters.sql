@@ -24,7 +24,7 @@ with letter as materialized (
     select link.*
     from chain
     cross join lateral (
-      select link.id, link.parent_id, workhorse.first_due_at(link) as due_at
+      select coalesce(link.place_id, link.id) as id, link.parent_id, workhorse.first_due_at(link) as due_at
       from workhorse.job as link
       where link.id = chain.id
       limit 1

@@ -17,6 +17,7 @@ released as (
             (select job_outcome.state from workhorse.job_outcome where job_outcome.job_id = job.id) as outcome
         ) as holder
       ),
+      due_at = workhorse.first_due_at(job),
       key_expires_at = least(job.key_expires_at, moment.at)
   from moment
   where job.id = coalesce(

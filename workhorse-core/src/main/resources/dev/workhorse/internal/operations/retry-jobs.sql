@@ -27,7 +27,7 @@ revived as (
   cross join moment
   where job.id = dead.job_id
   returning
-    job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, dead.error_type,
+    job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, job.place_id, dead.error_type,
     -- A job with a concurrency key returns to its place before the later jobs of that key.
     least(moment.at, case when job.concurrency_key is not null then workhorse.first_due_at(job) end) as due_at
 ),
@@ -38,10 +38,11 @@ event as (
   from revived
   cross join moment
 )
-insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, fence)
+insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, fence, place_id)
 select
   revived.id, revived.queue, revived.type, case when sleep.until > moment.at then 'scheduled' else 'ready' end,
-  revived.priority, revived.concurrency_key, greatest(revived.due_at, sleep.until), revived.retry_fence
+  revived.priority, revived.concurrency_key, greatest(revived.due_at, sleep.until), revived.retry_fence,
+  revived.place_id
 from revived
 cross join moment
 -- A job whose deadline cut a sleep short sleeps for the rest of it.

@@ -31,14 +31,16 @@ moved as (
     and run.state in ('scheduled', 'waiting')
   returning job_run.job_id, job_run.queue
 ),
-expired as (
+due as (
   update workhorse.job
-  set key_expires_at = least(job.key_expires_at, moment.at)
+  set due_at = least(workhorse.first_due_at(job), moment.at),
+      key_expires_at = case
+        when job.key_mode in ('debounce', 'debounce-slot') then least(job.key_expires_at, moment.at)
+        else job.key_expires_at
+      end
   from moved
   cross join moment
   where job.id = moved.job_id
-    and job.key_mode in ('debounce', 'debounce-slot')
-    and job.key_hash is not null
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)

@@ -27,6 +27,14 @@ inherited as (
   where job_run.job_id = superseded.newer_id
     and superseded.run_at <= superseded.at
     and (job_run.queue, job_run.concurrency_key) is not distinct from (superseded.queue, superseded.concurrency_key)
+  returning job_run.job_id, job_run.placed_at, job_run.place_id
+),
+remembered as (
+  update workhorse.job
+  set due_at = inherited.placed_at,
+      place_id = inherited.place_id
+  from inherited
+  where job.id = inherited.job_id
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)

@@ -11,6 +11,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
@@ -191,6 +192,24 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		database.clock().advance(Duration.ofMinutes(1));
 		this.jobs.runNow(due, ADA);
 		assertThat(job(due).runAt()).isEqualTo(START.plusSeconds(1));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void recoveryFollowsThePlacesThatTheJobsReallyHad(Recovery recovery) {
+		database.clock().reset();
+		invoke("earlier", InvokeOptions.latest("held"));
+		runDue();
+		invoke("delayed", InvokeOptions.latest("updated").delay(Duration.ofHours(1)));
+		this.jobs.runNow(invoke("1", InvokeOptions.latest("now").delay(Duration.ofHours(1))), ADA);
+		this.node.conductor()
+			.invokeAll(List.of(new InvokeRequest("call", "2", InvokeOptions.latest("held")),
+					new InvokeRequest("call", "3", InvokeOptions.latest("free")),
+					new InvokeRequest("call", "4", InvokeOptions.latest("updated"))));
+		runDue();
+		recovery.all(this.jobs);
+		repairAndRun();
+		assertThat(this.effects).containsExactly("1", "2", "3", "4");
 	}
 
 	private UUID invoke(String payload, InvokeOptions options) {
