@@ -146,8 +146,11 @@ class KeySecretIntegrationTests {
 
 	@Test
 	void pepperMustNotBeBlank() {
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node(" "))
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> node(""))
 			.withMessageContaining("'pepper'");
+		assertThatExceptionOfType(WorkhorseException.class).isThrownBy(() -> start(node(" ")))
+			.withMessageContaining("'pepper' is blank");
+		assertThatCode(() -> start(node("secret"))).doesNotThrowAnyException();
 	}
 
 	@Test

@@ -207,7 +207,8 @@ public final class WorkhorseBuilder {
 	 * @return this builder
 	 */
 	public WorkhorseBuilder pepper(@Nullable String pepper) {
-		if (pepper != null && pepper.isBlank()) {
+		// Whether white space is allowed depends on the schema, so the start checks it.
+		if (pepper != null && pepper.isEmpty()) {
 			throw new InvalidRequestException("pepper", "a secret, or left out", "blank");
 		}
 		this.pepper = pepper;

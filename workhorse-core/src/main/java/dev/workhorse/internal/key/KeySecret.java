@@ -93,6 +93,7 @@ public final class KeySecret {
 	// one waits for.
 	private HashScheme load() {
 		Stored stored = find();
+		checkBlankPepper(stored);
 		HashScheme scheme = stored.scheme(this.pepper);
 		byte[] checkValue = scheme.hash(CHECKED_TEXT);
 		if (stored.checkValue() == null && !this.transaction.isActive()) {
@@ -111,6 +112,22 @@ public final class KeySecret {
 		}
 		this.known = new Known(scheme, noted, System.nanoTime());
 		return scheme;
+	}
+
+	// Version 0 accepted a pepper of white space, and its keys cannot be found without
+	// it.
+	private void checkBlankPepper(Stored stored) {
+		if (this.pepper == null || !new String(this.pepper, StandardCharsets.UTF_8).isBlank()) {
+			return;
+		}
+		if (!stored.wraps()) {
+			throw new KeySecretException(
+					"The 'pepper' is blank; set workhorse.keys.pepper to a secret, or leave it out");
+		}
+		if (this.known == null) {
+			logger.warn("workhorse.keys.pepper is blank and adds no protection. Keep it as long as you need "
+					+ "the keys in schema '{}' that were hashed with it", this.transaction.jdbc().schema());
+		}
 	}
 
 	private String difference(Stored stored) {

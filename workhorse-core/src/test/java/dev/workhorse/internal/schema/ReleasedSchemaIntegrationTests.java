@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.released.ReleasedDump;
 import dev.workhorse.runtime.SchemaMode;
@@ -128,6 +129,21 @@ class ReleasedSchemaIntegrationTests {
 			.withMessageContaining("set check_value = ''");
 		this.jdbc.update("update workhorse.key_secret set check_value = ''");
 		assertUpgraded(dump);
+	}
+
+	@Test
+	void blankPepperOfVersion0KeepsItsKeys() throws Exception {
+		restore(ReleasedDump.VERSION_0);
+		// The hash of version 0 for the dedupe key of this job, with one space as pepper.
+		UUID job = this.jdbc.queryForObject("""
+				update workhorse.job
+				set key_hash = decode('be09b7d352120edf3955b55efbd8ff744edeaf4ce51ea6060b21bee17ee8de16', 'hex')
+				where id = (select id from answer where request = 'delayed')
+				returning id
+				""", UUID.class);
+		Workhorse node = Workhorse.builder(this.database.dataSource()).pepper(" ").build();
+		node.prepareSchema();
+		assertThat(node.conductor().invoke("echo", "again", InvokeOptions.dedupeKey("delayed"))).isEqualTo(job);
 	}
 
 	@Test
