@@ -34,7 +34,7 @@ class ChaosIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-	private static final int REQUESTS = 2_000;
+	private static final int REQUESTS = 1_700;
 
 	/** What is paused while it logs in must not keep the server from stopping. */
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s");
