@@ -17,6 +17,9 @@
 	<properties>
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
+		<kotlin-compiler.version>2.3.21</kotlin-compiler.version>
+		<!-- Leave no process behind -->
+		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 	</properties>
 
 	<dependencies>
@@ -79,6 +82,67 @@
 			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>org.jetbrains.kotlinx</groupId>
+			<artifactId>kotlinx-coroutines-reactor</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>tools.jackson.module</groupId>
+			<artifactId>jackson-module-kotlin</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
+
+	<profiles>
+		<profile>
+			<!-- A profile, so that a build without tests does not download the compiler -->
+			<id>kotlin-tests</id>
+			<activation>
+				<property>
+					<name>maven.test.skip</name>
+					<value>!true</value>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.jetbrains.kotlin</groupId>
+						<artifactId>kotlin-maven-plugin</artifactId>
+						<version>${kotlin-compiler.version}</version>
+						<dependencies>
+							<dependency>
+								<groupId>org.jetbrains.kotlin</groupId>
+								<artifactId>kotlin-maven-allopen</artifactId>
+								<version>${kotlin-compiler.version}</version>
+							</dependency>
+						</dependencies>
+						<executions>
+							<execution>
+								<id>kotlin-tests</id>
+								<goals>
+									<goal>test-compile</goal>
+								</goals>
+								<configuration>
+									<sourceDirs>
+										<sourceDir>${project.basedir}/src/test/kotlin</sourceDir>
+									</sourceDirs>
+									<jvmTarget>${maven.compiler.release}</jvmTarget>
+									<javaParameters>true</javaParameters>
+									<compilerPlugins>
+										<plugin>spring</plugin>
+									</compilerPlugins>
+									<args>
+										<arg>-Werror</arg>
+										<arg>-Wextra</arg>
+									</args>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 
 </project>

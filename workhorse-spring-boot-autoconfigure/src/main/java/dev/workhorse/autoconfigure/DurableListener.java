@@ -57,7 +57,7 @@ record DurableListener(ResolvableType event, String jobType, String queue, boole
 				"%s listens for %s, which is abstract, so the event cannot be read back".formatted(handler,
 						event.getName()),
 				"listen for the classes that are published, or annotate the abstract one with @JsonTypeInfo");
-		reject(method.getReturnType() != void.class, handler + " returns a value, which nobody gets",
+		reject(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which nobody gets",
 				"publish further events with an ApplicationEventPublisher, and return nothing");
 		reject(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
 				handler + " is an @EventListener, too, and would get each event twice",

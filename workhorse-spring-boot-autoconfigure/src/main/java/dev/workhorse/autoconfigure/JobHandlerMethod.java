@@ -83,10 +83,13 @@ final class JobHandlerMethod implements Handler<Object> {
 		Object bean = this.beanFactory.getBean(this.beanName);
 		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
 		try {
-			return target.invoke(bean, this.signature.arguments(payload, context));
+			return KotlinFunctions.call(target, bean, this.signature.arguments(payload, context));
 		}
 		catch (InvocationTargetException ex) {
 			throw unwrap(ex.getTargetException());
+		}
+		catch (UndeclaredThrowableException ex) {
+			throw unwrap(ex);
 		}
 	}
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -29,7 +30,7 @@ import org.springframework.util.ClassUtils;
  *
  * @param payloadType what the payload is read as; any type if the method takes none
  * @param payloadIndex the position of the payload among the arguments, or -1
- * @param parameters the types of all parameters
+ * @param parameters the types of all parameters, without Kotlin's continuation
  */
 record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> parameters) {
 
@@ -38,7 +39,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 			(context) -> context, EventMetadata.class, JobContext::event, Occurrence.class, JobContext::occurrence);
 
 	private static final String[] ASYNCHRONOUS = { "java.util.concurrent.CompletionStage",
-			"org.reactivestreams.Publisher", "kotlinx.coroutines.flow.Flow" };
+			"org.reactivestreams.Publisher", "kotlinx.coroutines.flow.Flow", "kotlinx.coroutines.Job" };
 
 	/** The annotations whose methods Spring calls on another thread. */
 	private static final String[] ASYNC = { "org.springframework.scheduling.annotation.Async",
@@ -46,12 +47,15 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 
 	private static final String TOO_EARLY = ", so the job would count as done before its work is";
 
-	private static final String CONTINUATION = "kotlin.coroutines.Continuation";
+	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
 
 	static JobHandlerSignature of(Method method, Class<?> beanClass, String description) {
 		check(method, description);
 		checkAsync(method, beanClass, description);
 		List<Class<?>> parameters = List.of(method.getParameterTypes());
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			parameters = parameters.subList(0, parameters.size() - 1);
+		}
 		int payloadIndex = -1;
 		Type payloadType = Object.class;
 		for (int i = 0; i < parameters.size(); i++) {
@@ -79,12 +83,12 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 
 	private static void check(Method method, String description) {
 		reject(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
-		for (Class<?> parameter : method.getParameterTypes()) {
-			reject(parameter.getName().equals(CONTINUATION), description + " is a suspending function",
-					"make it an ordinary function, which may block");
-		}
-		reject(isAsynchronous(method.getReturnType()),
-				description + " returns " + method.getReturnType().getName() + TOO_EARLY,
+		reject(KotlinDetector.isSuspendingFunction(method)
+				&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
+				description + " is a suspending function, but Kotlin's coroutines library is missing",
+				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
+		Class<?> returned = KotlinFunctions.valueType(method);
+		reject(isAsynchronous(returned), description + " returns " + returned.getName() + TOO_EARLY,
 				"wait for the work in the method and return its result; a handler may block");
 	}
 

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class Snippets {
 
-	private static final Pattern SOURCE = Pattern.compile("<!-- snippet: ([A-Za-z]+\\.java)#([a-z-]+) -->");
+	private static final Pattern SOURCE = Pattern.compile("<!-- snippet: ([A-Za-z]+\\.(?:java|kt))#([a-z-]+) -->");
 
 	private static final Pattern TAG = Pattern.compile("\\s*// (tag|end)::([a-z-]+)\\[]\\s*");
 
@@ -40,6 +40,7 @@ final class Snippets {
 				sources.addAll(Book.find(directory, ".java"));
 			}
 		}
+		sources.addAll(Book.find("workhorse-spring-boot-starter-test/src/test/kotlin", ".kt"));
 		return new Snippets(sources);
 	}
 

@@ -1,0 +1,78 @@
+package dev.workhorse.docs.shipping
+
+import dev.workhorse.event.DurableEventListener
+import dev.workhorse.handler.JobContext
+import dev.workhorse.handler.JobHandler
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.awaitCancellation
+import kotlinx.coroutines.delay
+import kotlinx.coroutines.withContext
+import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.stereotype.Component
+import org.springframework.transaction.annotation.Transactional
+import java.io.IOException
+import java.time.Duration
+
+/** Ends in the way that the words of the payload describe. */
+private suspend fun end(how: String): String {
+	if ("late" in how) delay(1)
+	if ("fail" in how) throw IOException(how)
+	return how
+}
+
+data class Refused(val reason: String)
+
+@Component
+class PlainEndings(private val jdbc: JdbcTemplate) {
+
+	@JobHandler("plain.value")
+	suspend fun value(how: String): String = end(how)
+
+	@JobHandler("plain.result")
+	suspend fun result(how: String): Result<String> = runCatching { end(how) }
+
+	@JobHandler("plain.nap")
+	suspend fun nap(job: JobContext): Result<Unit> = runCatching {
+		withContext(Dispatchers.IO) { delay(1) }
+		job.sleep("nap", Duration.ofDays(1))
+	}
+
+	@JobHandler("plain.interrupted")
+	suspend fun interrupted() {
+		try {
+			Thread.currentThread().interrupt()
+			awaitCancellation()
+		} finally {
+			withContext(NonCancellable) { delay(20) }
+			jdbc.update("insert into note values ('cleaned up')")
+		}
+	}
+
+	@DurableEventListener(id = "plain.refused")
+	fun on(event: Refused): Result<Unit> = Result.failure(IOException(event.reason))
+
+}
+
+@Component
+class ProxiedEndings(private val jdbc: JdbcTemplate) {
+
+	@JobHandler("proxied.value")
+	suspend fun value(how: String): String = end(how)
+
+	@JobHandler("proxied.result")
+	suspend fun result(how: String): Result<String> = runCatching { end(how) }
+
+	@JobHandler("proxied.write", transactional = true)
+	suspend fun write(how: String): Result<String> = runCatching {
+		delay(1)
+		note(how)
+		end(how)
+	}
+
+	@Transactional
+	fun note(text: String) {
+		jdbc.update("insert into note values (?)", text)
+	}
+
+}

@@ -1,0 +1,157 @@
+package dev.workhorse.docs.shipping
+
+import dev.workhorse.Queue
+import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration
+import dev.workhorse.event.DurableEventListener
+import dev.workhorse.handler.JobHandler
+import dev.workhorse.operations.JobState
+import dev.workhorse.operations.Jobs
+import dev.workhorse.test.AutoConfigureWorkhorse
+import dev.workhorse.test.JobTester
+import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.Deferred
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.flowOf
+import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatThrownBy
+import org.junit.jupiter.api.BeforeEach
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.ValueSource
+import org.springframework.beans.factory.annotation.Autowired
+import org.springframework.beans.factory.getBean
+import org.springframework.boot.SpringBootConfiguration
+import org.springframework.boot.autoconfigure.AutoConfigurations
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest
+import org.springframework.boot.test.context.runner.ApplicationContextRunner
+import org.springframework.context.ApplicationContext
+import org.springframework.context.annotation.Import
+import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.jdbc.datasource.DelegatingDataSource
+import java.io.IOException
+import java.time.Duration
+import java.util.UUID
+import javax.sql.DataSource
+
+@JdbcTest
+@AutoConfigureWorkhorse
+class KotlinIntegrationTests @Autowired constructor(
+	private val context: ApplicationContext,
+	private val queue: Queue,
+	private val jobs: JobTester,
+	private val carrier: Carrier,
+	private val jdbc: JdbcTemplate,
+) {
+
+	private val parcel = ShipParcel(7, setOf("tea", "cup"))
+
+	@BeforeEach
+	fun reset() {
+		carrier.booked.clear()
+		jdbc.update("delete from note")
+	}
+
+	@Test
+	fun `data class arrives as it was given and its key answers a repeat`() {
+		val shipping = context.getBean<Shipping>()
+		val id = shipping.order(parcel)
+		assertThat(shipping.order(parcel.copy())).isEqualTo(id)
+		jobs.runDue()
+		assertThat(carrier.booked).containsExactly(parcel)
+		assertThat(find(id).result()).isEqualTo("\"label-7\"")
+	}
+
+	@Test
+	fun `Result decides how the attempt ends`() {
+		assertThat(resultOf("parcel.weigh", "250")).isEqualTo("250")
+		assertThatThrownBy { resultOf("parcel.weigh", "heavy") }.hasCauseInstanceOf(NumberFormatException::class.java)
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = ["plain.value", "plain.result", "proxied.value", "proxied.result"])
+	fun `function ends alike before and after it suspends`(type: String) {
+		for (time in listOf("early", "late")) {
+			assertThat(resultOf(type, time)).isEqualTo("\"$time\"")
+			assertThatThrownBy { resultOf(type, "fail $time") }.hasCause(IOException("fail $time"))
+		}
+	}
+
+	@Test
+	fun `transaction outlasts a suspension and a failed Result rolls it back`() {
+		queue.enqueue("proxied.write", "fail")
+		queue.enqueue("proxied.write", "keep")
+		jobs.ignoringFailures().runDue()
+		assertThat(notes()).containsExactly("keep")
+	}
+
+	@Test
+	fun `step works inside runCatching and Unit is no result`() {
+		val id = queue.enqueue("plain.nap")
+		assertThat(jobs.advance(Duration.ofDays(1))).isEqualTo(2)
+		assertThat(find(id).state()).isEqualTo(JobState.SUCCEEDED)
+		assertThat(find(id).result()).isNull()
+	}
+
+	@Test
+	fun `interrupt cancels the coroutine and waits for its cleanup`() {
+		queue.enqueue("plain.interrupted")
+		assertThatThrownBy { jobs.runDue() }.hasCauseInstanceOf(InterruptedException::class.java)
+		assertThat(notes()).containsExactly("cleaned up")
+	}
+
+	@Test
+	fun `listeners may suspend or return a Result`() {
+		context.publishEvent(ParcelLost(parcel))
+		jobs.runDue()
+		assertThat(carrier.booked).containsExactly(parcel)
+		context.publishEvent(Refused("damaged"))
+		assertThatThrownBy { jobs.runDue() }.hasCause(IOException("damaged"))
+	}
+
+	@Test
+	fun `start is refused if work or a value would be lost`() {
+		assertRefused(Deferring::class.java, "returns kotlinx.coroutines.Deferred")
+		assertRefused(Flowing::class.java, "returns kotlinx.coroutines.flow.Flow")
+		assertRefused(Answering::class.java, "returns a value")
+	}
+
+	private fun assertRefused(bean: Class<*>, message: String) {
+		val schema = context.environment.getProperty("workhorse.schema.name")
+		ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration::class.java))
+			.withPropertyValues("workhorse.schema.name=$schema", "workhorse.schema.mode=none")
+			.withBean(DataSource::class.java, { DelegatingDataSource(context.getBean<DataSource>()) })
+			.withUserConfiguration(bean)
+			.run { assertThat(it.startupFailure).hasStackTraceContaining(message) }
+	}
+
+	private fun resultOf(type: String, payload: String): String? {
+		val id = queue.enqueue(type, payload)
+		jobs.run(id)
+		return find(id).result()
+	}
+
+	private fun find(id: UUID) = context.getBean<Jobs>().find(id).orElseThrow()
+
+	private fun notes() = jdbc.queryForList("select text from note", String::class.java)
+
+	@SpringBootConfiguration
+	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class)
+	class Application
+
+	class Deferring {
+		@JobHandler("deferring")
+		fun handle(): Deferred<String> = CompletableDeferred()
+	}
+
+	class Flowing {
+		@JobHandler("flowing")
+		fun handle(): Result<Flow<String>> = Result.success(flowOf("never collected"))
+	}
+
+	class Answering {
+		@DurableEventListener
+		suspend fun on(event: ParcelLost): String = Carrier().book(event.parcel)
+	}
+
+}

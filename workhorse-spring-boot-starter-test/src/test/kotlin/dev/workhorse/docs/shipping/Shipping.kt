@@ -1,0 +1,53 @@
+package dev.workhorse.docs.shipping
+
+import dev.workhorse.JobKey
+import dev.workhorse.JobType
+import dev.workhorse.Queue
+import dev.workhorse.event.DurableEventListener
+import dev.workhorse.handler.JobHandler
+import kotlinx.coroutines.delay
+import org.springframework.stereotype.Service
+import java.util.UUID
+
+// tag::handler[]
+@JobType("parcel.ship")
+data class ShipParcel(@JobKey val orderId: Long, val items: Set<String>, val note: String? = null)
+
+@Service
+class Shipping(private val queue: Queue, private val carrier: Carrier) {
+
+	fun order(parcel: ShipParcel): UUID = queue.enqueue(parcel)
+
+	@JobHandler
+	suspend fun ship(parcel: ShipParcel): String = carrier.book(parcel)
+
+	// end::handler[]
+	// tag::result[]
+	@JobHandler("parcel.weigh")
+	fun weigh(grams: String): Result<Int> = runCatching { grams.toInt() }
+	// end::result[]
+
+	// tag::listener[]
+	@DurableEventListener(id = "parcel.replace")
+	suspend fun replace(event: ParcelLost) {
+		carrier.book(event.parcel)
+	}
+	// end::listener[]
+
+	// tag::handler[]
+}
+// end::handler[]
+
+data class ParcelLost(val parcel: ShipParcel)
+
+class Carrier {
+
+	val booked = mutableListOf<ShipParcel>()
+
+	suspend fun book(parcel: ShipParcel): String {
+		delay(1)
+		booked += parcel
+		return "label-${parcel.orderId}"
+	}
+
+}
