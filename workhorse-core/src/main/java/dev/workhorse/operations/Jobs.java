@@ -140,6 +140,17 @@ public interface Jobs {
 	}
 
 	/**
+	 * Tell whether a job holds the idempotency key of an owner, such as a signed-in user.
+	 * @param jobId the job
+	 * @param key the raw key, whatever its scope
+	 * @param owner the owner of the key
+	 * @return whether the job has that key and nobody has taken it over
+	 */
+	default boolean holdsKey(UUID jobId, String key, String owner) {
+		throw notImplemented("holdsKey");
+	}
+
+	/**
 	 * Find who holds a key, whichever way it was used.
 	 * @param place the scope of the key, or the job type of a dedupe key
 	 * @param key the raw key, which is hashed and not kept

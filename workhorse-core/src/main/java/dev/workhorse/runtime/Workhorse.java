@@ -311,6 +311,8 @@ public final class Workhorse {
 			throw new IllegalStateException("Jobs run on the caller's thread only if the Workhorse is built with "
 					+ "manual() and has been started");
 		}
+		// a job must not find an event that a worker would have removed by now
+		this.maintenance.removeOldEvents();
 		return current.run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
 	}
 

@@ -181,13 +181,18 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Set how to find the call in which a client sent an idempotency key.
+	 * Set how to find the call in which a client sent an idempotency key. If you add
+	 * several functions, the first that knows a key decides.
 	 * @param keyOrigins called on the enqueuing thread; returns {@code null} for a key
 	 * that no client sent
 	 * @return this builder
 	 */
 	public WorkhorseBuilder keyOrigins(Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins) {
-		this.keyOrigins = keyOrigins;
+		Function<EnqueueKey, @Nullable KeyOrigin> earlier = this.keyOrigins;
+		this.keyOrigins = (key) -> {
+			KeyOrigin origin = earlier.apply(key);
+			return (origin != null) ? origin : keyOrigins.apply(key);
+		};
 		return this;
 	}
 

@@ -32,6 +32,16 @@ public @interface AutoConfigureWorkhorse {
 	boolean workers() default false;
 
 	/**
+	 * Whether the test fails where {@link JobTester} cannot run a job as a worker would.
+	 * Handlers then run on a thread of their own, without the test's user, request or
+	 * other thread-local state. Set {@code workhorse.test.strict=true} to turn this on
+	 * for all tests.
+	 * @return whether to be strict; by default, differences are logged as warnings
+	 */
+	@PropertyMapping(value = OwnSchema.STRICT, skip = PropertyMapping.Skip.ON_DEFAULT_VALUE)
+	boolean strict() default false;
+
+	/**
 	 * Whether slices replace the application's database by an embedded one, as
 	 * {@code spring.test.database.replace} says it.
 	 * @return by default {@code none}, as jobs need PostgreSQL

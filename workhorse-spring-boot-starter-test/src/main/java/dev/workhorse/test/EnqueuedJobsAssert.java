@@ -77,12 +77,12 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 
 	/**
 	 * One holds this key.
-	 * @param key the idempotency, debounce or throttle key in any scope, or the dedupe
-	 * key
+	 * @param key the idempotency, debounce or throttle key of any scope and owner, or the
+	 * dedupe key
 	 * @return assertions about the jobs with that key
 	 */
 	public EnqueuedJobsAssert withKey(String key) {
-		return with("key", "'%s'".formatted(key), (job) -> this.all.jobs().holdsKey(job.id(), key));
+		return with("key", "'%s'".formatted(key), (job) -> this.all.holdsKey(job.id(), key));
 	}
 
 	/**

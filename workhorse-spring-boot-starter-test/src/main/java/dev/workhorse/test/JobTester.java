@@ -4,29 +4,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntSupplier;
+import java.util.function.Function;
 
-import dev.workhorse.EnqueueOptions;
 import dev.workhorse.PayloadType;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.JobDetails;
-import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.runtime.JobRun;
 import dev.workhorse.runtime.Workhorse;
 import org.assertj.core.api.AssertProvider;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs the jobs of an application under test on the thread of the test, and moves the
- * clock of the job store. Nothing runs by itself, and the clock stands still until
+ * Runs the jobs of an application under test while the test waits, and moves the clock of
+ * the job store. Nothing runs by itself, and the clock stands still until
  * {@link #advance(Duration)}. If a handler fails, the test gets a
  * {@link JobFailedException}.
  * <p>
@@ -34,13 +27,10 @@ import org.slf4j.LoggerFactory;
  * writes of their handlers alike.
  * <p>
  * {@code assertThat(jobs)} asserts what was enqueued.
+ *
+ * @see AutoConfigureWorkhorse#strict()
  */
 public final class JobTester implements AssertProvider<JobsAssert> {
-
-	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
-
-	/** More than that in one call is taken for jobs that enqueue each other for ever. */
-	private static final int MOST_RUNS = 5_000;
 
 	private static final int MOST_NAMES = 100;
 
@@ -52,22 +42,18 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 
 	private final TestJobStore store;
 
-	private final TestTransaction transaction;
+	private final ManualRuns runs;
 
-	private final PayloadCodec codec;
+	private final Function<JobTester, JobsAssert> assertions;
 
 	private final boolean ignoresFailures;
 
-	JobTester(Workhorse workhorse, TestJobStore store, TestTransaction transaction, PayloadCodec codec) {
-		this(workhorse, store, transaction, codec, false);
-	}
-
-	private JobTester(Workhorse workhorse, TestJobStore store, TestTransaction transaction, PayloadCodec codec,
+	JobTester(Workhorse workhorse, TestJobStore store, ManualRuns runs, Function<JobTester, JobsAssert> assertions,
 			boolean ignoresFailures) {
 		this.workhorse = workhorse;
 		this.store = store;
-		this.transaction = transaction;
-		this.codec = codec;
+		this.runs = runs;
+		this.assertions = assertions;
 		this.ignoresFailures = ignoresFailures;
 	}
 
@@ -76,7 +62,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @return a tester whose methods throw no {@link JobFailedException}
 	 */
 	public JobTester ignoringFailures() {
-		return new JobTester(this.workhorse, this.store, this.transaction, this.codec, true);
+		return new JobTester(this.workhorse, this.store, this.runs, this.assertions, true);
 	}
 
 	/**
@@ -85,47 +71,13 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws JobFailedException if a handler fails; the jobs behind it have not run
 	 */
 	public int runDue() {
-		return onThisThread(() -> {
-			int runs = runDue(0);
-			Set<String> handled = this.workhorse.workerStatus().types();
-			this.workhorse.jobs()
-				.unhandledTypes()
-				.stream()
-				.filter((due) -> !handled.contains(due.type()))
-				.forEach((due) -> logger.warn("Job '{}' is due, but this test has no @JobHandler for it, only for {}",
-						due.type(), handled));
-			return runs;
-		});
-	}
-
-	private int onThisThread(IntSupplier work) {
-		if (this.store.hasWorkers()) {
-			throw new IllegalStateException(
-					"Worker threads run the jobs of this test; wait for them with awaitDone(), or "
-							+ "leave out @AutoConfigureWorkhorse(workers = true)");
-		}
-		return this.transaction.run(work);
-	}
-
-	private int runDue(int before) {
-		int runs = before;
-		Optional<JobRun> next = this.workhorse.runNext();
-		while (next.isPresent()) {
-			check(next.get());
-			runs++;
-			if (runs >= MOST_RUNS) {
-				throw new IllegalStateException("Jobs are still due after %,d of them have run; the last one was %s"
-					.formatted(runs, details(next.get().jobId()).type()));
-			}
-			next = this.workhorse.runNext();
-		}
-		return runs;
+		return advance(Duration.ZERO);
 	}
 
 	private void check(JobRun run) {
 		Throwable error = run.error();
 		if (error != null && !(error instanceof RetryLaterException) && !this.ignoresFailures) {
-			throw new JobFailedException(details(run.jobId()), error);
+			throw new JobFailedException(this.runs.details(run.jobId()), error);
 		}
 	}
 
@@ -138,30 +90,22 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws JobFailedException if a handler fails; the clock then stands at that time
 	 */
 	public int advance(Duration duration) {
-		return onThisThread(() -> {
+		return this.runs.asWorker(() -> {
 			Instant end = this.store.now().plus(duration).truncatedTo(ChronoUnit.MICROS);
-			int runs = runDue(0);
-			while (this.store.now().isBefore(end)) {
-				this.store.moveClock(end);
-				runs = runDue(runs);
-			}
-			return runs;
+			return this.runs.runUntil(end, this::check);
 		});
 	}
 
 	/**
-	 * Run a job now, whenever it is due, and no other.
+	 * Run a job now, even if it is not due or not the next of its ordered key.
 	 * @param jobId the job
 	 * @throws JobFailedException if its handler fails
 	 * @throws IllegalStateException if it has finished, waits for another job or an
 	 * event, or has no handler in this test
 	 */
 	public void run(UUID jobId) {
-		onThisThread(() -> {
-			check(this.workhorse.run(jobId).or(() -> {
-				this.workhorse.jobs().runNow(jobId, new Audit("test", "run"));
-				return this.workhorse.run(jobId);
-			}).orElseThrow(() -> cannotRun(jobId)));
+		this.runs.asWorker(() -> {
+			check(this.runs.run(jobId));
 			return 1;
 		});
 	}
@@ -175,7 +119,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws JobFailedException if its handler fails
 	 */
 	public int runNext(String name) {
-		return onThisThread(() -> {
+		return this.runs.asWorker(() -> {
 			if (!this.workhorse.recurringJobs().runNow(name, new Audit("test", "run"))) {
 				List<String> names = this.workhorse.recurringJobs()
 					.list(null, MOST_NAMES)
@@ -185,22 +129,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 					.toList();
 				throw new IllegalArgumentException("There is no recurring job '%s', only %s".formatted(name, names));
 			}
-			return runDue(0);
+			return this.runs.runUntil(now(), this::check);
 		});
-	}
-
-	private IllegalStateException cannotRun(UUID jobId) {
-		JobDetails job = details(jobId);
-		boolean handled = this.workhorse.workerStatus().types().contains(job.type());
-		return new IllegalStateException((handled) ? "Job %s cannot run: it is %s".formatted(jobId, job.state().label())
-				: "No @JobHandler for '%s' in this test; slices need an @Import of the bean that has it"
-					.formatted(job.type()));
-	}
-
-	private JobDetails details(UUID jobId) {
-		return this.workhorse.jobs()
-			.find(jobId)
-			.orElseThrow(() -> new IllegalArgumentException("There is no job " + jobId));
 	}
 
 	/**
@@ -221,14 +151,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws JobFailedException if the handler fails
 	 */
 	public void run(String type, @Nullable Object payload) {
-		onThisThread(() -> {
-			UUID job = this.workhorse.queue().enqueue(type, payload, EnqueueOptions.withoutKey());
-			try {
-				run(job);
-			}
-			finally {
-				this.store.forget(job);
-			}
+		this.runs.asWorker(() -> {
+			this.runs.callHandler(type, payload, this::check);
 			return 1;
 		});
 	}
@@ -280,7 +204,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 */
 	@Override
 	public JobsAssert assertThat() {
-		return new JobsAssert(this, this.workhorse.jobs(), this.codec);
+		return this.assertions.apply(this);
 	}
 
 	/**

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -46,10 +47,20 @@ public final class JobTesterAutoConfiguration {
 	}
 
 	@Bean
+	KeyOwners workhorseKeyOwners() {
+		return new KeyOwners();
+	}
+
+	@Bean
 	JobTester jobTester(Workhorse workhorse, TestJobStore store, SharedConnections connections,
-			ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<PayloadCodec> codec) {
-		return new JobTester(workhorse, store, new TestTransaction(connections, managers),
-				codec.getIfAvailable(Jackson2PayloadCodec::new));
+			ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<PayloadCodec> codecs, KeyOwners owners,
+			Environment environment) {
+		Differences differences = new Differences(environment.getProperty(OwnSchema.STRICT, Boolean.class, false));
+		ManualRuns runs = new ManualRuns(workhorse, store, new TestTransaction(connections, managers, differences),
+				new QueueChecks(workhorse, store, environment), differences);
+		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);
+		return new JobTester(workhorse, store, runs,
+				(tester) -> new JobsAssert(tester, workhorse.jobs(), codec, owners), false);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.workhorse.test;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 import dev.workhorse.PayloadType;
@@ -20,10 +21,13 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 
 	private final PayloadCodec codec;
 
-	JobsAssert(JobTester tester, Jobs jobs, PayloadCodec codec) {
+	private final KeyOwners owners;
+
+	JobsAssert(JobTester tester, Jobs jobs, PayloadCodec codec, KeyOwners owners) {
 		super(tester, JobsAssert.class);
 		this.jobs = jobs;
 		this.codec = codec;
+		this.owners = owners;
 	}
 
 	/**
@@ -106,8 +110,9 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 		return this;
 	}
 
-	Jobs jobs() {
-		return this.jobs;
+	boolean holdsKey(UUID jobId, String key) {
+		return this.jobs.holdsKey(jobId, key)
+				|| this.owners.of(key).stream().anyMatch((owner) -> this.jobs.holdsKey(jobId, key, owner));
 	}
 
 	PayloadCodec codec() {

@@ -24,6 +24,9 @@ record OwnSchema() implements ContextCustomizer {
 	/** The property that asks for worker threads. */
 	static final String WORKERS = "workhorse.test.workers";
 
+	/** The property that fails tests where they differ from a worker. */
+	static final String STRICT = "workhorse.test.strict";
+
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
 		String name = PREFIX + UUID.randomUUID().toString().replace("-", "");

@@ -8,108 +8,134 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
+import dev.workhorse.test.Savepoints.Transaction;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
-import org.postgresql.jdbc.AutoSave;
 
 /**
- * A connection whose transactions are savepoints in the transaction of another one. With
- * auto-commit, a statement that fails leaves that transaction usable.
+ * A connection whose transactions are {@link Savepoints}. With auto-commit, each
+ * statement is one.
  */
 final class SavepointConnection implements InvocationHandler {
 
-	private final Connection target;
+	private final Savepoints savepoints;
 
-	private final PGConnection driver;
+	private @Nullable Transaction transaction;
 
-	private final AutoSave before;
+	private boolean autoCommit = true;
 
-	/** Where the transaction has begun, {@code null} with auto-commit. */
-	private @Nullable Savepoint begin;
+	private boolean readOnly;
 
 	private boolean closed;
 
-	private SavepointConnection(Connection target) throws SQLException {
-		this.target = target;
-		this.driver = target.unwrap(PGConnection.class);
-		this.before = this.driver.getAutosave();
-		this.driver.setAutosave(AutoSave.ALWAYS);
+	private SavepointConnection(Savepoints savepoints) {
+		this.savepoints = savepoints;
 	}
 
-	static Connection on(Connection target) throws SQLException {
-		return (Connection) Proxy.newProxyInstance(SavepointConnection.class.getClassLoader(),
-				new Class<?>[] { Connection.class }, new SavepointConnection(target));
+	static Connection on(Savepoints savepoints) {
+		return proxy(Connection.class, new SavepointConnection(savepoints));
+	}
+
+	private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+		return type
+			.cast(Proxy.newProxyInstance(SavepointConnection.class.getClassLoader(), new Class<?>[] { type }, handler));
 	}
 
 	@Override
 	public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
 		Object[] arguments = (given != null) ? given : new Object[0];
-		return switch (method.getName() + "/" + arguments.length) {
-			case "getAutoCommit/0" -> this.begin == null;
+		switch (method.getName() + "/" + arguments.length) {
 			case "setAutoCommit/1" -> setAutoCommit((Boolean) arguments[0]);
-			case "commit/0" -> commit();
-			case "rollback/0" -> rollback();
-			case "close/0" -> close();
-			case "isClosed/0" -> this.closed;
-			case "isReadOnly/0" -> false;
-			case "getTransactionIsolation/0" -> Connection.TRANSACTION_READ_COMMITTED;
-			// too late, as the transaction of the test has begun
-			case "setReadOnly/1", "setTransactionIsolation/1" -> null;
-			case "equals/1" -> proxy == arguments[0];
-			case "hashCode/0" -> System.identityHashCode(proxy);
-			default -> delegate(method, given);
+			case "setReadOnly/1" -> this.readOnly = (Boolean) arguments[0];
+			case "commit/0" -> end().commit();
+			case "rollback/0" -> end().rollback();
+			case "rollback/1" -> transaction().rollback((Savepoint) arguments[0]);
+			case "releaseSavepoint/1" -> transaction().release((Savepoint) arguments[0]);
+			case "close/0" -> {
+				this.closed = true;
+				end().rollback();
+			}
+			case "setTransactionIsolation/1" -> {
+				// too late, as the transaction of the test has begun
+			}
+			default -> {
+				return answer(proxy, method, arguments);
+			}
+		}
+		return null;
+	}
+
+	private @Nullable Object answer(Object proxy, Method method, Object[] arguments) throws Throwable {
+		Connection target = this.savepoints.connection();
+		return switch (method.getName()) {
+			case "getAutoCommit" -> this.autoCommit;
+			case "isClosed" -> this.closed;
+			case "isReadOnly" -> this.readOnly;
+			case "getTransactionIsolation" -> Connection.TRANSACTION_READ_COMMITTED;
+			case "equals" -> proxy == arguments[0];
+			case "hashCode" -> System.identityHashCode(proxy);
+			case "setSavepoint" -> transaction().track((Savepoint) execute(target, method, arguments));
+			// the caller may write through the driver's own API, such as COPY
+			case "unwrap" -> (this.autoCommit) ? call(target, method, arguments) : execute(target, method, arguments);
+			case "createStatement", "prepareStatement", "prepareCall" ->
+				statement(proxy, method.getReturnType(), call(target, method, arguments));
+			default -> call(target, method, arguments);
 		};
 	}
 
-	private @Nullable Object delegate(Method method, Object @Nullable [] arguments) throws Throwable {
+	private Object statement(Object connection, Class<?> type, Object target) {
+		return proxy(type, (proxy, method, arguments) -> switch (method.getName()) {
+			case "getConnection" -> connection;
+			case "equals" -> proxy == arguments[0];
+			default -> (method.getName().startsWith("execute")) ? execute(target, method, arguments)
+					: call(target, method, arguments);
+		});
+	}
+
+	private Object execute(Object target, Method method, Object[] arguments) throws Throwable {
+		transaction().enter();
+		if (!this.autoCommit) {
+			return call(target, method, arguments);
+		}
+		Transaction single = end();
 		try {
-			return method.invoke(this.target, arguments);
+			Object result = call(target, method, arguments);
+			single.commit();
+			return result;
+		}
+		catch (Throwable ex) {
+			single.rollback();
+			throw ex;
+		}
+	}
+
+	private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
+		try {
+			return method.invoke(target, arguments);
 		}
 		catch (InvocationTargetException ex) {
 			throw ex.getTargetException();
 		}
 	}
 
-	private @Nullable Object setAutoCommit(boolean autoCommit) throws SQLException {
-		if (autoCommit && this.begin != null) {
-			this.target.releaseSavepoint(this.begin);
-			this.begin = null;
-			this.driver.setAutosave(AutoSave.ALWAYS);
+	private void setAutoCommit(boolean autoCommit) throws SQLException {
+		if (autoCommit != this.autoCommit) {
+			end().commit();
+			this.autoCommit = autoCommit;
 		}
-		else if (!autoCommit && this.begin == null) {
-			this.driver.setAutosave(AutoSave.NEVER);
-			this.begin = this.target.setSavepoint();
-		}
-		return null;
 	}
 
-	private @Nullable Object commit() throws SQLException {
-		try {
-			this.target.releaseSavepoint(this.begin);
+	private Transaction transaction() {
+		if (this.transaction == null) {
+			// the driver, too, ignores read-only with auto-commit
+			this.transaction = this.savepoints.begin(this.readOnly && !this.autoCommit);
 		}
-		catch (SQLException ex) {
-			// a statement has failed, so there is nothing to commit
-			this.target.rollback(this.begin);
-			throw ex;
-		}
-		this.begin = this.target.setSavepoint();
-		return null;
+		return this.transaction;
 	}
 
-	private @Nullable Object rollback() throws SQLException {
-		this.target.rollback(this.begin);
-		return null;
-	}
-
-	private @Nullable Object close() throws SQLException {
-		if (!this.closed) {
-			this.closed = true;
-			if (this.begin != null) {
-				this.target.rollback(this.begin);
-			}
-			this.driver.setAutosave(this.before);
-		}
-		return null;
+	private Transaction end() {
+		Transaction ending = transaction();
+		this.transaction = null;
+		return ending;
 	}
 
 }

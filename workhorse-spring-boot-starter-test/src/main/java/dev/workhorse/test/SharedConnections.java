@@ -2,13 +2,17 @@ package dev.workhorse.test;
 
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.postgresql.PGConnection;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -17,12 +21,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Lets the {@code DataSource}s of the application hand out views of the connection that a
- * test's transaction has, while jobs run on the thread of the test.
+ * test's transaction has, while the test runs jobs.
  */
 final class SharedConnections implements BeanPostProcessor {
 
 	/** What this thread shares, by the beans behind the proxies. */
-	private static final ThreadLocal<Map<Object, Connection>> SHARED = ThreadLocal.withInitial(Map::of);
+	private static final ThreadLocal<Map<Object, Savepoints>> SHARED = ThreadLocal.withInitial(Map::of);
 
 	private final Map<DataSource, Object> targets = new ConcurrentHashMap<>();
 
@@ -35,7 +39,7 @@ final class SharedConnections implements BeanPostProcessor {
 		// the application may ask for its own class
 		factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (invocation) -> {
-			Connection shared = SHARED.get().get(bean);
+			Savepoints shared = SHARED.get().get(bean);
 			return (shared != null && invocation.getMethod().getName().equals("getConnection"))
 					? SavepointConnection.on(shared) : invocation.proceed();
 		});
@@ -45,21 +49,45 @@ final class SharedConnections implements BeanPostProcessor {
 	}
 
 	/**
-	 * Share the connections of the current transaction with whoever asks for one on this
-	 * thread.
+	 * Share the connections of the current transaction with some work.
+	 * @param differences told what the shared connections could not imitate
+	 * @return the work, to be run on any thread
 	 */
-	void share() {
-		Map<Object, Connection> shared = new HashMap<>();
+	IntSupplier share(IntSupplier work, Consumer<String> differences) {
+		Map<Object, Savepoints> shared = new HashMap<>();
 		this.targets.forEach((proxy, target) -> {
-			if (TransactionSynchronizationManager.getResource(proxy) instanceof ConnectionHolder holder) {
-				shared.put(target, holder.getConnection());
+			if (TransactionSynchronizationManager.getResource(proxy) instanceof ConnectionHolder holder
+					&& isPostgres(holder.getConnection())) {
+				shared.put(target, savepoints(holder.getConnection(), differences));
 			}
 		});
-		SHARED.set(shared);
+		return () -> {
+			SHARED.set(shared);
+			try {
+				return work.getAsInt();
+			}
+			finally {
+				SHARED.remove();
+			}
+		};
 	}
 
-	void end() {
-		SHARED.remove();
+	private static boolean isPostgres(Connection connection) {
+		try {
+			return connection.isWrapperFor(PGConnection.class);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("A connection of this test is not usable", ex);
+		}
+	}
+
+	private static Savepoints savepoints(Connection connection, Consumer<String> differences) {
+		try {
+			return new Savepoints(connection, differences);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("Jobs cannot run in the transaction of this test", ex);
+		}
 	}
 
 }

@@ -1,11 +1,15 @@
 package dev.workhorse.test;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 import javax.sql.DataSource;
@@ -17,7 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -30,12 +36,13 @@ final class TestJobStore implements DisposableBean {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-	private static final String STOP_CLOCK = """
-			create table ${schema}.test_clock (now timestamptz not null);
-			insert into ${schema}.test_clock values (clock_timestamp());
-			create or replace function ${schema}.clock() returns timestamptz
-			language sql volatile
-			as 'select now from ${schema}.test_clock';
+	private static final String COUNT_STARTS = """
+			select count(*)
+			from ${schema}.test_start as start
+			join ${schema}.job on job.queue = start.queue
+			where job.id = ?
+			  and (not ? or start.key = job.concurrency_key)
+			  and start.at > (select ${schema}.clock()) - ? * interval '1 millisecond'
 			""";
 
 	/** Left behind by tests that were killed; the comment is the time they began. */
@@ -93,12 +100,21 @@ final class TestJobStore implements DisposableBean {
 		// Plain SQL, because Liquibase takes about five times as long.
 		this.jdbc.execute(SchemaSql.create(schema));
 		if (!workers) {
-			this.jdbc.execute(in(STOP_CLOCK));
+			this.jdbc.execute(in(read("manual-runs.sql")));
 		}
 		List<String> tables = this.jdbc.queryForList(FIND_TABLES, String.class, schema);
 		this.empty = String.join(";", tables.stream().map((table) -> "delete from " + schema + "." + table).toList())
 				+ ";delete from " + schema + ".recurring_job where declared_by is null" + ";update " + schema
 				+ ".recurring_job set last_at = null, last_job_id = null, skipped = 0, unsuccessful_since = null";
+	}
+
+	private static String read(String file) {
+		try {
+			return new ClassPathResource(file, TestJobStore.class).getContentAsString(StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private String in(String sql) {
@@ -155,11 +171,32 @@ final class TestJobStore implements DisposableBean {
 		return Boolean.TRUE.equals(this.jdbc.queryForObject(in(IS_BUSY), Boolean.class));
 	}
 
+	Optional<String> queueOf(UUID jobId) {
+		return Optional.ofNullable(DataAccessUtils.singleResult(
+				this.jdbc.queryForList(in("select queue from ${schema}.job where id = ?"), String.class, jobId)));
+	}
+
+	/**
+	 * Count the recent starts in the queue of a job, or those with its concurrency key.
+	 */
+	int countStarts(UUID jobId, boolean perKey, Duration period) {
+		return Objects.requireNonNull(
+				this.jdbc.queryForObject(in(COUNT_STARTS), Integer.class, jobId, perKey, period.toMillis()));
+	}
+
+	/**
+	 * Let a job see the events that were emitted since the clock last moved.
+	 */
+	void admitEarlierEvents(UUID jobId) {
+		this.jdbc.update(in("update ${schema}.job set test_stamp = null where id = ?"), jobId);
+	}
+
 	/**
 	 * Remove every trace of a job.
 	 */
 	void forget(UUID jobId) {
-		for (String table : List.of("job_run", "job_outcome", "job_event", "checkpoint", "job_wait", "job_progress")) {
+		for (String table : List.of("job_run", "job_outcome", "job_event", "checkpoint", "job_wait", "job_progress",
+				"test_start")) {
 			this.jdbc.update("delete from %s.%s where job_id = ?".formatted(this.schema, table), jobId);
 		}
 		this.jdbc.update(in("delete from ${schema}.job where id = ?"), jobId);

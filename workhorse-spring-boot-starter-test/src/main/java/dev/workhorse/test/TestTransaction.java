@@ -1,6 +1,8 @@
 package dev.workhorse.test;
 
+import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntSupplier;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,7 +29,11 @@ final class TestTransaction {
 
 	private final ObjectProvider<PlatformTransactionManager> managers;
 
-	TestTransaction(SharedConnections connections, ObjectProvider<PlatformTransactionManager> managers) {
+	private final Differences differences;
+
+	TestTransaction(SharedConnections connections, ObjectProvider<PlatformTransactionManager> managers,
+			Differences differences) {
+		this.differences = differences;
 		this.connections = connections;
 		this.managers = managers;
 	}
@@ -38,7 +44,7 @@ final class TestTransaction {
 
 	int run(IntSupplier work) {
 		if (!isActive()) {
-			return work.getAsInt();
+			return (this.differences.strict()) ? FreshThread.run(work) : work.getAsInt();
 		}
 		PlatformTransactionManager manager = this.managers.getIfUnique();
 		if (manager == null) {
@@ -47,15 +53,17 @@ final class TestTransaction {
 							+ "transaction managers; mark the one of the test with @Primary");
 		}
 		new TransactionTemplate(manager).executeWithoutResult(TransactionStatus::flush);
-		this.connections.share();
+		// reported afterwards, where no handler can catch them
+		Set<String> noted = new LinkedHashSet<>();
+		IntSupplier sharing = this.connections.share(work, noted::add);
 		try {
-			return suspended(manager, work);
+			return (this.differences.strict()) ? FreshThread.run(sharing) : suspended(manager, sharing);
 		}
 		finally {
-			this.connections.end();
 			if (JPA) {
 				PersistenceContexts.clear();
 			}
+			noted.forEach(this.differences::report);
 		}
 	}
 

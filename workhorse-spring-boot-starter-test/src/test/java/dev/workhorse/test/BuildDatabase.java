@@ -24,6 +24,11 @@ public final class BuildDatabase implements EnvironmentPostProcessor {
 					  reminders integer not null default 0
 					);
 					create table note (text text not null);
+					create table trail (
+					  id serial primary key,
+					  text text not null,
+					  parent integer references trail deferrable initially deferred
+					);
 					create table bill (id bigint primary key, customer text not null, paid boolean not null)
 					"""));
 

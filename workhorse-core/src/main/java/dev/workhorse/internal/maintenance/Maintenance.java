@@ -118,7 +118,7 @@ public final class Maintenance extends Loop {
 			jobs += repeat(REMOVE_FINISHED_JOBS, olderThan(state.getValue()).addValue("state", state.getKey()));
 		}
 		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
-		repeat(REMOVE_DISPATCHED_EVENTS, olderThan(this.settings.events()));
+		removeOldEvents();
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
@@ -131,6 +131,13 @@ public final class Maintenance extends Loop {
 			this.listeners.tell((listener) -> listener.onMaintenance(removed.keys(), removed.jobs()));
 		}
 		return removed;
+	}
+
+	/**
+	 * Remove the events whose retention is over.
+	 */
+	public void removeOldEvents() {
+		repeat(REMOVE_DISPATCHED_EVENTS, olderThan(this.settings.events()));
 	}
 
 	private static MapSqlParameterSource olderThan(Duration retention) {

@@ -123,6 +123,14 @@ final class KeyControl {
 				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyControl::liveKey);
 	}
 
+	boolean isHeldBy(UUID jobId, EnqueueKey key) {
+		Object[] hashes = { this.hasher.digest(KeySpace.ENQUEUE, key).bytes() };
+		return this.transaction
+			.query(FIND_KEYS, new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes)), KeyControl::liveKey)
+			.stream()
+			.anyMatch((held) -> held.jobId().equals(jobId));
+	}
+
 	/**
 	 * Free the key of a job, or a key whose job is not known.
 	 */

@@ -119,6 +119,14 @@ public final class PostgresJobs extends JobQueries {
 		return find(jobId).filter((job) -> holdsKey(job, key)).isPresent();
 	}
 
+	@Override
+	public boolean holdsKey(UUID jobId, String key, String owner) {
+		return find(jobId).map(JobDetails::key)
+			.map(LiveKey::scope)
+			.filter((scope) -> this.keys.isHeldBy(jobId, new EnqueueKey(scope, key, owner)))
+			.isPresent();
+	}
+
 	private boolean holdsKey(JobDetails job, String key) {
 		LiveKey held = job.key();
 		String scope = (held != null) ? held.scope() : null;

@@ -178,8 +178,9 @@ public final class WorkerPool {
 	}
 
 	/**
-	 * Run a job that is due on this thread, and record its result. The limits of queues
-	 * do not apply, and recurring jobs run only when somebody wants them to.
+	 * Run a job that is due on this thread, and record its result. Queues keep their
+	 * order, but their rates do not apply, and recurring jobs run only when somebody
+	 * wants them to.
 	 * @param jobId the job, {@code null} for the next one of any queue
 	 * @return its attempt, or nothing if there is none to run
 	 */
@@ -188,7 +189,7 @@ public final class WorkerPool {
 		finish(this.eventDispatcher);
 		finish(this.promoter);
 		this.recurringDispatcher.runAsked();
-		return this.claims.claimNext(this.handlers.keySet(), jobId).map((job) -> {
+		return this.claims.claimNext(this.handlers.keySet(), this.settings.queues(), jobId).map((job) -> {
 			Attempt attempt = this.runner.accept(job.queue(), List.of(job)).get(0);
 			this.runner.run(attempt);
 			finish(this.recorder);

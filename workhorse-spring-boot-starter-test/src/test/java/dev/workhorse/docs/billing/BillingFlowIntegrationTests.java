@@ -2,6 +2,7 @@ package dev.workhorse.docs.billing;
 
 import java.time.Duration;
 
+import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import static org.mockito.Mockito.times;
 
 // tag::flow[]
 @SpringBootTest
+@AutoConfigureWorkhorse(strict = true)
 @Transactional
 class BillingFlowIntegrationTests {
 

@@ -9,7 +9,6 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
-// tag::unit[]
 class BillingTests {
 
 	private final Bills bills = mock();
@@ -28,4 +27,3 @@ class BillingTests {
 	}
 
 }
-// end::unit[]

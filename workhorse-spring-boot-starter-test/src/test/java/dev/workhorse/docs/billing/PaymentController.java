@@ -10,7 +10,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-// tag::controller[]
 @RestController
 class PaymentController {
 
@@ -29,4 +28,3 @@ class PaymentController {
 	}
 
 }
-// end::controller[]

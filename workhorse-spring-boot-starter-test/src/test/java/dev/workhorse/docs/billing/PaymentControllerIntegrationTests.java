@@ -35,6 +35,7 @@ class PaymentControllerIntegrationTests {
 	private MvcTestResult click() {
 		return this.mvc.post()
 			.uri("/payments")
+			.principal(() -> "ada")
 			.header("Idempotency-Key", "click-1")
 			.contentType(MediaType.APPLICATION_JSON)
 			.content("{\"billId\": 1}")

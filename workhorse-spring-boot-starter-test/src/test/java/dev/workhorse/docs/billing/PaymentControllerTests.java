@@ -17,7 +17,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 
-// tag::web[]
 @WebMvcTest(PaymentController.class)
 class PaymentControllerTests {
 
@@ -36,4 +35,3 @@ class PaymentControllerTests {
 	}
 
 }
-// end::web[]

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,6 +31,8 @@ public final class PostgresClaims {
 			"claim-within-limits.sql");
 
 	private static final SqlStatement FIND_NEXT_JOB = SqlStatement.load(PostgresClaims.class, "find-next-job.sql");
+
+	private static final SqlStatement HOLD_KEY = SqlStatement.load(PostgresClaims.class, "hold-key.sql");
 
 	private static final SqlStatement ADOPT_RATES = SqlStatement.load(PostgresClaims.class, "adopt-rates.sql");
 
@@ -69,18 +72,28 @@ public final class PostgresClaims {
 	}
 
 	/**
-	 * Claim the next job of all queues, whatever their limits, or a given one.
+	 * Claim the next job of all queues, whatever their rates, or a given one.
 	 */
-	public Optional<ClaimedJob> claimNext(Collection<String> types, @Nullable UUID jobId) {
-		MapSqlParameterSource values = new MapSqlParameterSource("types", SqlArrays.text(types)).addValue("job_id",
-				jobId, Types.OTHER);
-		return this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
+	public Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
+			@Nullable UUID jobId) {
+		List<String> ordered = queues.entrySet()
+			.stream()
+			.filter((queue) -> queue.getValue().ordered())
+			.map(Map.Entry::getKey)
+			.toList();
+		MapSqlParameterSource values = new MapSqlParameterSource("types", SqlArrays.text(types))
+			.addValue("ordered_queues", SqlArrays.text(ordered))
+			.addValue("job_id", jobId, Types.OTHER);
+		Optional<ClaimedJob> claimed = this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
 			// exactly that one: the first behind the place before its own
 			UUID id = row.getObject("job_id", UUID.class);
 			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
 					new ClaimPlace(row.getInt("rank"), row.getString("run_at"), before));
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
+		claimed.filter((job) -> ordered.contains(job.queue()))
+			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
+		return claimed;
 	}
 
 	/**

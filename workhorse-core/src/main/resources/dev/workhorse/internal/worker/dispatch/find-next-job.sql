@@ -1,10 +1,24 @@
 -- Finds the next ready job of all queues that are not paused, or the given job if it is ready, and its place in its
 -- queue. Locks nothing: the claim that follows does. Reads the whole table, which is small where jobs run one by one.
+-- In an ordered queue only the first job of a key can be next, and only while no job of that key runs.
 select job_run.queue, -job_run.priority as rank, cast(job_run.run_at as text) as run_at, job_run.job_id
 from workhorse.job_run
 where job_run.state = 'ready'
   and job_run.type = any (:types)
   and (cast(:job_id as uuid) is null or job_run.job_id = :job_id)
   and not exists (select from workhorse.queue_control where queue_control.queue = job_run.queue)
+  and (
+    cast(:job_id as uuid) is not null
+    or job_run.queue <> all (:ordered_queues)
+    or job_run.concurrency_key is null
+    or (
+      job_run.ctid = (select row_id from workhorse.first_in_order(job_run.queue, job_run.concurrency_key))
+      and not exists (
+        select
+        from workhorse.job_run as other
+        where other.queue = job_run.queue and other.concurrency_key = job_run.concurrency_key and other.state = 'running'
+      )
+    )
+  )
 order by -job_run.priority, job_run.run_at, job_run.job_id
 limit 1

@@ -1,0 +1,40 @@
+package dev.workhorse.test;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.runtime.WorkhorseBuilder;
+
+import org.springframework.core.Ordered;
+
+/**
+ * Remembers the owners with which a test has used its keys. The job store keeps only a
+ * hash of owner and key.
+ */
+final class KeyOwners implements WorkhorseCustomizer, Ordered {
+
+	private final Map<String, Set<String>> owners = new ConcurrentHashMap<>();
+
+	@Override
+	public int getOrder() {
+		// later lookups are asked only about keys that earlier ones do not know
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void customize(WorkhorseBuilder builder) {
+		builder.keyOrigins((key) -> {
+			if (key.owner() != null) {
+				this.owners.computeIfAbsent(key.value(), (value) -> ConcurrentHashMap.newKeySet()).add(key.owner());
+			}
+			return null;
+		});
+	}
+
+	Set<String> of(String key) {
+		return this.owners.getOrDefault(key, Set.of());
+	}
+
+}

@@ -1,0 +1,150 @@
+package dev.workhorse.test;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.runtime.JobRun;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs jobs for a {@link JobTester}, and reports where a worker would have done
+ * otherwise.
+ */
+final class ManualRuns {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
+
+	/** More runs in one call suggest jobs that enqueue each other forever. */
+	private static final int MAX_RUNS = 5_000;
+
+	private final Workhorse workhorse;
+
+	private final TestJobStore store;
+
+	private final TestTransaction transaction;
+
+	private final QueueChecks queues;
+
+	private final Differences differences;
+
+	ManualRuns(Workhorse workhorse, TestJobStore store, TestTransaction transaction, QueueChecks queues,
+			Differences differences) {
+		this.workhorse = workhorse;
+		this.store = store;
+		this.transaction = transaction;
+		this.queues = queues;
+		this.differences = differences;
+	}
+
+	/**
+	 * Provide the thread and the connections on which the other methods run jobs.
+	 */
+	int asWorker(IntSupplier work) {
+		if (this.store.hasWorkers()) {
+			throw new IllegalStateException(
+					"Worker threads run the jobs of this test; wait for them with awaitDone(), or "
+							+ "leave out @AutoConfigureWorkhorse(workers = true)");
+		}
+		return this.transaction.run(work);
+	}
+
+	/**
+	 * Run jobs and move the clock until none is due by the given time.
+	 */
+	int runUntil(Instant end, Consumer<JobRun> check) {
+		Set<String> reported = new HashSet<>();
+		int runs = 0;
+		while (true) {
+			JobRun run = this.workhorse.runNext().orElse(null);
+			if (run != null) {
+				this.queues.findDifference(run.jobId()).filter(reported::add).ifPresent(this.differences::report);
+				check.accept(run);
+				runs++;
+				if (runs >= MAX_RUNS) {
+					throw new IllegalStateException("Jobs are still due after %,d of them have run; the last one was %s"
+						.formatted(runs, details(run.jobId()).type()));
+				}
+			}
+			else if (this.store.now().isBefore(end)) {
+				this.store.moveClock(end);
+			}
+			else {
+				warnOfUnhandledJobs();
+				return runs;
+			}
+		}
+	}
+
+	private void warnOfUnhandledJobs() {
+		Set<String> handled = this.workhorse.workerStatus().types();
+		this.workhorse.jobs()
+			.unhandledTypes()
+			.stream()
+			.filter((due) -> !handled.contains(due.type()))
+			.forEach((due) -> logger.warn("Job '{}' is due, but this test has no @JobHandler for it, only for {}",
+					due.type(), handled));
+	}
+
+	JobRun run(UUID jobId) {
+		JobRun run = runNow(jobId);
+		this.queues.findDifference(jobId).ifPresent(this.differences::report);
+		return run;
+	}
+
+	/**
+	 * Call a handler once, and leave no job behind.
+	 */
+	void callHandler(String type, @Nullable Object payload, Consumer<JobRun> check) {
+		UUID jobId = this.workhorse.queue().enqueue(type, payload, EnqueueOptions.withoutKey());
+		try {
+			if (!this.differences.strict()) {
+				// emitting first is the only way to give such a call its events
+				this.store.admitEarlierEvents(jobId);
+			}
+			JobRun run = runNow(jobId);
+			check.accept(run);
+			boolean failed = run.error() != null && !(run.error() instanceof RetryLaterException);
+			if (!failed && details(jobId).finishedAt() == null) {
+				this.differences.report(
+						"The handler of '%s' stopped to sleep, wait or retry later, and the rest of it did not run; enqueue the job and call advance(duration)"
+							.formatted(type));
+			}
+		}
+		finally {
+			this.store.forget(jobId);
+		}
+	}
+
+	private JobRun runNow(UUID jobId) {
+		return this.workhorse.run(jobId).or(() -> {
+			this.workhorse.jobs().runNow(jobId, new Audit("test", "run"));
+			return this.workhorse.run(jobId);
+		}).orElseThrow(() -> cannotRun(jobId));
+	}
+
+	private IllegalStateException cannotRun(UUID jobId) {
+		JobDetails job = details(jobId);
+		boolean handled = this.workhorse.workerStatus().types().contains(job.type());
+		return new IllegalStateException((handled) ? "Job %s cannot run: it is %s".formatted(jobId, job.state().label())
+				: "No @JobHandler for '%s' in this test; slices need an @Import of the bean that has it"
+					.formatted(job.type()));
+	}
+
+	JobDetails details(UUID jobId) {
+		return this.workhorse.jobs()
+			.find(jobId)
+			.orElseThrow(() -> new IllegalArgumentException("There is no job " + jobId));
+	}
+
+}

@@ -1,0 +1,75 @@
+package dev.workhorse.test;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+
+/**
+ * Tells whether the settings of its queue would have kept a worker from starting a job.
+ */
+final class QueueChecks {
+
+	private final Workhorse workhorse;
+
+	private final TestJobStore store;
+
+	private final Map<String, Rates> rates;
+
+	QueueChecks(Workhorse workhorse, TestJobStore store, Environment environment) {
+		this.workhorse = workhorse;
+		this.store = store;
+		this.rates = Binder.get(environment)
+			.bind("workhorse.worker.queues", Bindable.mapOf(String.class, Rates.class))
+			.orElseGet(Map::of);
+	}
+
+	/**
+	 * Describe why a worker would not have started a job that has just run.
+	 */
+	Optional<String> findDifference(UUID jobId) {
+		return this.store.queueOf(jobId).map((queue) -> findDifference(jobId, queue));
+	}
+
+	private @Nullable String findDifference(UUID jobId, String queue) {
+		Set<String> served = this.workhorse.workerStatus().inFlight().keySet();
+		if (!served.contains(queue)) {
+			return "A job ran in queue '%s', but a worker would only serve %s; correct the name, or set workhorse.worker.queues.%s.concurrency"
+				.formatted(queue, new TreeSet<>(served), queue);
+		}
+		Rates limits = this.rates.get(queue);
+		if (limits != null && (exceeds(jobId, false, limits.rateLimit(), limits.ratePeriod())
+				|| exceeds(jobId, true, limits.rateLimitPerKey(), limits.ratePeriodPerKey()))) {
+			return "A rate limit of queue '%s' would have delayed a job, but JobTester applies no rate limits; raise the limit for this test, or use workers = true"
+				.formatted(queue);
+		}
+		return null;
+	}
+
+	private boolean exceeds(UUID jobId, boolean perKey, @Nullable Integer limit, Duration period) {
+		return limit != null && this.store.countStarts(jobId, perKey, period) > limit;
+	}
+
+	/**
+	 * The rate limits among the properties of a queue.
+	 *
+	 * @param rateLimit the starts in each period
+	 * @param ratePeriod the period
+	 * @param rateLimitPerKey the starts of a concurrency key in each period
+	 * @param ratePeriodPerKey the period for a key
+	 */
+	record Rates(@Nullable Integer rateLimit, @DefaultValue("1s") Duration ratePeriod,
+			@Nullable Integer rateLimitPerKey, @DefaultValue("1s") Duration ratePeriodPerKey) {
+	}
+
+}
