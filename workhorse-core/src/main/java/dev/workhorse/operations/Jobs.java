@@ -340,6 +340,16 @@ public interface Jobs {
 	}
 
 	/**
+	 * Check whether there are more dead letters than {@link #deadLetterGroups} and the
+	 * statistics look at.
+	 * @param filter which ones
+	 * @return whether their counts may be too low
+	 */
+	default boolean areDeadLetterCountsCapped(DeadLetterFilter filter) {
+		return false;
+	}
+
+	/**
 	 * Run a dead letter again under its own id. It continues at the step that failed:
 	 * finished steps, received events and succeeded children stay, and a wait that timed
 	 * out starts again. Attempts count from 1 again, and a deadline that has passed is

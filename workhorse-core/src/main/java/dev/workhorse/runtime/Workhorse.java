@@ -29,13 +29,16 @@ import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
 import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
 import dev.workhorse.internal.operations.UnhandledJobs;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.schema.DatabaseWarnings;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.OwnConnections;
@@ -50,7 +53,10 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.recurring.RecurringJobs;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -62,11 +68,15 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 public final class Workhorse {
 
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
 	private static final Duration MAINTENANCE_PATIENCE = Duration.ofSeconds(5);
 
 	private final JobSchema schema;
 
 	private final SchemaMode schemaMode;
+
+	private final DatabaseWarnings warnings;
 
 	private final boolean workerEnabled;
 
@@ -126,6 +136,7 @@ public final class Workhorse {
 		Listeners listeners = new Listeners(told);
 		this.schema = new JobSchema(new OwnConnections(dataSource), schema);
 		this.schemaMode = configuration.schemaMode;
+		this.warnings = new DatabaseWarnings(new OwnConnections(dataSource), schema);
 		this.workerEnabled = configuration.workerEnabled;
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
@@ -249,8 +260,8 @@ public final class Workhorse {
 
 	/**
 	 * Start to run jobs, if the worker is enabled, and to tell other nodes of new ones.
-	 * Does nothing if it runs already. What its handlers subscribe to is declared in any
-	 * case.
+	 * Does nothing if it runs already. Calls {@link #prepareSchema()} if the schema is
+	 * absent. What its handlers subscribe to is declared in any case.
 	 * @throws dev.workhorse.WorkhorseException if this node hashes keys with another
 	 * secret than the others
 	 * @throws IllegalStateException if two handlers have the same type
@@ -265,14 +276,18 @@ public final class Workhorse {
 
 	private void begin() {
 		// A database that is down delays the start by one timeout, not two.
-		if (this.schemaMode != SchemaMode.NONE || this.schema.validateIfPresent()) {
+		if (this.schema.validateIfPresent()) {
+			if (this.schemaMode != SchemaMode.NONE && this.schema.isAbsent()) {
+				prepareSchema();
+			}
+			this.warnings.log();
 			this.keySecret.check();
 		}
 		this.handlers = this.allHandlers.get();
 		this.subscriptions.declare(this.handlers.values());
 		WorkerPool started = this.newPool.apply(this.handlers);
 		if (this.workerEnabled || this.manual) {
-			started.declare();
+			declareRecurringJobs(started);
 		}
 		this.pool = started;
 		if (this.manual) {
@@ -284,6 +299,19 @@ public final class Workhorse {
 		this.activity.start();
 		if (this.workerEnabled) {
 			started.start();
+		}
+	}
+
+	private void declareRecurringJobs(WorkerPool worker) {
+		try {
+			worker.declare();
+		}
+		catch (DataAccessException ex) {
+			if (this.schemaMode != SchemaMode.NONE || this.manual) {
+				throw ex;
+			}
+			logger.warn("Could not declare the recurring jobs yet; retrying in the background: {}",
+					DatabaseFailure.cause(ex));
 		}
 	}
 
@@ -358,6 +386,20 @@ public final class Workhorse {
 				(current != null && working) ? current.freeSlots() : Map.of(),
 				(current != null) ? current.unreadable() : Map.of(), (current != null) ? current.sincePoll() : null,
 				JobSchema.VERSION);
+	}
+
+	/**
+	 * Find the background loops of this node that have been failing for several seconds,
+	 * such as {@code maintenance} or {@code result-recorder}. They keep retrying.
+	 * @return the last error of each by its name; empty if all of them work
+	 */
+	public Map<String, String> failingLoops() {
+		List<Loop> loops = new ArrayList<>(List.of(this.maintenance, this.activity));
+		WorkerPool current = this.pool;
+		if (current != null) {
+			loops.addAll(current.loops());
+		}
+		return Loop.persistentFailures(loops);
 	}
 
 }

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.ChildFailedException.Child;
 import dev.workhorse.internal.durable.WaitRequest.WaitStep;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
@@ -22,18 +24,28 @@ import org.jspecify.annotations.Nullable;
  * @param child the child, whose end is {@code purged} if it was removed
  * @param live whether it has not ended
  * @param result its result as JSON text
+ * @param resultBytes the size of its result, even if that was not loaded
  * @param awaited whether its parent has waited for it before
  * @param until when that wait is over at the latest, {@code null} for no limit
  * @param late whether it did not end in time
  */
-record AwaitedChild(Child child, boolean live, @Nullable String result, boolean awaited, @Nullable Instant until,
-		boolean late) {
+record AwaitedChild(Child child, boolean live, @Nullable String result, long resultBytes, boolean awaited,
+		@Nullable Instant until, boolean late) {
 
 	static AwaitedChild read(ResultSet row, int index) throws SQLException {
 		Child child = new Child(row.getString("name"), row.getObject("child_id", UUID.class), row.getString("state"),
 				row.getString("error_type"), row.getString("error_message"));
-		return new AwaitedChild(child, row.getBoolean("live"), row.getString("result"), row.getBoolean("awaited"),
-				SqlValues.instantOrNull(row, "until"), row.getBoolean("late"));
+		return new AwaitedChild(child, row.getBoolean("live"), row.getString("result"), row.getLong("result_bytes"),
+				row.getBoolean("awaited"), SqlValues.instantOrNull(row, "until"), row.getBoolean("late"));
+	}
+
+	static void requireResultsFit(List<AwaitedChild> children) {
+		long bytes = children.stream().mapToLong(AwaitedChild::resultBytes).sum();
+		if (bytes > HeapShare.CHILD_RESULTS) {
+			throw new InvalidRequestException("names",
+					"split into waits for at most %,d bytes of results on this heap".formatted(HeapShare.CHILD_RESULTS),
+					"%,d bytes".formatted(bytes));
+		}
 	}
 
 	/**

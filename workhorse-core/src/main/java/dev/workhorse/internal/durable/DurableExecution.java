@@ -19,6 +19,8 @@ import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.accept.Children;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.event.PostgresEvents;
+import dev.workhorse.internal.json.BoundedJson;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.json.MemberOrder;
@@ -41,6 +43,12 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class DurableExecution {
 
 	private static final SqlStatement FIND_STEPS = SqlStatement.load(DurableExecution.class, "find-steps.sql");
+
+	private static final SqlStatement FIND_STEP_VALUE = SqlStatement.load(DurableExecution.class,
+			"find-step-value.sql");
+
+	/** Values up to this size are always loaded: they add little to their step. */
+	private static final int SHORT_VALUE_BYTES = 512;
 
 	private static final SqlStatement STORE_CHECKPOINT = SqlStatement.load(DurableExecution.class,
 			"store-checkpoint.sql");
@@ -94,8 +102,42 @@ public final class DurableExecution {
 	}
 
 	List<Step> findSteps(UUID jobId) {
-		return this.transaction.query(FIND_STEPS, new MapSqlParameterSource("job_id", jobId),
-				(row, index) -> Step.of(row));
+		return this.transaction.query(FIND_STEPS, loading(jobId, HeapShare.STEP_VALUES), (row, index) -> Step.of(row));
+	}
+
+	private static MapSqlParameterSource loading(UUID jobId, int maxBytes) {
+		return new MapSqlParameterSource("job_id", jobId).addValue("max_bytes", maxBytes)
+			.addValue("short_bytes", SHORT_VALUE_BYTES);
+	}
+
+	/**
+	 * The value of a checkpoint or event, from the database if it is not in memory.
+	 */
+	@Nullable String value(UUID jobId, Step step) {
+		if (step.value() != null) {
+			return step.value();
+		}
+		return this.transaction
+			.query(FIND_STEP_VALUE, new MapSqlParameterSource("job_id", jobId).addValue("name", step.name()),
+					(row, index) -> Optional.ofNullable(row.getString("value")))
+			.stream()
+			.findFirst()
+			.orElseThrow(() -> new LeaseLostException("step '%s'".formatted(step.name())))
+			.orElse(null);
+	}
+
+	/**
+	 * The result of a child, from the database if it is not in memory.
+	 */
+	@Nullable String result(UUID jobId, AwaitedChild child) {
+		if (child.result() != null || child.resultBytes() == 0) {
+			return child.result();
+		}
+		String name = child.child().name();
+		return findChildren(jobId, List.of(name)).stream()
+			.findFirst()
+			.map(AwaitedChild::result)
+			.orElseThrow(() -> new LeaseLostException("child '%s'".formatted(name)));
 	}
 
 	void storeCheckpoint(Lease lease, Step checkpoint, Type type) {
@@ -149,8 +191,7 @@ public final class DurableExecution {
 	 */
 	List<AwaitedChild> findChildren(UUID jobId, Collection<String> names) {
 		return this.transaction.query(FIND_CHILDREN,
-				new MapSqlParameterSource("job_id", jobId).addValue("names", SqlArrays.text(names)),
-				AwaitedChild::read);
+				loading(jobId, HeapShare.STATEMENT).addValue("names", SqlArrays.text(names)), AwaitedChild::read);
 	}
 
 	Optional<BlockedChild> findBlockedChild(UUID jobId, List<AwaitedChild> children) {
@@ -187,7 +228,7 @@ public final class DurableExecution {
 	 * @return the JSON text
 	 */
 	public String write(String what, @Nullable Object value) {
-		String json = this.codec.write(value);
+		String json = BoundedJson.of(this.codec, what, value, this.maxBytes);
 		new JsonCanonicalizer(what, this.maxBytes).check(json);
 		this.roundTrip.warnOnce(value);
 		return json;
@@ -198,7 +239,9 @@ public final class DurableExecution {
 	 */
 	AwaitedEvent awaited(EventMatch match) {
 		Map<String, String> conditions = new TreeMap<>();
-		match.filter().forEach((pointer, value) -> conditions.put(pointer, this.codec.write(value)));
+		match.filter()
+			.forEach((pointer, value) -> conditions.put(pointer,
+					BoundedJson.of(this.codec, "filter", value, this.maxBytes)));
 		Subscription checked = new Subscription(match.event(), JobOptions.DEFAULT_QUEUE, conditions, List.of());
 		return new AwaitedEvent(match.event(), JsonText.object(checked.filter()));
 	}

@@ -38,4 +38,8 @@ record Step(StepKind kind, String name, int seq, @Nullable String value, @Nullab
 		return new Step(StepKind.CHILD, name, 0, null, child, null, null, true);
 	}
 
+	Step withoutValue() {
+		return new Step(this.kind, this.name, this.seq, null, this.child, this.event, this.until, this.ended);
+	}
+
 }

@@ -86,7 +86,7 @@ public abstract class StepContext implements JobContext {
 		String what = "checkpoint '%s'".formatted(name);
 		Step known = this.record.reach(name, StepKind.CHECKPOINT);
 		if (known != null) {
-			return this.durable.read(what, known.value(), type);
+			return this.durable.read(what, this.durable.value(this.lease.jobId(), known), type);
 		}
 		T value = run(work);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
@@ -188,9 +188,11 @@ public abstract class StepContext implements JobContext {
 			throw suspend(AwaitedChild.request(live, timeout, (blocked.isPresent()) ? BlockedChild.RECHECK : null));
 		}
 		AwaitedChild.requireSuccess(children, this.failedWaits);
+		AwaitedChild.requireResultsFit(children);
 		List<T> results = new ArrayList<>();
-		children.forEach((child) -> results
-			.add(this.durable.read("the result of child '%s'".formatted(child.child().name()), child.result(), type)));
+		children.forEach(
+				(child) -> results.add(this.durable.read("the result of child '%s'".formatted(child.child().name()),
+						this.durable.result(this.lease.jobId(), child), type)));
 		return results;
 	}
 
@@ -213,7 +215,8 @@ public abstract class StepContext implements JobContext {
 		if (step.event() == null) {
 			throw this.failedWaits.add(StepKind.EVENT, List.of(name), new WaitTimeoutException(name));
 		}
-		return this.durable.read("the event of step '%s'".formatted(name), step.value(), type);
+		return this.durable.read("the event of step '%s'".formatted(name), this.durable.value(this.lease.jobId(), step),
+				type);
 	}
 
 	private Step decide(String name, AwaitedEvent event, @Nullable Step known, WaitTime time) {

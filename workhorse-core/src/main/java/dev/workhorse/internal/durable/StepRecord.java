@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.workhorse.handler.StepMismatchException;
+import dev.workhorse.internal.json.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ final class StepRecord {
 	private final Set<String> reached = new HashSet<>();
 
 	private boolean loaded;
+
+	private long addedBytes;
 
 	/** The place of the last step that was reached. */
 	private int last;
@@ -93,7 +96,9 @@ final class StepRecord {
 	}
 
 	void add(Step step) {
-		this.steps.put(step.name(), step);
+		String value = step.value();
+		this.addedBytes += (value != null) ? (long) Character.BYTES * value.length() : 0;
+		this.steps.put(step.name(), (this.addedBytes <= HeapShare.STEP_VALUES) ? step : step.withoutValue());
 		this.reached.add(step.name());
 		this.last = Math.max(this.last, step.seq());
 		this.durable.afterRollback(this::forget);

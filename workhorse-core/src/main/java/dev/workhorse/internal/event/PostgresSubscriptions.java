@@ -1,5 +1,6 @@
 package dev.workhorse.internal.event;
 
+import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Collection;
 import java.util.Map;
@@ -14,6 +15,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -39,8 +41,15 @@ public final class PostgresSubscriptions {
 	 * @param handlers the handlers of this node
 	 */
 	public void declare(Collection<HandlerDefinition> handlers) {
-		handlers
-			.forEach((handler) -> handler.subscriptions().forEach((subscription) -> declare(handler, subscription)));
+		try {
+			handlers.forEach(
+					(handler) -> handler.subscriptions().forEach((subscription) -> declare(handler, subscription)));
+		}
+		catch (CannotGetJdbcConnectionException ex) {
+			// not retried in the background: events emitted meanwhile would be lost
+			throw new CannotGetJdbcConnectionException("Handlers that subscribe to events need the database at start, "
+					+ "or they would miss events; start the database first", new SQLException(ex));
+		}
 	}
 
 	private void declare(HandlerDefinition handler, Subscription subscription) {

@@ -17,6 +17,12 @@ public final class HeapShare {
 	/** One statement of work that Workhorse can split by itself. */
 	public static final int STATEMENT = of(64, 16 * MIB);
 
+	/** Step values that one attempt keeps. It reads the others when it reaches them. */
+	public static final int STEP_VALUES = of(256, 16 * MIB);
+
+	/** Results of children that one wait returns to a handler. */
+	public static final int CHILD_RESULTS = of(5, Integer.MAX_VALUE);
+
 	private HeapShare() {
 	}
 

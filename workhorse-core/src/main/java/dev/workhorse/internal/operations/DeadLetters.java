@@ -28,6 +28,9 @@ final class DeadLetters {
 	private static final SqlStatement GROUP_DEAD_LETTERS = SqlStatement.load(DeadLetters.class,
 			"group-dead-letters.sql");
 
+	private static final SqlStatement FIND_UNCOUNTED_LETTER = SqlStatement.load(DeadLetters.class,
+			"find-uncounted-letter.sql");
+
 	private static final SqlStatement DISMISS_JOB = SqlStatement.load(DeadLetters.class, "dismiss-job.sql");
 
 	private final CallerTransaction transaction;
@@ -47,6 +50,12 @@ final class DeadLetters {
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
+	}
+
+	boolean areCountsCapped(DeadLetterFilter filter) {
+		MapSqlParameterSource values = filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter);
+		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> row.getString("job_id"))
+			.isEmpty();
 	}
 
 	static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {

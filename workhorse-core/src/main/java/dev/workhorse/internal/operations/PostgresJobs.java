@@ -257,6 +257,11 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
+	public boolean areDeadLetterCountsCapped(DeadLetterFilter filter) {
+		return this.deadLetters.areCountsCapped(filter);
+	}
+
+	@Override
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
 		return this.retries.retry(jobId, requestId, audit);
 	}

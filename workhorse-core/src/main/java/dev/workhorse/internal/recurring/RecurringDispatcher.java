@@ -13,6 +13,7 @@ import java.util.UUID;
 
 import dev.workhorse.internal.accept.Occurrences;
 import dev.workhorse.internal.accept.Occurrences.OccurrenceRequest;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.RecoveredOccurrences;
@@ -38,6 +39,9 @@ public final class RecurringDispatcher extends Loop {
 
 	private static final int MOST = 1_000;
 
+	/** Longer payloads may have filled a batch before it had all due jobs. */
+	private static final int SHORT_PAYLOAD = 256;
+
 	/** Several times within the lease of a declaration. */
 	private static final Duration RENEWAL = Duration.ofSeconds(30);
 
@@ -55,6 +59,9 @@ public final class RecurringDispatcher extends Loop {
 	private final UnknownZones unknownZones = new UnknownZones();
 
 	private long declaredAt;
+
+	/** Whether the declaration at start is still to be stored. */
+	private boolean undeclared;
 
 	public RecurringDispatcher(SchemaJdbc jdbc, List<RecurringDefinition> definitions, Occurrences occurrences,
 			Listeners listeners) {
@@ -86,15 +93,17 @@ public final class RecurringDispatcher extends Loop {
 	 */
 	public void declare(boolean newest) {
 		if (!this.definitions.isEmpty()) {
+			this.undeclared = newest;
 			this.declaredAt = System.nanoTime();
 			PostgresRecurringJobs.store(this.jdbc, this.definitions, this.id, newest);
+			this.undeclared = false;
 		}
 	}
 
 	@Override
 	protected Duration round() {
-		if (System.nanoTime() - this.declaredAt >= RENEWAL.toNanos()) {
-			declare(false);
+		if (this.undeclared || System.nanoTime() - this.declaredAt >= RENEWAL.toNanos()) {
+			declare(this.undeclared);
 		}
 		List<DueJob> due = run(false);
 		due.forEach((job) -> {
@@ -102,7 +111,7 @@ public final class RecurringDispatcher extends Loop {
 					job.job().type());
 			this.listeners.tell((listener) -> listener.onOccurrence(decided));
 		});
-		if (due.size() == MOST) {
+		if (due.size() == MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
 			return Duration.ZERO;
 		}
 		return due.stream()
@@ -127,6 +136,7 @@ public final class RecurringDispatcher extends Loop {
 	 */
 	private List<DueJob> run(boolean onlyAsked) {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("only_asked", onlyAsked)
+			.addValue("max_bytes", HeapShare.STATEMENT)
 			.addValue("late_ms", DueJob.LATE.toMillis())
 			.addValue("declared", SqlArrays.text(declared()))
 			.addValue("unknown_zones", SqlArrays.text(unknownZones()));

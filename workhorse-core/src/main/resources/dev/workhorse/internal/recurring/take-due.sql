@@ -9,7 +9,7 @@
 with moment as materialized (
   select workhorse.clock() as at
 ),
-due as materialized (
+locked as materialized (
   select recurring_job.*, nodes.unattended
   from workhorse.recurring_job
   cross join lateral (
@@ -37,6 +37,18 @@ due as materialized (
   order by recurring_job.next_at
   limit :most
   for update of recurring_job skip locked
+),
+-- Stops once the payloads fill the given bytes. Compressed ones are estimated from above, without reading them.
+due as materialized (
+  select sized.*
+  from (
+    select locked.*, sum(
+      cast(pg_column_size(locked.payload) as bigint)
+        * case when pg_column_compression(locked.payload) is null then 1 else 256 end
+    ) over (order by locked.next_at rows between unbounded preceding and 1 preceding) as earlier_bytes
+    from locked
+  ) as sized
+  where coalesce(sized.earlier_bytes, 0) < :max_bytes
 ),
 waiting as materialized (
   select run.job_id

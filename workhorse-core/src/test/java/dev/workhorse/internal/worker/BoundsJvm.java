@@ -13,6 +13,8 @@ import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -50,6 +52,8 @@ public final class BoundsJvm {
 		BoundsJvm jvm = new BoundsJvm(args[0]);
 		jvm.requests();
 		jvm.results();
+		jvm.steps();
+		jvm.recurring();
 		// a node without handlers, never stopped, must let the JVM exit
 		jvm.client.start();
 	}
@@ -82,6 +86,35 @@ public final class BoundsJvm {
 		this.client.queue()
 			.enqueueAll(Collections.nCopies(150, new EnqueueRequest("result", true, EnqueueOptions.defaults())));
 		run(650, HandlerDefinition.of("result", Boolean.class, (large, job) -> (large) ? LARGE : null));
+	}
+
+	private void steps() {
+		this.client.queue().enqueue("parent", "x", EnqueueOptions.defaults().maxAttempts(1));
+		run(1, HandlerDefinition.of("parent", String.class, (payload, job) -> {
+			job.invokeChild("child", "child", "x");
+			for (int i = 0; i < 90; i++) {
+				String value = i + LARGE;
+				assertThat(value.equals(job.checkpoint("step-" + i, String.class, () -> value))).isTrue();
+			}
+			job.sleep("replay", Duration.ofMillis(1));
+			assertThat(job.awaitAll(Collections.nCopies(HeapShare.CHILD_RESULTS / MIB, "child"), String.class))
+				.isNotEmpty()
+				.allMatch(LARGE::equals);
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> job.awaitAll(Collections.nCopies(60, "child"), String.class))
+				.withMessageContaining("at most %,d bytes".formatted(HeapShare.CHILD_RESULTS));
+			assertThatIllegalArgumentException().isThrownBy(() -> job.progress(ENDLESS))
+				.withMessageContaining("'progress' must be at most");
+			return null;
+		}), HandlerDefinition.of("child", String.class, (payload, job) -> LARGE));
+	}
+
+	private void recurring() {
+		for (int i = 0; i < 50; i++) {
+			this.client.recurringJobs().put("report-" + i, "report", LARGE, Recurrence.every(Duration.ofDays(1)));
+			this.client.recurringJobs().runNow("report-" + i, new Audit("test", "all at once"));
+		}
+		run(50, HandlerDefinition.of("report", String.class, (payload, job) -> null));
 	}
 
 	/**

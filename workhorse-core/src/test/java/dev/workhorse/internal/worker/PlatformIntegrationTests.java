@@ -14,6 +14,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
+import dev.workhorse.WorkhorseException;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
@@ -23,6 +24,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -36,10 +38,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -108,6 +113,7 @@ class PlatformIntegrationTests {
 			awaitState(node, failed, JobState.FAILED);
 			assertThat(node.jobs().deadLetterGroups(DeadLetterFilter.all())).extracting(DeadLetterGroup::errorMessage)
 				.containsExactly("Gebühr: 5 ?");
+			assertThat(this.logs.containing("encoding LATIN1")).hasSize(1);
 			stopNodes();
 		}
 		finally {
@@ -149,6 +155,34 @@ class PlatformIntegrationTests {
 				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
 			exercise(start(Workhorse.builder(pool).handler(ECHO)), "default");
 			stopNodes();
+		}
+	}
+
+	@Test
+	void startPreparesAnAbsentSchemaAsItsModeSays() {
+		WorkhorseBuilder builder = database.builder().schema("unprepared").handler(ECHO);
+		assertThatExceptionOfType(WorkhorseException.class)
+			.isThrownBy(() -> start(builder.schemaMode(SchemaMode.VALIDATE)))
+			.withMessageContaining("'unprepared' is absent");
+		exercise(start(builder.schemaMode(SchemaMode.MIGRATE)), "default");
+	}
+
+	@Test
+	void publicationThatBlocksRetentionIsNamedWithACureThatWorks() {
+		try (CoreDatabase published = CoreDatabase.create()) {
+			JdbcTemplate jdbc = published.jdbc();
+			// since version 18, "full" conflicts with the generated column
+			boolean strict = jdbc.queryForObject("show server_version_num", Integer.class) >= 180_000;
+			jdbc.execute("create publication everything for all tables");
+			jdbc.execute("alter table workhorse.job_outcome replica identity " + ((strict) ? "full" : "nothing"));
+			start(published.builder().workerEnabled(false));
+			stopNodes();
+			Maintenance maintenance = new Maintenance(published.dataSource(), "workhorse", RetentionSettings.DEFAULTS);
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(maintenance::run);
+			String cure = "alter table workhorse.job_outcome replica identity default";
+			assertThat(this.logs.warnings()).singleElement().asString().contains(cure);
+			jdbc.execute(cure);
+			assertThatNoException().isThrownBy(maintenance::run);
 		}
 	}
 

@@ -4,13 +4,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.PausedQueue;
@@ -42,11 +46,13 @@ final class JobStoreView {
 				(letter) -> DeadLetterDescriptor.of(letter, values));
 	}
 
-	PageDescriptor<DeadLetterGroupDescriptor> deadLetterGroups(DeadLetterFilter filter, Values values) {
-		return new PageDescriptor<>(this.jobs.deadLetterGroups(filter)
+	Extended deadLetterGroups(DeadLetterFilter filter, Values values) {
+		List<DeadLetterGroupDescriptor> groups = this.jobs.deadLetterGroups(filter)
 			.stream()
 			.map((group) -> DeadLetterGroupDescriptor.of(group, values))
-			.toList(), null);
+			.toList();
+		return new Extended(new PageDescriptor<>(groups, null)).with("capped",
+				groups.size() >= Bounds.MAX_PAGE || this.jobs.areDeadLetterCountsCapped(filter));
 	}
 
 	PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {
@@ -66,17 +72,30 @@ final class JobStoreView {
 	}
 
 	@Nullable Extended job(UUID id, Values values) {
-		return this.jobs.find(id)
-			.map((job) -> new Extended(JobDescriptor.of(job, this.jobs.steps(id), this.jobs.timeline(id), values))
-				.with("dismissed", job.isDismissed()))
-			.orElse(null);
+		return this.jobs.find(id).map((job) -> {
+			List<JobStep> steps = this.jobs.steps(id);
+			return new Extended(JobDescriptor.of(job, steps, this.jobs.timeline(id), values))
+				.with("dismissed", job.isDismissed())
+				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
+		}).orElse(null);
 	}
 
 	Map<String, Map<String, CountDescriptor>> counts() {
+		return counts(Set.of());
+	}
+
+	private Map<String, Map<String, CountDescriptor>> counts(Set<String> knownQueues) {
 		Map<String, Map<String, CountDescriptor>> queues = new TreeMap<>();
-		for (QueueCount count : this.jobs.countLive()) {
+		knownQueues.forEach((queue) -> queues.put(queue, new TreeMap<>()));
+		List<QueueCount> counts = this.jobs.countLive();
+		Set<JobState> capped = CappedStates.of(counts);
+		for (QueueCount count : counts) {
 			queues.computeIfAbsent(count.queue(), (queue) -> new TreeMap<>())
-				.put(count.state().label(), CountDescriptor.of(count.jobs()));
+				.put(count.state().label(), (capped.contains(count.state())) ? new CountDescriptor(count.jobs(), true)
+						: CountDescriptor.of(count.jobs()));
+		}
+		for (JobState state : capped) {
+			queues.values().forEach((states) -> states.putIfAbsent(state.label(), new CountDescriptor(0, true)));
 		}
 		return queues;
 	}
@@ -92,14 +111,15 @@ final class JobStoreView {
 	 * All queues that have jobs, are paused or have a node that works on them.
 	 */
 	List<QueueDescriptor> queues() {
-		Map<String, Map<String, CountDescriptor>> counts = counts();
 		List<PausedQueue> paused = this.jobs.pausedQueues();
 		List<UnhandledType> unhandled = this.jobs.unhandledTypes();
 		List<WorkerNode> nodes = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
 		Map<String, Instant> readySince = this.jobs.oldestReady();
-		TreeSet<String> names = new TreeSet<>(counts.keySet());
+		TreeSet<String> names = new TreeSet<>();
 		paused.forEach((queue) -> names.add(queue.queue()));
 		nodes.forEach((node) -> names.addAll(node.queues()));
+		Map<String, Map<String, CountDescriptor>> counts = counts(names);
+		names.addAll(counts.keySet());
 		List<QueueDescriptor> queues = new ArrayList<>();
 		for (String name : names) {
 			queues.add(new QueueDescriptor(name, counts.getOrDefault(name, Map.of()), readySince.get(name),

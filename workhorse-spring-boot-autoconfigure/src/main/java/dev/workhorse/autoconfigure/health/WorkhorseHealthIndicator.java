@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.health;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -51,6 +52,10 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("propertyWarnings", this.propertyWarnings);
 		}
 		WorkerStatus status = this.workhorse.workerStatus();
+		Map<String, String> failing = this.workhorse.failingLoops();
+		if (!failing.isEmpty()) {
+			builder.withDetail("failingLoops", failing);
+		}
 		if (!status.enabled()) {
 			builder.up().withDetail("worker", "disabled");
 			return;
@@ -60,7 +65,7 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			return;
 		}
 		builder.status((status.working()) ? "UP" : "DOWN")
-			.withDetail("worker", (status.working()) ? "working" : "heartbeat does not reach the database")
+			.withDetail("worker", (status.working()) ? "working" : whyDown(failing))
 			.withDetail("wakeUp", (status.listening()) ? "listening" : "polling only")
 			.withDetail("schemaVersion", status.schemaVersion())
 			.withDetail("sinceLastPoll", (status.sincePoll() != null) ? status.sincePoll().toString() : "never")
@@ -71,6 +76,11 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("unhandledTypes", this.unhandledTypes.get())
 				.withDetail("recurringJobs", this.troubledRecurringJobs.get());
 		}
+	}
+
+	private static String whyDown(Map<String, String> failing) {
+		return (failing.isEmpty() || failing.containsKey("heartbeat")) ? "heartbeat does not reach the database"
+				: "failing";
 	}
 
 	private static String describe(RecurringJob job) {

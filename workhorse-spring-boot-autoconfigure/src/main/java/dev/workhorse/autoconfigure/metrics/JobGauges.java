@@ -8,9 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import dev.workhorse.autoconfigure.internal.CappedStates;
+import dev.workhorse.autoconfigure.internal.TagNames;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueCount;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 
 /**
@@ -23,6 +29,8 @@ final class JobGauges {
 	/** How many rows one gauge has at the most. */
 	private static final int MOST_ROWS = 1_000;
 
+	private final TagNames queues = new TagNames();
+
 	private final Gauge jobs;
 
 	private final Gauge oldest;
@@ -34,6 +42,8 @@ final class JobGauges {
 	private final Gauge deadLetters;
 
 	private final Gauge nodes;
+
+	private final Gauge capped;
 
 	private final Gauge freeSlots;
 
@@ -58,6 +68,8 @@ final class JobGauges {
 		this.deadLetters = new Gauge(MultiGauge.builder("workhorse.dead.letters.left")
 			.description("Dead letters that were neither run again nor replaced by a newer job")
 			.baseUnit("jobs"), registry);
+		this.capped = new Gauge(MultiGauge.builder("workhorse.capped")
+			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.nodes = new Gauge(
 				MultiGauge.builder("workhorse.nodes").description("Living nodes that run jobs").baseUnit("nodes"),
 				registry);
@@ -70,24 +82,26 @@ final class JobGauges {
 	 * @param statistics the counts over the whole job store
 	 * @param freeSlots the free slots of this node, by queue
 	 */
-	void update(JobStatistics statistics, Map<String, Integer> freeSlots) {
+	void update(JobStatistics statistics, Map<String, Integer> freeSlots, boolean deadLettersCapped) {
+		this.queues.addAll(freeSlots.keySet());
 		Map<Tags, Double> counts = new HashMap<>();
 		statistics.jobs()
-			.forEach((count) -> counts.put(Tags.of("queue", count.queue(), "state", count.state().label()),
-					(double) count.jobs()));
+			.forEach((count) -> counts.merge(queue(count.queue()).and("state", count.state().label()),
+					(double) count.jobs(), Double::sum));
 		Map<Tags, Double> ages = new HashMap<>();
 		statistics.oldestReady()
-			.forEach((queue, since) -> ages.put(Tags.of("queue", queue),
-					Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0));
+			.forEach((queue, since) -> ages.merge(queue(queue),
+					Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0, Math::max));
 		Map<Tags, Double> types = new HashMap<>();
 		statistics.unhandled()
-			.forEach((type) -> types.put(Tags.of("queue", type.queue(), "type", type.type()), (double) type.jobs()));
+			.forEach((type) -> types.merge(queue(type.queue()).and("type", type.type()), (double) type.jobs(),
+					Double::sum));
 		Map<Tags, Double> modes = new HashMap<>();
 		statistics.keys().forEach((mode, count) -> modes.put(Tags.of("mode", mode), (double) count));
 		Map<Tags, Double> deadLetters = new HashMap<>();
 		statistics.deadLetters()
-			.forEach((type) -> deadLetters.put(Tags.of("queue", type.queue(), "type", type.type()),
-					(double) type.jobs()));
+			.forEach((type) -> deadLetters.merge(queue(type.queue()).and("type", type.type()), (double) type.jobs(),
+					Double::sum));
 		Map<Tags, Double> slots = new HashMap<>();
 		freeSlots.forEach((queue, free) -> slots.put(Tags.of("queue", queue), (double) free));
 		this.updatedAt = System.nanoTime();
@@ -98,6 +112,25 @@ final class JobGauges {
 		this.deadLetters.update(deadLetters);
 		this.nodes.update(Map.of(Tags.empty(), (double) statistics.nodes()));
 		this.freeSlots.update(slots);
+		updateCapped(statistics.jobs(), deadLettersCapped);
+	}
+
+	private void updateCapped(List<QueueCount> counts, boolean deadLetters) {
+		boolean jobs = !CappedStates.of(counts).isEmpty()
+				|| counts.stream().anyMatch((count) -> count.jobs() >= Jobs.COUNT_LIMIT);
+		long ready = counts.stream()
+			.filter((count) -> count.state() == JobState.READY)
+			.mapToLong(QueueCount::jobs)
+			.sum();
+		Map<Tags, Double> flags = new HashMap<>();
+		flags.put(Tags.of("gauge", "jobs"), (jobs) ? 1.0 : 0.0);
+		flags.put(Tags.of("gauge", "unhandled"), (ready >= Jobs.COUNT_LIMIT) ? 1.0 : 0.0);
+		flags.put(Tags.of("gauge", "dead-letters"), (deadLetters) ? 1.0 : 0.0);
+		this.capped.update(flags);
+	}
+
+	private Tags queue(String name) {
+		return Tags.of("queue", this.queues.tag(name));
 	}
 
 	private boolean isSilent() {
@@ -120,16 +153,23 @@ final class JobGauges {
 		}
 
 		void update(Map<Tags, Double> values) {
-			this.values = values;
-			boolean grown = false;
-			for (Tags tags : values.keySet()) {
-				grown |= this.seen.size() < MOST_ROWS && this.seen.add(tags);
-			}
-			if (grown) {
+			int known = this.seen.size();
+			Map<Tags, Double> shown = new HashMap<>();
+			values.forEach((tags, value) -> shown.merge(row(tags), value, Double::sum));
+			this.values = shown;
+			if (this.seen.size() > known) {
 				List<MultiGauge.Row<?>> rows = new ArrayList<>();
 				this.seen.forEach((tags) -> rows.add(MultiGauge.Row.of(tags, tags, this::value)));
 				this.meter.register(rows);
 			}
+		}
+
+		// Values without a row of their own share one, so that sums stay right.
+		private Tags row(Tags tags) {
+			Tags row = (this.seen.size() < MOST_ROWS || this.seen.contains(tags)) ? tags
+					: Tags.of(tags.stream().map((tag) -> Tag.of(tag.getKey(), TagNames.OTHER)).toList());
+			this.seen.add(row);
+			return row;
 		}
 
 		private double value(Tags tags) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.runtime.Workhorse;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -61,7 +62,8 @@ final class JobStatisticsPoller implements SmartLifecycle {
 			// a little less, or one's own would be just too young every other time
 			JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
 			if (!statistics.takenAt().equals(Instant.EPOCH)) {
-				this.gauges.update(statistics, this.workhorse.workerStatus().freeSlots());
+				this.gauges.update(statistics, this.workhorse.workerStatus().freeSlots(),
+						this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()));
 			}
 			this.failing = false;
 		}

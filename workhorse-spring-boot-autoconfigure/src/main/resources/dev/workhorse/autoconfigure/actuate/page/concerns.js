@@ -30,7 +30,7 @@ function failed(group) {
   return {
     key: `failed/${type}/${errorType}`,
     level: 'bad',
-    what: html`<strong>${number(jobs)} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <code>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`,
+    what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <code>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`,
     details: jobs > 1 && html`the last one at <${Time} at=${latestAt} />`,
     buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAgain} jobs=${jobs} run=${onGroup(group)} />`],
   };

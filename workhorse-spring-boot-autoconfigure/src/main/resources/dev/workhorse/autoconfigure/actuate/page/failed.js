@@ -13,7 +13,7 @@ export const title = () => 'Failed';
 export async function load({ filter }) {
   const { after, ...group } = filter;
   const [failures, letters] = await Promise.all([get('dead-letter-groups', group), get('dead-letters', filter)]);
-  return { failures: failures.items, letters };
+  return { failures: failures.items, capped: failures.capped, letters };
 }
 
 const ErrorText = ({ errorType, errorMessage }) => html`
@@ -39,7 +39,7 @@ const became = ({ redrivenAs, newerJob }) => {
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
 
-export function View({ route: { filter }, data: { failures, letters } }) {
+export function View({ route: { filter }, data: { failures, capped, letters } }) {
   const { after, ...group } = filter;
   const [picked, setPicked] = useState([]);
   const pick = (id) => setPicked(picked.includes(id) ? picked.filter((other) => other !== id) : [...picked, id]);
@@ -63,6 +63,7 @@ export function View({ route: { filter }, data: { failures, letters } }) {
       <${TimeField} name="until" label="until" filter=${filter} />
     <//>
     <h2>By error</h2>
+    ${capped && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
     <${Table} label="Failed jobs by error" columns=${groupColumns(group)} empty="Nothing waits to be run again."
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorType}`, ...failure }))} />
     <${HowToAct} />

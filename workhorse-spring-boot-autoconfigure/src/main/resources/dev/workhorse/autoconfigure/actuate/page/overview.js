@@ -14,7 +14,7 @@ export const title = () => 'Overview';
 export async function load() {
   const [queues, failures, handlers, activity] = await Promise.all([
     get('queues'), get('dead-letter-groups'), get('lingering-handlers'), get('activity')]);
-  return { queues: queues.items, failures: failures.items, handlers: handlers.items, activity };
+  return { queues: queues.items, failures: failures.items.map((group) => ({ ...group, capped: failures.capped })), handlers: handlers.items, activity };
 }
 
 export function View({ data: { queues, failures, handlers, activity } }) {

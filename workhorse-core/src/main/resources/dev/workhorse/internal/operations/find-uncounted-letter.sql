@@ -1,0 +1,11 @@
+-- Finds a dead letter beyond those that counts and groups look at. Locks nothing. Index: job_outcome_failed_idx.
+select job_outcome.job_id
+from workhorse.job_outcome
+where job_outcome.state = 'failed'
+  and not job_outcome.dismissed
+  and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
+  and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
+  and (cast(:error_type as text) is null or job_outcome.error_type = :error_type)
+order by job_outcome.finished_at desc, job_outcome.job_id desc
+offset :looked
+limit 1

@@ -1,0 +1,44 @@
+package dev.workhorse.autoconfigure.internal;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueCount;
+
+/**
+ * Finds the states in which counting stopped for all queues together. In those, any queue
+ * may have more jobs than were counted.
+ */
+public final class CappedStates {
+
+	private static final int MAX_READY_QUEUES = 1_000;
+
+	private CappedStates() {
+	}
+
+	/**
+	 * Find the states.
+	 * @param counts the counts of all queues
+	 * @return the states whose counts may be too low
+	 */
+	public static Set<JobState> of(List<QueueCount> counts) {
+		Set<JobState> capped = new HashSet<>();
+		for (Set<JobState> together : List.of(Set.of(JobState.RUNNING), Set.of(JobState.SCHEDULED, JobState.WAITING))) {
+			long jobs = counts.stream()
+				.filter((count) -> together.contains(count.state()))
+				.mapToLong(QueueCount::jobs)
+				.sum();
+			if (jobs >= Jobs.COUNT_LIMIT) {
+				capped.addAll(together);
+			}
+		}
+		if (counts.stream().filter((count) -> count.state() == JobState.READY).count() >= MAX_READY_QUEUES) {
+			capped.add(JobState.READY);
+		}
+		return capped;
+	}
+
+}

@@ -1,0 +1,99 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.TestDatabase;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+class CappedViewsIntegrationTests {
+
+	@AutoClose
+	private final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
+
+	private final Workhorse workhorse = Workhorse.builder(this.database.dataSource()).build();
+
+	private final JobStoreView view = new JobStoreView(this.workhorse.jobs());
+
+	private final Values values = new Values(List.of(), true);
+
+	@Test
+	void queuesThatShareTheCountLimitAreAllCapped() {
+		this.jdbc.update("""
+				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
+				select gen_random_uuid(), 'q' || i % 2, 'later', 'scheduled', 0, now() + make_interval(mins => i)
+				from generate_series(1, 100010) as i
+				""");
+		assertThat(this.view.queues()).hasSize(2)
+			.allSatisfy(
+					(queue) -> assertThat(queue.jobs()).containsEntry("scheduled", new CountDescriptor(50_000, true)));
+	}
+
+	@Test
+	void deadLetterGroupsSayWhenThereAreMore() {
+		String fail = """
+				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
+				select gen_random_uuid(), 'failed', 1, now(), '{"type": "boom"}' from generate_series(1, ?)
+				""";
+		this.jdbc.update(fail, 10_000);
+		assertThat(json(this.view.deadLetterGroups(DeadLetterFilter.all(), this.values))).contains("\"capped\":false",
+				"\"items\":");
+		this.jdbc.update(fail, 1);
+		assertThat(json(this.view.deadLetterGroups(DeadLetterFilter.all(), this.values))).contains("\"capped\":true");
+	}
+
+	@Test
+	void deepPayloadWithALongNameIsShownAsFarAsItFits() {
+		Object payload = Map.of("n".repeat(60_000), 1);
+		for (int depth = 1; depth < 600; depth++) {
+			payload = List.of(payload);
+		}
+		UUID job = this.workhorse.queue().enqueue("deep", payload);
+		assertThat(json(this.view.job(job, this.values))).contains("not shown: deeper than 490 levels");
+	}
+
+	@Test
+	void manyQueuesShareMetersWithoutLosingJobs() {
+		SimpleMeterRegistry registry = new SimpleMeterRegistry();
+		List<EnqueueRequest> requests = IntStream.range(0, 1_000)
+			.mapToObj((i) -> new EnqueueRequest("job", i, EnqueueOptions.defaults().queue("q" + i)))
+			.toList();
+		this.workhorse.queue().enqueueAll(requests);
+		TestJobStore.application(this.database).withBean(MeterRegistry.class, () -> registry).run((context) -> {
+			await().atMost(Duration.ofMinutes(1))
+				.ignoreExceptions()
+				.until(() -> registry.get("workhorse.capped").tag("gauge", "jobs").gauge().value() == 1);
+			assertThat(registry.get("workhorse.jobs").gauges()).hasSizeLessThanOrEqualTo(201);
+			assertThat(registry.get("workhorse.jobs").gauges().stream().mapToDouble(Gauge::value).sum())
+				.isEqualTo(1_000);
+			context.getBean(Queue.class).enqueueAll(requests);
+			assertThat(registry.get("workhorse.enqueue").counters()).hasSizeLessThanOrEqualTo(201);
+		});
+	}
+
+	private static String json(Object body) {
+		return new JsonMapper().writeValueAsString(body);
+	}
+
+}
