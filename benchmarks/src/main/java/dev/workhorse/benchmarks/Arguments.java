@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the command line asks for.
  *
@@ -15,8 +17,11 @@ import java.util.List;
  * @param scale what numbers of jobs are multiplied by
  * @param flow how long the sustained flow lasts
  * @param report the Markdown file whose blocks are replaced
+ * @param against the commit to compare the working tree with, {@code null} to run the
+ * workloads
  */
-record Arguments(List<String> only, int warmUp, int rounds, Duration each, double scale, Duration flow, Path report) {
+record Arguments(List<String> only, int warmUp, int rounds, Duration each, double scale, Duration flow, Path report,
+		@Nullable String against) {
 
 	static Arguments parse(String... args) {
 		List<String> only = new ArrayList<>();
@@ -26,6 +31,7 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		double scale = 1;
 		Duration flow = Duration.ofMinutes(30);
 		Path report = Path.of("docs", "performance.md");
+		String against = null;
 		for (int i = 0; i < args.length; i += 2) {
 			if (i + 1 == args.length) {
 				throw new IllegalArgumentException(args[i] + " needs a value");
@@ -39,11 +45,12 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 				case "--scale" -> scale = Double.parseDouble(value);
 				case "--minutes" -> flow = Duration.ofMinutes(Long.parseLong(value));
 				case "--report" -> report = Path.of(value);
+				case "--against" -> against = value;
 				default -> throw new IllegalArgumentException("Unknown option " + args[i]
-						+ ": there are --only, --warm-up, --rounds, --millis, --scale, --minutes and --report");
+						+ ": there are --only, --warm-up, --rounds, --millis, --scale, --minutes, --against and --report");
 			}
 		}
-		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report);
+		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report, against);
 	}
 
 	int jobs(int number) {

@@ -101,6 +101,15 @@ final class BenchmarkDatabase implements AutoCloseable {
 	}
 
 	/**
+	 * Create another database without any table, which ends with the server.
+	 * @return its JDBC URL
+	 */
+	String emptyDatabase() {
+		return TestDatabase.createOn(this.server.server(), "empty", (dataSource) -> {
+		}).jdbcUrl();
+	}
+
+	/**
 	 * Open a pool, which lasts until the end of the workload at the latest.
 	 */
 	HikariDataSource pool(int size) {

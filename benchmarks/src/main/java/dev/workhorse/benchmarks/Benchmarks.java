@@ -26,6 +26,10 @@ public final class Benchmarks {
 	}
 
 	static void run(Arguments arguments) throws Exception {
+		if (arguments.against() != null) {
+			VersionComparison.run(arguments.against(), arguments);
+			return;
+		}
 		List<String> unknown = arguments.only()
 			.stream()
 			.filter((name) -> WORKLOADS.stream().noneMatch((workload) -> workload.name().equals(name)))

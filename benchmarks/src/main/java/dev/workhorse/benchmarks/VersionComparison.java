@@ -1,0 +1,94 @@
+package dev.workhorse.benchmarks;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Runs the working tree and another commit in turns, each in its own JVM and database on
+ * one server, and prints their rates.
+ */
+final class VersionComparison {
+
+	private static final int JOBS = 10_000;
+
+	private VersionComparison() {
+	}
+
+	static void run(String commit, Arguments arguments) throws IOException, InterruptedException {
+		String ownPath = System.getProperty("java.class.path");
+		String otherPath = build(commit) + File.pathSeparator + ownPath;
+		try (BenchmarkDatabase server = new BenchmarkDatabase();
+				Version other = new Version(otherPath, server.emptyDatabase(), arguments.jobs(JOBS));
+				Version own = new Version(ownPath, server.emptyDatabase(), arguments.jobs(JOBS))) {
+			server.warmLog();
+			System.out.printf("| case | %s, a second | working tree, a second | ratio |%n|---|---|---|---|%n", commit);
+			for (String name : (arguments.only().isEmpty()) ? VersionNode.CASES : arguments.only()) {
+				compare(name, other, own, arguments);
+			}
+			System.out.println(server.facts());
+		}
+	}
+
+	private static void compare(String name, Version other, Version own, Arguments arguments) throws IOException {
+		Figures before = new Figures();
+		Figures after = new Figures();
+		for (int round = -arguments.warmUp(); round < arguments.rounds(); round++) {
+			for (Version version : (round % 2 == 0) ? List.of(other, own) : List.of(own, other)) {
+				double rate = version.measure(name);
+				if (round >= 0) {
+					((version == own) ? after : before).add(rate);
+				}
+			}
+		}
+		System.out.printf("| %s | %s | %s | %s |%n", name, before.spread(), after.spread(),
+				after.against(before).ratio());
+	}
+
+	/**
+	 * Build a commit.
+	 * @return its class path
+	 */
+	private static String build(String commit) throws IOException, InterruptedException {
+		Process build = new ProcessBuilder(".ci/compatibility/build", commit).redirectError(Redirect.INHERIT).start();
+		String path = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+		if (build.waitFor() != 0) {
+			throw new IllegalArgumentException("Could not build " + commit + "; name a commit of this repository");
+		}
+		return path;
+	}
+
+	private static final class Version implements AutoCloseable {
+
+		private final Process process;
+
+		Version(String classPath, String url, int jobs) throws IOException {
+			String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+			this.process = new ProcessBuilder(java, "-Xmx1g", "-cp", classPath, VersionNode.class.getName(), url,
+					Integer.toString(jobs))
+				.redirectError(Redirect.INHERIT)
+				.start();
+		}
+
+		double measure(String name) throws IOException {
+			this.process.outputWriter(StandardCharsets.UTF_8).append(name).append('\n').flush();
+			return this.process.inputReader(StandardCharsets.UTF_8)
+				.lines()
+				.filter((line) -> line.startsWith(VersionNode.ANSWER))
+				.map((line) -> Double.valueOf(line.substring(VersionNode.ANSWER.length())))
+				.findFirst()
+				.orElseThrow(
+						() -> new IllegalStateException("The node ended during " + name + "; see its output above"));
+		}
+
+		@Override
+		public void close() {
+			this.process.destroy();
+		}
+
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.workhorse.benchmarks;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.JobOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.observation.AttemptOutcome;
+import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Measures one version of Workhorse in a JVM of its own. Reads the name of a case from
+ * each line of its input, and prints the rate. Uses only API that the last release has.
+ */
+public final class VersionNode {
+
+	static final String ANSWER = "rate ";
+
+	static final List<String> CASES = List.of("new-key", "repeat", "replace", "run", "transactional",
+			"total-concurrency", "concurrency-per-key", "ordered", "rate-limit", "rate-limit-per-key");
+
+	private static final String QUEUE = JobOptions.DEFAULT_QUEUE;
+
+	private static final String TYPE = "benchmark";
+
+	private static final int KEYS = 1_024;
+
+	private static final int UNREACHED_RATE = 1_000_000;
+
+	private final HikariDataSource pool = new HikariDataSource();
+
+	private final HikariDataSource workerPool = new HikariDataSource();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+
+	private final Workhorse caller;
+
+	private final int jobs;
+
+	private VersionNode(String url, int jobs) {
+		this.jobs = jobs;
+		this.pool.setJdbcUrl(url);
+		this.pool.setMaximumPoolSize(Contender.WORKERS);
+		this.workerPool.setJdbcUrl(url);
+		this.workerPool.setMaximumPoolSize(5);
+		this.workerPool.setConnectionInitSql(BenchmarkDatabase.PLANNER_SETTINGS);
+		this.caller = Workhorse.builder(this.pool).build();
+		this.caller.prepareSchema();
+	}
+
+	public static void main(String[] args) throws IOException, InterruptedException {
+		VersionNode node = new VersionNode(args[0], Integer.parseInt(args[1]));
+		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+		for (String name = input.readLine(); name != null; name = input.readLine()) {
+			System.out.println(ANSWER + node.measure(name));
+		}
+	}
+
+	private double measure(String name) throws InterruptedException {
+		this.jdbc.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event");
+		HandlerDefinition empty = HandlerDefinition.of(TYPE, Payload.class, (payload, context) -> null);
+		WorkhorseBuilder node = Workhorse.builder(this.pool)
+			.workerDataSource(this.workerPool)
+			.workOn(QUEUE, Contender.WORKERS)
+			.handler((name.equals("transactional")) ? empty.inTransaction() : empty);
+		return switch (name) {
+			case "new-key" -> call(this::enqueue);
+			case "repeat" -> call((number) -> enqueue(0));
+			case "replace" -> call((number) -> this.caller.conductor()
+				.invoke(TYPE, Payload.small(number), InvokeOptions.latest("key " + number % 50)));
+			case "run" -> run(node, 2 * this.jobs, false);
+			case "transactional" -> run(node, this.jobs / 5, false);
+			case "total-concurrency" -> run(node.limitTotal(QUEUE, 1_000), this.jobs, true);
+			case "concurrency-per-key" -> run(node.limitPerKey(QUEUE, 1), this.jobs, true);
+			case "ordered" -> run(node.ordered(QUEUE), this.jobs, true);
+			case "rate-limit" -> run(node.limitRate(QUEUE, UNREACHED_RATE, Duration.ofSeconds(1)), this.jobs, true);
+			case "rate-limit-per-key" ->
+				run(node.limitRatePerKey(QUEUE, UNREACHED_RATE, Duration.ofSeconds(1)), this.jobs, true);
+			default -> throw new IllegalArgumentException("No case is called " + name + "; there are " + CASES);
+		};
+	}
+
+	private void enqueue(int number) {
+		this.caller.queue().enqueue(TYPE, Payload.small(number), EnqueueOptions.idempotencyKey("key " + number));
+	}
+
+	private double call(IntConsumer request) {
+		int requests = this.jobs / 5;
+		long start = System.nanoTime();
+		IntStream.range(0, requests).forEach(request);
+		return requests * 1e9 / (System.nanoTime() - start);
+	}
+
+	private double run(WorkhorseBuilder builder, int number, boolean keyed) throws InterruptedException {
+		fill(number, keyed);
+		CountDownLatch done = new CountDownLatch(number);
+		Workhorse node = builder.listener(new WorkhorseListener() {
+
+			@Override
+			public void onAttemptEnd(AttemptEnded end) {
+				if (end.outcome() == AttemptOutcome.SUCCEEDED) {
+					done.countDown();
+				}
+			}
+
+		}).build();
+		long start = System.nanoTime();
+		node.start();
+		done.await();
+		double rate = number * 1e9 / (System.nanoTime() - start);
+		node.stop(Duration.ZERO);
+		return rate;
+	}
+
+	private void fill(int number, boolean keyed) {
+		EnqueueOptions.Schedulable options = EnqueueOptions.defaults();
+		for (int first = 0; first < number; first += 1_000) {
+			this.caller.queue()
+				.enqueueAll(IntStream.range(first, Math.min(number, first + 1_000))
+					.mapToObj((job) -> new EnqueueRequest(TYPE, Payload.small(job),
+							(keyed) ? options.concurrencyKey("key " + job % KEYS) : options))
+					.toList());
+		}
+		this.jdbc.execute("vacuum (analyze) workhorse.job, workhorse.job_run");
+	}
+
+}
