@@ -293,10 +293,12 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>-Xmx1g -Xshare:off -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+						<!-- Test JVMs end before the optimizing compiler pays off -->
+						<argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>
+						<redirectTestOutputToFile>true</redirectTestOutputToFile>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
 				</plugin>

@@ -3,6 +3,7 @@ package dev.workhorse.testsupport;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,6 +75,12 @@ public final class ChildJvmLaunch {
 	public ChildJvm start() {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+		// compiles as this JVM does: quickly in tests, fully in benchmarks
+		ManagementFactory.getRuntimeMXBean()
+			.getInputArguments()
+			.stream()
+			.filter((argument) -> argument.startsWith("-XX:TieredStopAtLevel"))
+			.forEach(command::add);
 		command.addAll(this.jvmArgs);
 		List<String> path = new ArrayList<>(this.classPath);
 		Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
