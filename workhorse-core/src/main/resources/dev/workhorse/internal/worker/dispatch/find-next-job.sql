@@ -16,7 +16,9 @@ where job_run.state = 'ready'
       and not exists (
         select
         from workhorse.job_run as other
-        where other.queue = job_run.queue and other.concurrency_key = job_run.concurrency_key and other.state = 'running'
+        where other.queue = job_run.queue
+          and other.concurrency_key = job_run.concurrency_key
+          and other.state = 'running'
       )
     )
   )
