@@ -2,10 +2,10 @@
 -- declares anew, or until it lapses because its node is gone; only then may the others, which renew theirs regularly,
 -- take its place. One made at run time never takes the place of a declaration that holds. A planned time stays unless
 -- the times have changed, and stays even then once it is due, so that a deployment misses nothing. Locks the rows in
--- the order of their names. Index: recurring_job_pk.
+-- the order of their names. One that was removed keeps its last job. Indexes: recurring_job_pk, job_pk.
 insert into workhorse.recurring_job (
   name, type, queue, payload, priority, concurrency_key, tags, options,
-  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at, last_job_id
+  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at, last_job_id, last_at
 )
 select
   given.name, given.type, given.queue, cast(given.payload as jsonb), given.priority, given.concurrency_key,
@@ -13,8 +13,7 @@ select
   given.cron, extract(epoch from given.every), given.zone, given.overlap, given.catch_up,
   cast(:declared_by as uuid),
   case when cast(:declared_by as uuid) is not null then workhorse.clock() + make_interval(secs => :lease_s) end,
-  given.next_at,
-  (select removed.last_job_id from workhorse.removed_recurring_job as removed where removed.name = given.name)
+  given.next_at, last_job.id, last_job.planned
 from unnest(
   cast(:name as text[]), cast(:type as text[]), cast(:queue as text[]), cast(:payload as text[]),
   cast(:priority as integer[]), cast(:concurrency_key as text[]), cast(:tags as text[]), cast(:options as text[]),
@@ -23,6 +22,14 @@ from unnest(
 ) as given (
   name, type, queue, payload, priority, concurrency_key, tags, options, cron, every, zone, overlap, catch_up, next_at
 )
+left join lateral (
+  select job.id, cast(job.occurrence ->> 'planned' as timestamptz) as planned
+  from workhorse.job
+  where job.id = (
+    select removed.last_job_id from workhorse.removed_recurring_job as removed where removed.name = given.name
+  )
+  limit 1
+) as last_job on true
 order by given.name
 on conflict (name) do update
 set type = excluded.type,

@@ -52,6 +52,16 @@ class ScheduleGapsIntegrationTests {
 		assertThat(runAfter(Duration.ofHours(1))).hasSize(2);
 	}
 
+	@Test
+	void newScheduleOfTheSameNameShowsTheOldLastJob() {
+		put(HOURLY);
+		runAfter(Duration.ofHours(1));
+		var last = this.dispatchers.api().find(this.name).orElseThrow().lastJob();
+		this.dispatchers.api().remove(this.name);
+		put(HOURLY);
+		assertThat(this.dispatchers.api().find(this.name).orElseThrow().lastJob()).isNotNull().isEqualTo(last);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "30, 1", "90, 0" })
 	void occurrenceThatDoesNotCatchUpWaitsAMinuteForANodeOfItsQueue(int seconds, int jobs) {
