@@ -1,0 +1,91 @@
+package dev.workhorse.model;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/** One claim of a job, until its handler has returned and its result is recorded. */
+final class Claim {
+
+	final String name;
+
+	final Job job;
+
+	/** The job's options when it was claimed. */
+	final Options options;
+
+	final Node node;
+
+	final SteppedWorker.Held held;
+
+	final HandlerThread handler = new HandlerThread();
+
+	final long claimedAt;
+
+	long leaseUntil;
+
+	boolean begun;
+
+	/** Whether it was claimed ahead, and no heartbeat has reported that it has begun. */
+	boolean ahead;
+
+	/** Whether its node was dead for a while, so that limits may ignore its handler. */
+	boolean presumedDead;
+
+	/** Whether an operator has freed its place, so that limits must ignore it. */
+	boolean freed;
+
+	boolean purged;
+
+	boolean failedAtChild;
+
+	int nextInstruction;
+
+	final Map<String, Object> uncommittedSteps = new HashMap<>();
+
+	@Nullable Result result;
+
+	DurableSteps.@Nullable Wait wait;
+
+	Claim(Job job, Node node, SteppedWorker.Held held, long now) {
+		this.name = job + "#" + job.claims;
+		this.job = job;
+		this.options = job.options;
+		this.node = node;
+		this.held = held;
+		this.claimedAt = now;
+		this.leaseUntil = now + Time.minutes(Node.LEASE_MINUTES);
+	}
+
+	/** The first result counts: a handler that has timed out cannot change it. */
+	void end(Result result) {
+		if (this.result == null) {
+			this.result = result;
+		}
+	}
+
+	boolean hasLease() {
+		return this.job.claim == this;
+	}
+
+	boolean awaitsSlot() {
+		return !this.begun && !this.node.crashed && !this.held.isReleased();
+	}
+
+	boolean countsForLimits() {
+		return this.handler.isRunning() && !this.presumedDead && !this.freed;
+	}
+
+	@Override
+	public String toString() {
+		return this.name;
+	}
+
+	enum Result {
+
+		SUCCEEDED, FAILED, FAILED_PERMANENTLY, SUSPENDED, RELEASED
+
+	}
+
+}

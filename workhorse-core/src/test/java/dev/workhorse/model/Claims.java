@@ -1,0 +1,119 @@
+package dev.workhorse.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Steps of a queue dispatcher: it claims jobs, begins them or releases them. */
+final class Claims {
+
+	private static final int MAX_CRASHES = 3;
+
+	static List<Move> moves() {
+		return List.of(Move.always(28, (draw) -> new Work(draw.node(), draw.busyQueue(), draw.upTo(QueueKind.SLOTS))),
+				Move.sometimes(8, (draw) -> new ClaimAhead(draw.node(), draw.busyQueue(), draw.upTo(3))),
+				Move.sometimes(6, (draw) -> new ReleaseAhead(draw.node())));
+	}
+
+	private static List<Claim> register(World world, Node node, List<SteppedWorker.Held> attempts) {
+		List<Claim> claims = new ArrayList<>();
+		for (SteppedWorker.Held held : attempts) {
+			Job job = world.jobs.get(held.context().jobId());
+			Order.checkClaimable(world, job);
+			job.claims++;
+			job.dueAt = Math.min(job.dueAt, world.now);
+			job.attempts += (job.suspended) ? 0 : 1;
+			job.state = Job.State.CLAIMED;
+			job.after = null;
+			job.wait = null;
+			job.mayHoldGroup = true;
+			job.claim = new Claim(job, node, held, world.now);
+			claims.add(job.claim);
+		}
+		world.claims.addAll(claims);
+		return claims;
+	}
+
+	private static void begin(World world, Claim claim) {
+		Job job = claim.job;
+		Integer payload = claim.handler.start(claim.held::run);
+		claim.begun = true;
+		if (job.firstPlace == null && claim.hasLease()) {
+			job.firstPlace = job.place;
+		}
+		boolean overdue = claim.options.deadlineTime() < claim.claimedAt;
+		boolean exhausted = job.attempts > job.maxAttempts;
+		if (payload == null) {
+			Violation.require(overdue || exhausted || job.crashes >= MAX_CRASHES || !claim.hasLease(),
+					"A job with attempts and time left runs", claim);
+			world.reached((overdue) ? "deadline passed" : "attempts used up by crashes");
+			claim.end(Claim.Result.FAILED_PERMANENTLY);
+			if (!overdue) {
+				world.limits.onRefusal(claim);
+			}
+			return;
+		}
+		if (claim.hasLease()) {
+			Violation.require(!overdue && !exhausted, "No job runs past its deadline or attempts", claim);
+			Violation.expect(job.content, payload, "payload in the handler", claim);
+			Violation.expect(job.attempts, claim.held.context().attempt(), "attempt in the handler", claim);
+			job.holdsGroup = true;
+		}
+		world.limits.onStart(claim);
+	}
+
+	/** Fill free slots, with jobs that were claimed ahead if there are any. */
+	record Work(int node, String queue, int max) implements Step {
+
+		@Override
+		public void run(World world) {
+			Node node = world.nodes.get(this.node);
+			Predicate<Claim> here = (claim) -> claim.node == node && claim.options.queue().equals(this.queue);
+			int free = Math.min(this.max,
+					QueueKind.SLOTS - world.claims(here.and((claim) -> claim.handler.isRunning())).size());
+			Step.assume(free > 0);
+			List<Claim> claims = world.claims(here.and(Claim::awaitsSlot));
+			if (claims.isEmpty()) {
+				Step.assume(
+						!world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(this.queue))
+							.isEmpty());
+				claims = register(world, node, node.worker.claim(this.queue, free));
+				Order.checkNothingSkipped(world, this.queue, claims);
+			}
+			else {
+				world.reached("job claimed ahead begins");
+			}
+			claims.stream().limit(free).forEach((claim) -> begin(world, claim));
+		}
+
+	}
+
+	record ClaimAhead(int node, String queue, int max) implements Step {
+
+		@Override
+		public void run(World world) {
+			Step.assume(!world.queues.get(this.queue).hasRate());
+			Node node = world.nodes.get(this.node);
+			for (Claim claim : register(world, node, node.worker.claimAhead(this.queue, this.max))) {
+				claim.ahead = true;
+				Violation.require(claim.job.maxAttempts > 1, "A job with one attempt is not claimed ahead", claim);
+			}
+		}
+
+	}
+
+	/** The node's handlers have turned slow. */
+	record ReleaseAhead(int node) implements Step {
+
+		@Override
+		public void run(World world) {
+			Node node = world.nodes.get(this.node);
+			List<Claim> waiting = world.claims((claim) -> claim.node == node && claim.awaitsSlot());
+			Step.assume(!waiting.isEmpty());
+			waiting.forEach((claim) -> claim.held.release());
+			Results.record(world, node);
+		}
+
+	}
+
+}

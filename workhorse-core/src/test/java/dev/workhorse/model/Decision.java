@@ -1,0 +1,97 @@
+package dev.workhorse.model;
+
+import dev.workhorse.EnqueueOutcome;
+import dev.workhorse.NonReplaceableReason;
+import dev.workhorse.conductor.InvokeOutcome;
+import org.jspecify.annotations.Nullable;
+
+/** What a request does, according to the tables of outcomes in the manual. */
+enum Decision {
+
+	CREATE, REPLAY, COALESCE, CONFLICT, REPLACE, NOT_PENDING, WINDOW_ELAPSED, INCOMPATIBLE, FOLLOW, SUPERSEDE, RETAIN,
+	DROP;
+
+	static Decision of(Request request, @Nullable Job holder, long now) {
+		if (holder == null) {
+			return CREATE;
+		}
+		boolean open = now < holder.keyExpiresAt;
+		return switch (request.mode()) {
+			case ENQUEUE, INVOKE -> CREATE;
+			case IDEMPOTENT, THROTTLE -> (open) ? repeat(request, holder.request) : CREATE;
+			case DEBOUNCE, FOLLOW_UP -> debounce(request, holder, open);
+			case DEDUPE -> dedupe(holder, now);
+			case LATEST -> latest(holder);
+			case THROTTLE_SLOT -> (open && holder.isLive()) ? DROP : CREATE;
+			case DEBOUNCE_SLOT -> (open && holder.isNew()) ? REPLACE : CREATE;
+		};
+	}
+
+	private static Decision repeat(Request request, Request first) {
+		if (request.mode() != first.mode() || request.content() != first.content()) {
+			return CONFLICT;
+		}
+		return (request.mode() == Mode.IDEMPOTENT) ? REPLAY : COALESCE;
+	}
+
+	private static Decision debounce(Request request, Job holder, boolean open) {
+		if (!holder.request.mode().debounces()) {
+			return (open) ? INCOMPATIBLE : CREATE;
+		}
+		if (request.mode().follows()) {
+			return latest(holder);
+		}
+		if (holder.isNew() && !holder.ranNow) {
+			return (open) ? REPLACE : WINDOW_ELAPSED;
+		}
+		return (open) ? NOT_PENDING : CREATE;
+	}
+
+	private static Decision dedupe(Job holder, long now) {
+		return switch (holder.state) {
+			case PENDING -> REPLACE;
+			case CLAIMED -> SUPERSEDE;
+			default -> (Retention.isOver(holder, now)) ? CREATE : RETAIN;
+		};
+	}
+
+	private static Decision latest(Job holder) {
+		if (!holder.isLive()) {
+			return CREATE;
+		}
+		if (holder.isNew()) {
+			return REPLACE;
+		}
+		return (holder.state == Job.State.CLAIMED || holder.suspended) ? FOLLOW : SUPERSEDE;
+	}
+
+	boolean createsJob() {
+		return this == CREATE || this == FOLLOW || this == SUPERSEDE;
+	}
+
+	/** The outcome that the queue reports, or its reason if it has one. */
+	Enum<?> ofQueue() {
+		return switch (this) {
+			case CREATE, FOLLOW, SUPERSEDE -> EnqueueOutcome.ACCEPTED;
+			case REPLAY -> EnqueueOutcome.REPLAYED;
+			case COALESCE -> EnqueueOutcome.COALESCED;
+			case REPLACE -> EnqueueOutcome.REPLACED;
+			case NOT_PENDING -> NonReplaceableReason.NOT_PENDING;
+			case WINDOW_ELAPSED -> NonReplaceableReason.WINDOW_ELAPSED_PENDING;
+			case INCOMPATIBLE -> NonReplaceableReason.INCOMPATIBLE_KEY_MODE;
+			default -> this;
+		};
+	}
+
+	Enum<?> ofConductor() {
+		return switch (this) {
+			case CREATE, FOLLOW -> InvokeOutcome.CREATED;
+			case REPLACE -> InvokeOutcome.UPDATED;
+			case SUPERSEDE -> InvokeOutcome.SUPERSEDED;
+			case RETAIN -> InvokeOutcome.RETAINED;
+			case DROP -> InvokeOutcome.THROTTLED;
+			default -> this;
+		};
+	}
+
+}

@@ -1,0 +1,107 @@
+package dev.workhorse.model;
+
+import java.time.Duration;
+
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.handler.SuspendExecution;
+import org.jspecify.annotations.Nullable;
+
+/** Checkpoints, sleeps, and what all durable waits have in common. */
+final class DurableSteps {
+
+	static final int WAIT_MINUTES = 2;
+
+	/** The name of a program's wait. Its step in the model is the time when it ends. */
+	static final String WAIT = "wait";
+
+	static void expectSuspension(Claim claim, @Nullable Object answer, Wait wait) {
+		Violation.require(answer instanceof SuspendExecution, "A wait suspends the handler", claim, answer);
+		claim.wait = wait;
+	}
+
+	static void suspend(World world, Job job, Wait wait) {
+		long until = (wait == Wait.CHILDREN) ? Time.NEVER
+				: (long) job.steps.computeIfAbsent(WAIT, (name) -> world.now + Time.minutes(WAIT_MINUTES));
+		job.makeDue(Math.min(until, job.options.deadlineTime()), world.now);
+		job.promoted = false;
+		job.suspended = true;
+		job.wait = wait;
+	}
+
+	/** Allow jobs to resume that have nothing left to wait for. */
+	static void endWaits(World world) {
+		for (Job job : world.jobs.values()) {
+			if ((job.wait == Wait.CHILDREN && Children.haveEnded(job))
+					|| (job.wait == Wait.EVENT && world.events.firstFor(job) != null)) {
+				job.dueAt = Math.min(job.dueAt, world.now);
+				job.place = Place.ANY;
+			}
+		}
+	}
+
+	static boolean mustResume(World world, Job job) {
+		if (job.wait == Wait.CHILDREN) {
+			return Children.haveEnded(job);
+		}
+		return (long) job.steps.get(WAIT) <= world.now || (job.wait == Wait.EVENT && world.events.isDispatchedFor(job));
+	}
+
+	enum Wait {
+
+		SLEEP, CHILDREN, EVENT
+
+	}
+
+	record Checkpoint() implements Program.Instruction {
+
+		@Override
+		public void perform(World world, Claim claim, Options child) {
+			Object stored = claim.job.steps.get("pay");
+			boolean transactional = claim.job.program == Program.TRANSACTIONAL;
+			Object answer = Handlers.call(claim,
+					(context) -> context.checkpoint("pay", String.class, () -> claim.name));
+			if (!claim.hasLease()) {
+				// a transactional handler is refused at its commit, or has lost its
+				// session
+				Violation.require(answer instanceof LeaseLostException || answer.equals(stored) || transactional,
+						"A handler without its lease stores no checkpoint", claim, answer);
+				world.reached("checkpoint without a lease");
+			}
+			else if (stored != null) {
+				Violation.expect(stored, answer, "repeated checkpoint", claim);
+				world.reached("checkpoint repeated");
+			}
+			else {
+				Violation.expect(claim.name, answer, "new checkpoint", claim);
+				if (!transactional) {
+					claim.job.steps.put("pay", answer);
+					claim.ahead = false;
+				}
+				else {
+					claim.uncommittedSteps.put("pay", answer);
+				}
+			}
+		}
+
+	}
+
+	record Sleep() implements Program.Instruction {
+
+		@Override
+		public void perform(World world, Claim claim, Options child) {
+			Object answer = Handlers.call(claim, (context) -> {
+				context.sleep(WAIT, Duration.ofMinutes(WAIT_MINUTES));
+				return null;
+			});
+			if (claim.hasLease() && claim.job.steps.containsKey(WAIT)) {
+				Violation.require(answer == null, "A job sleeps once", claim, answer);
+				world.reached("sleep over");
+			}
+			else if (claim.hasLease()) {
+				expectSuspension(claim, answer, Wait.SLEEP);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,120 @@
+package dev.workhorse.model;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.handler.EventMatch;
+import dev.workhorse.handler.WaitTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Emitting events, turning them into jobs, and waiting for them. */
+final class Events {
+
+	static final String NAME = "happened";
+
+	/** The queue of each subscriber. */
+	static final Map<Program, String> SUBSCRIBERS = new TreeMap<>(Map.of(Program.PLAIN, "a", Program.SLEEPER, "b"));
+
+	private final List<Event> emitted = new ArrayList<>();
+
+	private final List<Event> pending = new ArrayList<>();
+
+	private @Nullable UUID keyHolder;
+
+	static List<Move> moves() {
+		return List.of(Move.sometimes(2, (draw) -> new Emit(draw.number(), draw.oneIn(2))),
+				Move.always(4, (draw) -> new DispatchEvents(draw.node())));
+	}
+
+	@Nullable Event firstFor(Job job) {
+		return this.emitted.stream().filter((event) -> event.time() > job.acceptedAt).findFirst().orElse(null);
+	}
+
+	boolean isDispatchedFor(Job job) {
+		Event first = firstFor(job);
+		return first != null && !this.pending.contains(first);
+	}
+
+	record Event(int content, long time) {
+	}
+
+	record Emit(int content, boolean withKey) implements Step.Call {
+
+		@Override
+		public Runnable send(World world) {
+			UUID id = world.api()
+				.conductor()
+				.emit(NAME, this.content, (this.withKey) ? EmitOptions.dedupeKey("key") : EmitOptions.defaults());
+			Events events = world.events;
+			return () -> {
+				if (this.withKey && events.keyHolder != null) {
+					Violation.expect(events.keyHolder, id, "id of a repeated event", this);
+					world.reached("event repeated");
+					return;
+				}
+				if (this.withKey) {
+					events.keyHolder = id;
+				}
+				Event event = new Event(this.content, world.now);
+				events.emitted.add(event);
+				events.pending.add(event);
+			};
+		}
+
+	}
+
+	record DispatchEvents(int node) implements Step {
+
+		@Override
+		public void run(World world) {
+			Step.assume(!world.events.pending.isEmpty());
+			world.nodes.get(this.node).worker.dispatchEvents();
+			List<Store.Row> rows = world.newRows();
+			for (Event event : world.events.pending) {
+				SUBSCRIBERS.forEach((program, queue) -> {
+					List<Store.Row> made = rows.stream()
+						.filter((row) -> row.content() == event.content() && row.type().equals(program.type))
+						.toList();
+					Violation.expect(1, made.size(), "number of jobs for a subscriber", event);
+					Job job = world.accept("e" + event.content() + queue, made.get(0).id())
+						.define(program, Options.in(queue), event.content());
+					job.place = job.place.or(event.time());
+				});
+			}
+			world.events.pending.clear();
+		}
+
+	}
+
+	record AwaitEvent() implements Program.Instruction {
+
+		@Override
+		public void perform(World world, Claim claim, Options child) {
+			Object answer = Handlers.call(claim, (context) -> context.awaitEvent(DurableSteps.WAIT, EventMatch.of(NAME),
+					Integer.class, Duration.ofMinutes(DurableSteps.WAIT_MINUTES)));
+			if (!claim.hasLease()) {
+				return;
+			}
+			long until = (long) claim.job.steps.getOrDefault(DurableSteps.WAIT, Time.NEVER);
+			Event first = world.events.firstFor(claim.job);
+			if (first != null && first.time() < until) {
+				Violation.expect(first.content(), answer, "awaited event", claim);
+				world.reached("event received");
+			}
+			else if (until <= world.now) {
+				Violation.require(answer instanceof WaitTimeoutException, "A wait times out", claim, answer);
+				world.reached("wait timed out");
+			}
+			else {
+				DurableSteps.expectSuspension(claim, answer, DurableSteps.Wait.EVENT);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,171 @@
+package dev.workhorse.model;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/** What the model knows about a job. */
+final class Job {
+
+	final String name;
+
+	final UUID id;
+
+	Program program;
+
+	Options options;
+
+	/** The payload. Newer requests have higher numbers. */
+	int content;
+
+	State state = State.PENDING;
+
+	long acceptedAt;
+
+	long dueAt;
+
+	/** Whether the contract also allows a claim before the due time. */
+	boolean mayRunEarly;
+
+	long finishedAt;
+
+	Place place;
+
+	/** Whether a claim must find the job, which no longer depends on the promoter. */
+	boolean promoted;
+
+	int attempts;
+
+	int maxAttempts;
+
+	int claims;
+
+	int crashes;
+
+	/** The claim whose writes count. */
+	@Nullable Claim claim;
+
+	boolean cancelRequested;
+
+	/** Whether it has begun in its ordered group, which must now wait until it ends. */
+	boolean holdsGroup;
+
+	/** Whether it was claimed in its ordered group, even if it has not begun. */
+	boolean mayHoldGroup;
+
+	/** Whether the next claim continues the last attempt. */
+	boolean suspended;
+
+	DurableSteps.@Nullable Wait wait;
+
+	/** The stored checkpoints and waits by name. */
+	final Map<String, Object> steps = new HashMap<>();
+
+	final Map<String, Job> children = new LinkedHashMap<>();
+
+	@Nullable Job parent;
+
+	boolean cancelWithParent;
+
+	/** The last request that created or replaced the job, if it had a key. */
+	@Nullable Request request;
+
+	long keyExpiresAt;
+
+	/** The started job of the same key that must end first. */
+	@Nullable Job after;
+
+	@Nullable String schedule;
+
+	/** The place from which the job first began. */
+	@Nullable Place firstPlace;
+
+	/** Whether an operator ended its debounce window. */
+	boolean ranNow;
+
+	/** Whether its last attempt failed because a child had. */
+	boolean failedAtChild;
+
+	/** Whether it runs because an operator retried or redrove a dead letter. */
+	boolean recovered;
+
+	/** The first of the dead letters that it starts over, or else the job itself. */
+	Job origin = this;
+
+	boolean redriven;
+
+	boolean dismissed;
+
+	final Set<Integer> retryRequests = new HashSet<>();
+
+	Job(String name, UUID id) {
+		this.name = name;
+		this.id = id;
+	}
+
+	Job define(Program program, Options options, int content) {
+		this.program = program;
+		this.options = options;
+		this.content = content;
+		// new content runs at least once
+		this.maxAttempts = Math.max(program.maxAttempts(options), this.attempts + 1);
+		return this;
+	}
+
+	void makeDue(long time, long now) {
+		this.dueAt = time;
+		this.mayRunEarly = false;
+		this.place = Place.at(time);
+		this.promoted = time <= now && this.after == null;
+		this.wait = null;
+	}
+
+	boolean isLive() {
+		return this.state == State.PENDING || this.state == State.CLAIMED;
+	}
+
+	/** Whether it waits for its first attempt. */
+	boolean isNew() {
+		return this.state == State.PENDING && this.attempts == 0 && this.retryRequests.isEmpty();
+	}
+
+	boolean isBehind() {
+		return this.after != null && this.after.isLive();
+	}
+
+	boolean sharesKeyWith(Job other) {
+		return this.request != null && other.request != null
+				&& this.request.identity().equals(other.request.identity());
+	}
+
+	/** Such a job leaves its place and waits whenever its schedule has other work. */
+	boolean isRecoveredOccurrence() {
+		return this.recovered && this.schedule != null;
+	}
+
+	boolean isRelatedTo(Job other) {
+		return Objects.requireNonNullElse(this.parent, this) == Objects.requireNonNullElse(other.parent, other);
+	}
+
+	boolean sharesScheduleWith(Job other) {
+		return this.schedule != null && this.schedule.equals(other.schedule);
+	}
+
+	@Override
+	public String toString() {
+		return this.name;
+	}
+
+	enum State {
+
+		PENDING, CLAIMED, SUCCEEDED, FAILED, SUPERSEDED, CANCELLED, REMOVED
+
+	}
+
+}

@@ -1,0 +1,112 @@
+package dev.workhorse.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The rules on how many handlers may run and start. A limit must count every running
+ * handler. It may also count a claim until the node has reported its end.
+ */
+final class Limits {
+
+	/** A start may count for this many microseconds after its period. */
+	private static final long RATE_MARGIN = 500_000 + Time.TICK;
+
+	private final World world;
+
+	/** The handlers that have started since the rates last changed. */
+	private final List<Claim> starts = new ArrayList<>();
+
+	/** The claims that may have used up a rate. */
+	private final List<Claim> charged = new ArrayList<>();
+
+	Limits(World world) {
+		this.world = world;
+	}
+
+	void onStart(Claim claim) {
+		this.starts.add(claim);
+		this.charged.add(claim);
+		Options options = claim.options;
+		QueueKind kind = this.world.queues.get(options.queue());
+		List<Claim> running = this.world.claims(Claim::countsForLimits);
+		check("total concurrency", kind.total(), inQueue(running, options.queue()));
+		check("concurrency per key", kind.perKey(), inGroup(running, options));
+		check("rate", kind.rate(), inQueue(recent(this.starts, kind, 0), options.queue()));
+		check("rate per key", kind.ratePerKey(), inGroup(recent(this.starts, kind, 0), options));
+		if (this.world.keys.isExclusive(claim.job)) {
+			check("one handler per latest key", 1,
+					running.stream().filter((other) -> other.job.sharesKeyWith(claim.job)).toList());
+		}
+		check("one handler per schedule", 1,
+				running.stream().filter((other) -> other.job.sharesScheduleWith(claim.job)).toList());
+	}
+
+	private void check(String name, int limit, List<Claim> counted) {
+		Violation.require(limit == 0 || counted.size() <= limit, "The limit holds: " + name, counted);
+		if (isReached(limit, counted)) {
+			this.world.reached("limit reached: " + name);
+		}
+	}
+
+	void onRefusal(Claim claim) {
+		this.charged.add(claim);
+	}
+
+	void onRateChange() {
+		this.starts.clear();
+	}
+
+	boolean isRateUsedUp(String queue) {
+		QueueKind kind = this.world.queues.get(queue);
+		return isReached(kind.rate(), inQueue(recent(this.starts, kind, 0), queue));
+	}
+
+	boolean mayBeFull(String queue) {
+		QueueKind kind = this.world.queues.get(queue);
+		return isReached(kind.total(), inQueue(mayCount(), queue))
+				|| isReached(kind.rate(), inQueue(recent(this.charged, kind, RATE_MARGIN), queue));
+	}
+
+	/** Whether the job's group, key or schedule may be a reason not to claim it. */
+	boolean mayHoldBack(Job job) {
+		QueueKind kind = this.world.queues.get(job.options.queue());
+		List<Claim> chargedOrClaimed = Stream
+			.concat(recent(this.charged, kind, RATE_MARGIN).stream(), this.world.claims(Claim::awaitsSlot).stream())
+			.toList();
+		return isReached(kind.perKey(), inGroup(mayCount(), job.options))
+				|| isReached(kind.ratePerKey(), inGroup(chargedOrClaimed, job.options)) || mayWaitForHandler(job);
+	}
+
+	private boolean mayWaitForHandler(Job job) {
+		if (job.isRecoveredOccurrence()) {
+			return true;
+		}
+		return mayCount().stream()
+			.anyMatch((claim) -> claim.job == job || claim.job.sharesKeyWith(job) || claim.job.sharesScheduleWith(job));
+	}
+
+	private List<Claim> mayCount() {
+		return this.world.claims((claim) -> !claim.freed);
+	}
+
+	private List<Claim> recent(List<Claim> claims, QueueKind kind, long margin) {
+		return claims.stream()
+			.filter((claim) -> claim.claimedAt + margin > this.world.now - Time.minutes(kind.minutes()))
+			.toList();
+	}
+
+	private static boolean isReached(int limit, List<Claim> counted) {
+		return limit > 0 && counted.size() >= limit;
+	}
+
+	private static List<Claim> inQueue(List<Claim> claims, String queue) {
+		return claims.stream().filter((claim) -> claim.options.queue().equals(queue)).toList();
+	}
+
+	private static List<Claim> inGroup(List<Claim> claims, Options options) {
+		return claims.stream().filter((claim) -> claim.options.sharesGroupWith(options)).toList();
+	}
+
+}

@@ -1,0 +1,37 @@
+package dev.workhorse.model;
+
+/** The ways in which a request can use a key. */
+enum Mode {
+
+	ENQUEUE, IDEMPOTENT, THROTTLE, DEBOUNCE, FOLLOW_UP, INVOKE, DEDUPE, LATEST, THROTTLE_SLOT, DEBOUNCE_SLOT;
+
+	boolean usesConductor() {
+		return switch (this) {
+			case ENQUEUE, IDEMPOTENT, THROTTLE, DEBOUNCE, FOLLOW_UP -> false;
+			case INVOKE, DEDUPE, LATEST, THROTTLE_SLOT, DEBOUNCE_SLOT -> true;
+		};
+	}
+
+	boolean hasKey() {
+		return this != ENQUEUE && this != INVOKE;
+	}
+
+	boolean debounces() {
+		return this == DEBOUNCE || this == FOLLOW_UP;
+	}
+
+	boolean dedupes() {
+		return this == DEDUPE || this == LATEST;
+	}
+
+	/** Whether newer content replaces older content. */
+	boolean replaces() {
+		return debounces() || dedupes() || this == DEBOUNCE_SLOT;
+	}
+
+	/** Whether the last request always runs, and only after the one before it. */
+	boolean follows() {
+		return this == FOLLOW_UP || this == LATEST;
+	}
+
+}

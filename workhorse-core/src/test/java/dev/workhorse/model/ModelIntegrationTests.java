@@ -1,0 +1,91 @@
+package dev.workhorse.model;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.io.ClassPathResource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs random sequences until they add up to {@code workhorse.model.steps}. The first
+ * sequence has the seed {@code workhorse.model.seed}, and each further one the next.
+ */
+class ModelIntegrationTests {
+
+	private static final int DEFAULT_STEPS = 15_000;
+
+	private static final int STEPS = Integer.getInteger("workhorse.model.steps", DEFAULT_STEPS);
+
+	private static final long SEED = Long.getLong("workhorse.model.seed", 1);
+
+	private static final int SEQUENCES_PER_LOG_LINE = 200;
+
+	private static final Logger logger = (Logger) LoggerFactory.getLogger(ModelIntegrationTests.class);
+
+	/** These would log each failure that a sequence causes on purpose. */
+	private static final List<Logger> MUTED = Stream.of("dev.workhorse.internal", "com.zaxxer.hikari")
+		.map((name) -> (Logger) LoggerFactory.getLogger(name))
+		.toList();
+
+	@BeforeEach
+	void mute() {
+		MUTED.forEach((muted) -> muted.setLevel(Level.ERROR));
+	}
+
+	@AfterEach
+	void unmute() {
+		MUTED.forEach((muted) -> muted.setLevel(null));
+	}
+
+	@Test
+	void randomSequencesKeepTheContract() throws IOException {
+		Map<String, Integer> reached = new TreeMap<>();
+		int steps = 0;
+		try (Store store = new Store()) {
+			for (long seed = SEED; steps < STEPS; seed++) {
+				Sequence sequence = Sequence.draw(store, seed, (outcome) -> reached.merge(outcome, 1, Integer::sum));
+				if (sequence.violation() != null) {
+					throw new AssertionError(sequence.shrink(store).report(), sequence.violation().getCause());
+				}
+				steps += sequence.steps().size();
+				if (seed % SEQUENCES_PER_LOG_LINE == 0 || steps >= STEPS) {
+					logger.info("No violation in {} steps, seeds {} to {}", steps, SEED, seed);
+				}
+			}
+		}
+		logger.info("Outcomes: {}", reached);
+		if (STEPS >= DEFAULT_STEPS) {
+			String expected = new ClassPathResource("model-outcomes.txt", getClass())
+				.getContentAsString(StandardCharsets.UTF_8);
+			assertThat(reached.keySet()).as("outcomes that the sequences reached")
+				.containsAll(expected.lines().toList());
+		}
+	}
+
+	@Test
+	void aSeedAlwaysGivesTheSameSequence() {
+		try (Store store = new Store()) {
+			List<String> first = new ArrayList<>();
+			List<String> second = new ArrayList<>();
+			for (long seed = SEED; seed < SEED + 2; seed++) {
+				assertThat(Sequence.draw(store, seed, first::add).steps())
+					.isEqualTo(Sequence.draw(store, seed, second::add).steps());
+			}
+			assertThat(first).isNotEmpty().isEqualTo(second);
+		}
+	}
+
+}

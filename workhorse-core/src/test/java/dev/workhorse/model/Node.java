@@ -1,0 +1,42 @@
+package dev.workhorse.model;
+
+import java.time.Duration;
+
+import dev.workhorse.JobOptions;
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+
+/** A real node, and until when the others must consider it alive. */
+final class Node {
+
+	static final int LEASE_MINUTES = 10;
+
+	final Workhorse workhorse;
+
+	final SteppedWorker worker;
+
+	long aliveUntil;
+
+	boolean crashed;
+
+	Node(World world) {
+		Duration retention = Duration.ofMinutes(Retention.MINUTES);
+		WorkhorseBuilder builder = world.store.builder()
+			.manual()
+			.workOn(JobOptions.DEFAULT_QUEUE, 0)
+			.lease(Duration.ofMinutes(LEASE_MINUTES))
+			.maxAttempts(Program.DEFAULT_ATTEMPTS)
+			.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(Program.BACKOFF_MINUTES)))
+			.retention(retention, Duration.ofDays(14), retention);
+		world.queues.forEach((queue, kind) -> kind.configure(builder, queue));
+		for (Program program : Program.values()) {
+			builder.handler(program.definition().executionTimeout(Duration.ofHours(1)));
+		}
+		this.workhorse = builder.build();
+		this.workhorse.start();
+		this.worker = new SteppedWorker(this.workhorse);
+		this.aliveUntil = world.now + Time.minutes(LEASE_MINUTES);
+	}
+
+}

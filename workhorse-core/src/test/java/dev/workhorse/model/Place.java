@@ -1,0 +1,20 @@
+package dev.workhorse.model;
+
+/** A job's place in its queue. It is a range where the contract leaves a choice. */
+record Place(long earliest, long latest) {
+
+	static final Place ANY = new Place(0, Time.NEVER);
+
+	static Place at(long time) {
+		return new Place(time, time);
+	}
+
+	Place or(long time) {
+		return new Place(Math.min(this.earliest, time), Math.max(this.latest, time));
+	}
+
+	boolean isBefore(Place other) {
+		return this.latest < other.earliest;
+	}
+
+}

@@ -1,0 +1,140 @@
+package dev.workhorse.model;
+
+import java.util.List;
+import java.util.Objects;
+
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.Retry;
+
+/** Retrying dead letters in place. Request ids are few, so that some are repeats. */
+final class Retries {
+
+	static List<Move> moves() {
+		return List.of(Move.sometimes(4, (draw) -> new RetryOne(draw.job(Recovery::isDead), draw.upTo(3))),
+				Move.always(8, (draw) -> new RetryOne(draw.job(Retries::failedWithFamily), draw.upTo(3))),
+				Move.sometimes(2, (draw) -> new RetryAll(draw.upTo(3))));
+	}
+
+	private static void revive(World world, List<Job> jobs, int request) {
+		for (Job job : jobs) {
+			Recovery.checkRecovered(world, job);
+			Violation.require(!job.redriven, "A job that has started over is not also retried", job);
+			for (Job relative : world
+				.jobs((other) -> failedBecauseOf(job, other) || (failedBecauseOf(other, job) && !other.dismissed))) {
+				Violation.require(jobs.contains(relative), "A parent and its failed children are retried together", job,
+						relative);
+				world.reached("parent and child retried");
+			}
+		}
+		jobs.forEach((job) -> revive(world, job, request));
+	}
+
+	private static boolean failedWithFamily(Job job) {
+		Job parent = Objects.requireNonNullElse(job.parent, job);
+		return Recovery.isDead(job) && Recovery.isDead(parent) && parent.failedAtChild;
+	}
+
+	private static boolean failedBecauseOf(Job parent, Job child) {
+		return child.parent == parent && parent.failedAtChild && Recovery.isDead(parent) && Recovery.isDead(child)
+				&& !child.redriven;
+	}
+
+	private static void revive(World world, Job job, int request) {
+		job.state = Job.State.PENDING;
+		job.attempts = 0;
+		job.crashes = 0;
+		job.recovered = true;
+		job.dismissed = false;
+		job.failedAtChild = false;
+		job.retryRequests.add(request);
+		job.define(job.program, (job.options.deadlineTime() < world.now) ? job.options.untimed() : job.options,
+				job.content);
+		job.makeDue(world.now, world.now);
+		boolean ordered = world.queues.get(job.options.queue()).ordered() && job.options.group() != null;
+		job.place = (ordered) ? job.firstPlace : job.firstPlace.or(job.acceptedAt).or(world.now);
+		job.place = (job.isRecoveredOccurrence()) ? Place.ANY : job.place;
+		restartWait(world, job);
+		world.keys.restore(job, job);
+		Job parent = job.parent;
+		if (parent != null && parent.state == Job.State.PENDING && parent.attempts > 0) {
+			// the parent need not wait out its backoff
+			parent.mayRunEarly = true;
+			parent.place = parent.place.or(world.now);
+		}
+		world.reached((job.schedule != null) ? "occurrence retried" : "retried");
+	}
+
+	private static void restartWait(World world, Job job) {
+		if (!(job.steps.get(DurableSteps.WAIT) instanceof Long until)) {
+			return;
+		}
+		if (job.program == Program.WAITER && until <= world.now) {
+			job.steps.remove(DurableSteps.WAIT);
+		}
+		else if (job.program == Program.SLEEPER && until > world.now) {
+			// it may sleep for the rest of a sleep that was cut short
+			job.dueAt = until;
+			job.promoted = false;
+			job.mayRunEarly = true;
+			job.place = job.place.or(until);
+		}
+	}
+
+	record RetryOne(String job, int request) implements Step.Call {
+
+		@Override
+		public Runnable send(World world) {
+			Job dead = world.job(this.job);
+			Step.assume(Recovery.isDead(dead));
+			try {
+				Retry retry = world.api().jobs().retry(dead.id, "r" + this.request, World.AUDIT);
+				return () -> check(world, dead, retry);
+			}
+			catch (NotADeadLetterException ex) {
+				return () -> Recovery.checkRefused(world, dead);
+			}
+		}
+
+		private void check(World world, Job dead, Retry retry) {
+			Violation.expect(dead.retryRequests.contains(this.request), retry.isRepeat(), "isRepeat()", dead);
+			if (retry.isRepeat()) {
+				world.reached("retry repeated");
+				return;
+			}
+			List<Job> jobs = retry.jobIds().stream().map(world.jobs::get).toList();
+			Violation.require(jobs.contains(dead) && jobs.stream().allMatch(dead::isRelatedTo),
+					"A retry takes the job and only its relatives", dead, jobs);
+			revive(world, jobs, this.request);
+		}
+
+	}
+
+	record RetryAll(int request) implements Step {
+
+		@Override
+		public void run(World world) {
+			Step.assume(!world.jobs(Recovery::isDead).isEmpty());
+			List<Job> open = Recovery.openLetters(world)
+				.stream()
+				.filter((job) -> !job.retryRequests.contains(this.request))
+				.toList();
+			long count = world.api().jobs().retryAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
+			List<Job> jobs = world.store.read()
+				.stream()
+				.filter((row) -> row.state() == Job.State.PENDING)
+				.map((row) -> world.jobs.get(row.id()))
+				.filter((job) -> !job.isLive())
+				.toList();
+			Violation.expect((long) jobs.size(), count, "number of retried jobs", jobs);
+			for (Job job : jobs) {
+				Violation.require(open.stream().anyMatch(job::isRelatedTo),
+						"Bulk recovery takes each open dead letter once", job);
+			}
+			open.stream().filter((job) -> !jobs.contains(job)).forEach((job) -> Recovery.checkRefused(world, job));
+			revive(world, jobs, this.request);
+		}
+
+	}
+
+}

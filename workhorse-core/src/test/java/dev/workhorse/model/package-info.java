@@ -1,0 +1,14 @@
+/**
+ * The model test. It runs random sequences of steps against real nodes on PostgreSQL, one
+ * step at a time, and compares them with a model of the documented behavior.
+ * <p>
+ * A {@code Step} acts on the product and updates the model, whose state is in
+ * {@code World}. After each step, the stored jobs must match the model. Where the product
+ * has a choice, such as which job to claim, rules judge its choice. To add a feature,
+ * write its steps like those in {@code Events}, list its moves in {@code Draw}, and add
+ * its notable outcomes to {@code model-outcomes.txt}.
+ */
+@NullMarked
+package dev.workhorse.model;
+
+import org.jspecify.annotations.NullMarked;
