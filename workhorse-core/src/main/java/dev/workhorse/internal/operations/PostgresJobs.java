@@ -182,6 +182,7 @@ public final class PostgresJobs extends JobQueries {
 		if (outcome == CancelOutcome.REQUESTED) {
 			this.transaction
 				.afterCommit(() -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, interrupt)));
+			recall();
 		}
 		return outcome;
 	}
@@ -192,6 +193,10 @@ public final class PostgresJobs extends JobQueries {
 				AuditValues.of(audit).addValue("id", jobId), (row, index) -> row.getString("queue"));
 		queues.forEach(this::wake);
 		return !queues.isEmpty();
+	}
+
+	private void recall() {
+		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
 	}
 
 	private void wake(String queue) {
@@ -208,14 +213,17 @@ public final class PostgresJobs extends JobQueries {
 			removed = this.transaction.write("purge a queue",
 					(session) -> new JobRemoval(session.jdbc(), details).purgeNext(queue));
 			all += removed;
+			recall();
 		}
 		return all;
 	}
 
 	@Override
 	public boolean pause(String queue, Audit audit) {
-		return this.transaction.change("pause a queue", PAUSE_QUEUE,
+		boolean paused = this.transaction.change("pause a queue", PAUSE_QUEUE,
 				AuditValues.of(audit).addValue("queue", Bounds.name("queue", queue)));
+		recall();
+		return paused;
 	}
 
 	@Override

@@ -1,5 +1,7 @@
 package dev.workhorse.internal.wakeup;
 
+import java.util.stream.Stream;
+
 /**
  * A message from one node to the others. Its text is shared with earlier releases: the
  * name of a queue, or a blank text, which no queue can have.
@@ -12,15 +14,18 @@ sealed interface Hint {
 	/** Tests the connection that listens. */
 	Hint ECHO = new Echo();
 
+	/** Asks nodes to release the jobs that they have claimed ahead. */
+	Hint RECALL = new Recall();
+
 	String text();
 
 	void deliverTo(WakeUps.Listener listener);
 
 	static Hint parse(String text) {
-		if (text.equals(EVENTS.text())) {
-			return EVENTS;
-		}
-		return (text.equals(ECHO.text())) ? ECHO : new Ready(text);
+		return Stream.of(EVENTS, ECHO, RECALL)
+			.filter((hint) -> hint.text().equals(text))
+			.findFirst()
+			.orElseGet(() -> new Ready(text));
 	}
 
 	/**
@@ -55,6 +60,23 @@ sealed interface Hint {
 		@Override
 		public void deliverTo(WakeUps.Listener listener) {
 			listener.onEvent();
+		}
+
+	}
+
+	/**
+	 * Jobs that are claimed ahead must not begin before they are claimed again.
+	 */
+	record Recall() implements Hint {
+
+		@Override
+		public String text() {
+			return "  ";
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+			listener.onRecall();
 		}
 
 	}

@@ -49,6 +49,11 @@ final class Notifier extends Loop implements WakeUps.Listener {
 	}
 
 	@Override
+	public void onRecall() {
+		send(Hint.RECALL);
+	}
+
+	@Override
 	public void onEvent() {
 		send(Hint.EVENTS);
 	}

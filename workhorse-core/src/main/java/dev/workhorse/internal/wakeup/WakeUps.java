@@ -111,6 +111,12 @@ public final class WakeUps {
 		}
 
 		/**
+		 * An operator has paused, purged or cancelled jobs that may be claimed ahead.
+		 */
+		default void onRecall() {
+		}
+
+		/**
 		 * An event waits to be dispatched.
 		 */
 		default void onEvent() {

@@ -22,6 +22,14 @@ select ${schema}.copy_grants('start_log');
 drop index concurrently if exists ${schema}.start_log_kept_idx;
 create index concurrently start_log_kept_idx on ${schema}.start_log (keep_until);
 
+-- Names the advisory lock of a concurrency key, or of the queue if the key is null.
+--changeset workhorse:2-limit-lock splitStatements:false
+create function ${schema}.limit_lock(of_queue text, of_key text) returns bigint
+language sql stable
+as $$
+select hashtextextended(concat_ws(' ', '${schema}', of_queue, of_key), 0)
+$$;
+
 --changeset workhorse:2-last-start splitStatements:false
 create function ${schema}.last_start(of_queue text, of_key text) returns table (at timestamptz, total bigint)
 language sql stable
@@ -105,5 +113,27 @@ begin
       from ${schema}.start_rate
       where start_rate.queue = of_queue and start_rate.concurrency_key = of_key and start_rate.full_at > moment
     ), 0);
+end
+$$;
+
+-- Moves the starts since a time to this moment, for a queue and some of its keys, because their handlers began late.
+-- Takes the locks that claims take, so the log stays in the order of its numbers.
+--changeset workhorse:2-postpone-starts splitStatements:false
+create function ${schema}.postpone_starts(of_queue text, keys text[], since timestamptz) returns void
+language plpgsql volatile
+set enable_seqscan = off
+as $$
+declare
+  moment timestamptz := ${schema}.clock();
+begin
+  perform pg_advisory_xact_lock(${schema}.limit_lock(of_queue, null));
+  perform pg_advisory_xact_lock(${schema}.limit_lock(of_queue, key)) from unnest(keys) as key;
+  update ${schema}.start_log
+  set at = moment,
+      keep_until = start_log.keep_until + (moment - start_log.at)
+  where start_log.queue = of_queue
+    and start_log.concurrency_key = any (array_append(keys, ''))
+    and start_log.at >= since
+    and start_log.at < moment;
 end
 $$;

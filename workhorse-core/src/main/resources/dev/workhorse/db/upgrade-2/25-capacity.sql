@@ -31,7 +31,7 @@ declare
   started integer;
   rate_free_at timestamptz;
 begin
-  perform pg_advisory_xact_lock(hashtextextended(concat_ws(' ', '${schema}', of_queue), 0));
+  perform pg_advisory_xact_lock(${schema}.limit_lock(of_queue, null));
   if max_running is not null then
     select max_running - count(*) - cardinality(${schema}.lingering_keys(of_queue)) into jobs
     from (
@@ -52,7 +52,7 @@ $$;
 create function ${schema}.try_lock_key(of_queue text, of_key text) returns boolean
 language sql volatile
 as $$
-select pg_try_advisory_xact_lock(hashtextextended(concat_ws(' ', '${schema}', of_queue, of_key), 0))
+select pg_try_advisory_xact_lock(${schema}.limit_lock(of_queue, of_key))
 $$;
 
 -- Tells how many more jobs of a concurrency key may start, and when to ask again if its rate is used up.

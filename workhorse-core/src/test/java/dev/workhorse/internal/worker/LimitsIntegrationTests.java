@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,11 @@ import dev.workhorse.testsupport.Await;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * How many jobs of a group run at once, and how fast the jobs of a queue start, on all
@@ -292,6 +296,30 @@ class LimitsIntegrationTests {
 		Await.until("all have started", Nodes.PATIENCE, () -> starts.get() == 40);
 		// ten at once, then ten a second
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(2_800));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void startCountsFromTheCallOfAHandlerThatBeginsLate(boolean perKey) {
+		String queue = database.unique("late");
+		Duration period = Duration.ofHours(1);
+		AtomicReference<Instant> called = new AtomicReference<>();
+		database.queue().enqueue("late", 1, EnqueueOptions.defaults().queue(queue).concurrencyKey("key"));
+		this.nodes.start((node) -> ((perKey) ? node.workOn(queue, 1).limitRatePerKey(queue, 1, period)
+				: node.workOn(queue, 1).limitRate(queue, 1, period))
+			.handler(HandlerDefinition.of("late", Integer.class, (payload, context) -> null))
+			.listener(new WorkhorseListener() {
+
+				@Override
+				public void onAttemptStart(WorkhorseListener.AttemptStarted started) {
+					Nodes.pass(Duration.ofMillis(600));
+					called.set(Attempts.jdbc(database).now());
+				}
+
+			}));
+		await().atMost(Nodes.PATIENCE)
+			.until(() -> called.get() != null && database
+				.count("start_log where queue = '%s' and at >= '%s'".formatted(queue, called.get())) == 1);
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
@@ -16,9 +17,12 @@ import dev.workhorse.internal.worker.dispatch.ClaimPlace;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -40,24 +44,33 @@ class UnbegunJobsIntegrationTests {
 
 	private final EnqueueOptions keyed = EnqueueOptions.idempotency(Idempotency.key(this.queue)).queue(this.queue);
 
-	@Test
-	void jobsBehindASlowHandlerAreReleasedWithoutAHeartbeat() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void jobsBehindASlowHandlerAreReleasedWithoutAHeartbeatAndNeverBeginAfterAPurge(boolean purge) {
 		String running = "job_run where state = 'running' and queue = '" + this.queue + "'";
 		database.queue()
 			.enqueueAll(IntStream.range(0, 1_000)
 				.mapToObj((i) -> new EnqueueRequest("work", i, EnqueueOptions.defaults().queue(this.queue)))
 				.toList());
 		Semaphore gate = new Semaphore(0);
-		this.nodes.start((node) -> node.lease(Duration.ofHours(1))
+		AtomicInteger begun = new AtomicInteger();
+		Workhorse worker = this.nodes.start((node) -> node.lease(Duration.ofHours(1))
 			.workOn(this.queue, 1)
 			.handler(Nodes.handling("work", Integer.class, (payload, job) -> {
+				begun.incrementAndGet();
 				if (database.count(running + " and job_id > '" + job.jobId() + "'") > 0) {
 					gate.acquire();
 				}
 				return null;
 			})));
 		await().atMost(Nodes.PATIENCE).until(gate::hasQueuedThreads);
-		await().until(() -> database.count(running) == 1);
+		int before = begun.get();
+		if (purge) {
+			worker.jobs().purge(this.queue, AUDIT);
+			gate.release(1_000);
+		}
+		await().until(() -> database.count(running) == ((purge) ? 0 : 1));
+		assertThat(begun).hasValue(before);
 		assertThat(database.count("job_run where state = 'ready' and attempt > 0 and queue = '" + this.queue + "'"))
 			.isZero();
 	}

@@ -58,6 +58,9 @@ public final class Attempt extends StepContext {
 
 	private volatile boolean returned;
 
+	private Runnable onHandlerCall = () -> {
+	};
+
 	private volatile @Nullable Throwable error;
 
 	/** The thread its handler is on; guarded by this object's monitor. */
@@ -141,7 +144,7 @@ public final class Attempt extends StepContext {
 		return this.durable.write(what, value);
 	}
 
-	ClaimedJob job() {
+	public ClaimedJob job() {
 		return this.job;
 	}
 
@@ -220,6 +223,18 @@ public final class Attempt extends StepContext {
 	 */
 	boolean wasCutShort() {
 		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
+	}
+
+	/**
+	 * Set what to run just before the handler is called. Only the handler's thread uses
+	 * it.
+	 */
+	public void onHandlerCall(Runnable action) {
+		this.onHandlerCall = action;
+	}
+
+	void handlerCalled() {
+		this.onHandlerCall.run();
 	}
 
 	void handlerReturned() {

@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker.attempt;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 
 import dev.workhorse.handler.EventMetadata;
@@ -27,12 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param untilDeadline how long its deadline was ahead at the claim, {@code null} for
  * none
  * @param origin where it comes from
- * @param limited whether it counts for a limit that other jobs may wait for
- * @param limitedKey its concurrency key if that has a limit, otherwise {@code null}
+ * @param limited how it counts for the limits of its queue, {@code null} if there are
+ * none
  */
 public record ClaimedJob(Lease lease, String queue, String type, int attempt, int crashes, @Nullable String payload,
-		RunOptions options, @Nullable Duration untilDeadline, Origin origin, boolean limited,
-		@Nullable String limitedKey) {
+		RunOptions options, @Nullable Duration untilDeadline, Origin origin, @Nullable Limited limited) {
 
 	/** A job is not started again after so many nodes have died with it. */
 	public static final int MAX_CRASHES = 3;
@@ -50,17 +50,34 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 				Duration.ofMillis(Math.max(0, row.getLong("overdue_ms"))));
 		return new ClaimedJob(Lease.of(row, 0), queue, row.getString("type"), row.getInt("attempt"),
 				row.getInt("crashes"), row.getString("payload"), RunOptions.parse(row.getString("options")),
-				untilDeadline, origin, false, null);
+				untilDeadline, origin, null);
 	}
 
-	public ClaimedJob limitedBy(@Nullable String key) {
+	public ClaimedJob limitedBy(Limited limits) {
 		return new ClaimedJob(this.lease, this.queue, this.type, this.attempt, this.crashes, this.payload, this.options,
-				this.untilDeadline, this.origin, true, key);
+				this.untilDeadline, this.origin, limits);
 	}
 
 	ClaimedJob withoutPayload() {
 		return new ClaimedJob(this.lease, this.queue, this.type, this.attempt, this.crashes, null, this.options,
-				this.untilDeadline, this.origin, this.limited, this.limitedKey);
+				this.untilDeadline, this.origin, this.limited);
+	}
+
+	/**
+	 * Its concurrency key if that has a limit, otherwise {@code null}.
+	 */
+	public @Nullable String limitedKey() {
+		return (this.limited != null) ? this.limited.key() : null;
+	}
+
+	/**
+	 * How a job counts for the limits of its queue.
+	 *
+	 * @param key its concurrency key if that has a limit, otherwise {@code null}
+	 * @param holdsBackOthers whether other jobs may be waiting for its end
+	 * @param claimedAt when it was claimed, by the database's clock
+	 */
+	public record Limited(@Nullable String key, boolean holdsBackOthers, Instant claimedAt) {
 	}
 
 	/**

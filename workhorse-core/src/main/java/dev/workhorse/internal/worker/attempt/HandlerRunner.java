@@ -96,7 +96,9 @@ public final class HandlerRunner {
 	@SuppressWarnings("NullAway") // a job without a payload has null for any type
 	private AttemptResult handle(Attempt attempt, long start) throws Exception {
 		try {
-			Object result = attempt.definition().handler().handle(payload(attempt), attempt);
+			Object payload = payload(attempt);
+			attempt.handlerCalled();
+			Object result = attempt.definition().handler().handle(payload, attempt);
 			Suspension swallowed = attempt.suspension();
 			if (swallowed != null) {
 				throw new SwallowedSuspensionException(swallowed.request().name(), null);

@@ -117,7 +117,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());
 		}
-		if (attempt.job().limited()) {
+		ClaimedJob.Limited limited = attempt.job().limited();
+		if (limited != null && limited.holdsBackOthers()) {
 			freed(attempt);
 		}
 		if (outcome == AttemptOutcome.SUSPENDED) {

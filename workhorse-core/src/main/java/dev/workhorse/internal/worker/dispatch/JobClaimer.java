@@ -38,6 +38,8 @@ public final class JobClaimer {
 
 	private final boolean countsStarts;
 
+	private final LateStarts lateStarts;
+
 	private final Set<String> types;
 
 	private final Set<String> repeatable;
@@ -55,6 +57,7 @@ public final class JobClaimer {
 		this.claims = claims;
 		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
 		this.countsStarts = settings.hasRate();
+		this.lateStarts = new LateStarts(claims, settings);
 		this.types = handlers.keySet();
 		this.repeatable = handlers.values()
 			.stream()
@@ -92,6 +95,10 @@ public final class JobClaimer {
 
 	boolean hasHandlers() {
 		return !this.types.isEmpty();
+	}
+
+	LateStarts lateStarts() {
+		return this.lateStarts;
 	}
 
 	/**

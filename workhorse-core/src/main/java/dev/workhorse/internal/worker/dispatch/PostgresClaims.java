@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,8 @@ public final class PostgresClaims {
 	private static final SqlStatement HOLD_KEY = SqlStatement.load(PostgresClaims.class, "hold-key.sql");
 
 	private static final SqlStatement ADOPT_RATES = SqlStatement.load(PostgresClaims.class, "adopt-rates.sql");
+
+	private static final SqlStatement POSTPONE_STARTS = SqlStatement.load(PostgresClaims.class, "postpone-starts.sql");
 
 	/** How many full keys a claim looks at before it leaves the rest to the next one. */
 	private static final int MOST_PASSED = 24;
@@ -120,6 +124,13 @@ public final class PostgresClaims {
 				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
 	}
 
+	void postponeStarts(String queue, Collection<String> keys, Instant since) {
+		this.jdbc.extract(POSTPONE_STARTS,
+				new MapSqlParameterSource("queue", queue).addValue("keys", SqlArrays.text(keys))
+					.addValue("since", since.toString()),
+				ResultSet::next);
+	}
+
 	/**
 	 * Count what nodes of schema version 1 have used up of a queue's rates.
 	 */
@@ -187,10 +198,14 @@ public final class PostgresClaims {
 		private static List<ClaimedJob> readJobs(ResultSet rows, String queue, QueueSettings settings)
 				throws SQLException {
 			List<ClaimedJob> jobs = new ArrayList<>();
-			for (boolean more = rows.getObject("job_id") != null; more; more = rows.next()) {
-				ClaimedJob job = ClaimedJob.of(rows, queue);
-				String key = rows.getString("limited_key");
-				jobs.add((key != null || settings.ofQueue().running() != null) ? job.limitedBy(key) : job);
+			if (rows.getObject("job_id") != null) {
+				Instant claimedAt = SqlValues.instant(rows, "started_at");
+				do {
+					String key = rows.getString("limited_key");
+					boolean holdsBack = key != null || settings.ofQueue().running() != null;
+					jobs.add(ClaimedJob.of(rows, queue).limitedBy(new ClaimedJob.Limited(key, holdsBack, claimedAt)));
+				}
+				while (rows.next());
 			}
 			return jobs;
 		}

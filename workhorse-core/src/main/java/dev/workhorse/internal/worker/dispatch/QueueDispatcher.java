@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -54,6 +55,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 */
 	private volatile boolean moreToClaim;
 
+	/** Jobs that were claimed ahead before this time must not begin. */
+	private volatile long recalledAt = System.nanoTime();
+
 	private final HandlerSpeed speed = new HandlerSpeed();
 
 	public QueueDispatcher(String queue, QueueSettings settings, JobClaimer claimer, AttemptRunner runner,
@@ -78,6 +82,12 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			this.claimer.onReady();
 			wake();
 		}
+	}
+
+	@Override
+	public void onRecall() {
+		this.recalledAt = System.nanoTime();
+		wake();
 	}
 
 	@Override
@@ -129,6 +139,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	protected Duration round() {
 		releaseStale();
+		this.claimer.lateStarts().store(this.queue);
 		Duration untilNext = claim();
 		if (inFlight() > this.slots && this.executor.getQueue().peek() instanceof Task oldest) {
 			wake(oldest.untilStale());
@@ -145,7 +156,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			if (this.executor.remove(oldest)) {
 				oldest.attempt.release();
 				this.inFlight.decrementAndGet();
-				this.speed.record(MAX_WAIT_AHEAD.toNanos() * this.slots);
+				this.speed.record(oldest.attempt.sinceClaim().toNanos() * this.slots);
 			}
 		}
 	}
@@ -158,9 +169,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 		int free = this.slots - this.inFlight.get();
 		if (free > 0) {
+			long sentAt = System.nanoTime();
 			SlotClaim claimed = this.claimer.forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
-			execute(claimed.jobs(), false);
+			execute(claimed.jobs(), false, sentAt);
 			if (!this.moreToClaim) {
 				return claimed.untilNext();
 			}
@@ -170,14 +182,15 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (ahead == 0 || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		execute(this.claimer.ahead(room), true);
+		long sentAt = System.nanoTime();
+		execute(this.claimer.ahead(room), true, sentAt);
 		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
 
-	private void execute(List<ClaimedJob> jobs, boolean ahead) {
+	private void execute(List<ClaimedJob> jobs, boolean ahead, long sentAt) {
 		if (!jobs.isEmpty()) {
 			this.inFlight.addAndGet(jobs.size());
-			this.runner.accept(this.queue, jobs).forEach((attempt) -> execute(new Task(attempt, ahead)));
+			this.runner.accept(this.queue, jobs).forEach((attempt) -> execute(new Task(attempt, ahead, sentAt)));
 		}
 	}
 
@@ -226,9 +239,13 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 		private final boolean ahead;
 
-		Task(Attempt attempt, boolean ahead) {
+		/** When its claim was sent. */
+		private final long sentAt;
+
+		Task(Attempt attempt, boolean ahead, long sentAt) {
 			this.attempt = attempt;
 			this.ahead = ahead;
+			this.sentAt = sentAt;
 		}
 
 		Duration untilStale() {
@@ -236,7 +253,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 
 		boolean isStale() {
-			return this.ahead && untilStale().isNegative();
+			return this.ahead && (untilStale().isNegative() || this.sentAt - QueueDispatcher.this.recalledAt < 0);
 		}
 
 		@Override
@@ -244,7 +261,18 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			if (isStale() || (this.ahead && QueueDispatcher.this.runner.isResultBufferFull())) {
 				this.attempt.release();
 			}
+			if (QueueDispatcher.this.claimer.countsStarts()) {
+				this.attempt.onHandlerCall(this::checkStart);
+			}
 			QueueDispatcher.this.run(this.attempt);
+		}
+
+		private void checkStart() {
+			if (QueueDispatcher.this.claimer.lateStarts()
+				.onHandlerCall(Objects.requireNonNull(this.attempt.job().limited()),
+						Duration.ofNanos(System.nanoTime() - this.sentAt))) {
+				wake();
+			}
 		}
 
 	}

@@ -129,7 +129,11 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		 * call of its handler, which would otherwise move two bursts into one period.
 		 */
 		Duration span() {
-			return this.period.plus(Collections.min(List.of(this.period.dividedBy(20), MAX_MARGIN)));
+			return this.period.plus(margin());
+		}
+
+		Duration margin() {
+			return Collections.min(List.of(this.period.dividedBy(20), MAX_MARGIN));
 		}
 
 		/**

@@ -141,7 +141,7 @@ select
   job.options, cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
   cast(job.event ->> 'emittedAt' as timestamptz) as event_at, job.occurrence, job.deadline_ms,
   job.trace_context, date_part('epoch', job.started_at - job.run_at) * 1000 as overdue_ms,
-  case when :in_turns then job.concurrency_key end as limited_key
+  case when :in_turns then job.concurrency_key end as limited_key, job.started_at
 from room
 left join turn on true
 left join counted on true
