@@ -42,9 +42,6 @@ public final class Maintenance extends Loop {
 
 	private static final SqlStatement REMOVE_OLD_STARTS = SqlStatement.load(Maintenance.class, "remove-old-starts.sql");
 
-	private static final SqlStatement REMOVE_DEAD_HANDLERS = SqlStatement.load(Maintenance.class,
-			"remove-dead-handlers.sql");
-
 	private static final SqlStatement FORGET_REMOVED_RECURRING_JOBS = SqlStatement.load(Maintenance.class,
 			"forget-removed-recurring-jobs.sql");
 
@@ -123,7 +120,7 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
 		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
-		repeat(REMOVE_DEAD_HANDLERS, new MapSqlParameterSource());
+
 		repeat(FORGET_REMOVED_RECURRING_JOBS, new MapSqlParameterSource());
 		Removed removed = new Removed(keys, jobs);
 		if (keys + jobs > 0) {

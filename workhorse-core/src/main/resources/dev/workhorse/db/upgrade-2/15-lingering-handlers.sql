@@ -28,15 +28,12 @@ comment on column ${schema}.lingering_handler.schedule is 'The recurring job tha
 comment on column ${schema}.lingering_handler.cause is 'Why the attempt is over: superseded, timed-out, stopped or lease-lost.';
 select ${schema}.copy_grants('lingering_handler');
 
+-- After an outage every node looks dead for a moment, so a handler counts until the recovery of leases removes it.
 --changeset workhorse:2-live-lingering-handler
 create view ${schema}.live_lingering_handler as
 select lingering_handler.*
 from ${schema}.lingering_handler
-where (
-  select worker.reports_returns and worker.alive_until > ${schema}.clock()
-  from ${schema}.worker
-  where worker.id = lingering_handler.worker
-);
+where (select worker.reports_returns from ${schema}.worker where worker.id = lingering_handler.worker);
 select ${schema}.copy_grants('live_lingering_handler');
 
 -- Builds the row of lingering_handler for a running job. The statement that ends the attempt inserts it.

@@ -9,8 +9,6 @@ import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
-import dev.workhorse.internal.maintenance.Maintenance;
-import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -85,9 +83,22 @@ class LingeringHandlersIntegrationTests {
 		stopped.stop(Duration.ZERO);
 		start((node) -> node.limitTotal(this.name, 1));
 		this.nodes.await(second, JobState.SUCCEEDED);
-		assertThat(lingering()).isOne();
-		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
-		assertThat(lingering()).isZero();
+		await().until(() -> lingering() == 0);
+	}
+
+	@Test
+	void handlerStillCountsWhileItsNodeLooksDeadAfterAnOutage() {
+		start((node) -> node.limitTotal(this.name, 1));
+		invoke(1, InvokeOptions.dedupeKey("thing"));
+		await().until(() -> this.begun.contains(1));
+		invoke(2, InvokeOptions.dedupeKey("thing"));
+		database.transaction().executeWithoutResult((status) -> {
+			database.jdbc().update("update workhorse.worker set alive_until = now() - interval '1 hour'");
+			assertThat(database.jdbc()
+				.queryForObject("select jobs from workhorse.lock_queue(?, 1, null, null)", Integer.class, this.name))
+				.isZero();
+			status.setRollbackOnly();
+		});
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.lease;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,8 @@ public final class LeaseRecoverer {
 
 	/**
 	 * Recover jobs.
-	 * @param anyExpired whether any lease is over
+	 * @param anyExpired whether any lease is over, or the node of a lingering handler is
+	 * dead
 	 * @return the queues of the jobs
 	 */
 	public Set<String> recover(boolean anyExpired) {
@@ -54,7 +56,11 @@ public final class LeaseRecoverer {
 		if (!queues.isEmpty()) {
 			logger.info("Jobs made ready again because their lease was over: {}", queues.size());
 		}
-		return Set.copyOf(queues);
+		Set<String> freed = new HashSet<>(queues);
+		if (anyExpired && this.heartbeat.isSteady()) {
+			freed.addAll(this.leases.removeDeadHandlers());
+		}
+		return freed;
 	}
 
 }

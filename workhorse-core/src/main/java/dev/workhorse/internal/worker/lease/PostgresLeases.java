@@ -37,6 +37,9 @@ public final class PostgresLeases {
 
 	private static final SqlStatement RECOVER_LEASES = SqlStatement.load(PostgresLeases.class, "recover-leases.sql");
 
+	private static final SqlStatement REMOVE_DEAD_HANDLERS = SqlStatement.load(PostgresLeases.class,
+			"remove-dead-handlers.sql");
+
 	private final SchemaJdbc jdbc;
 
 	private final long leaseMillis;
@@ -90,6 +93,15 @@ public final class PostgresLeases {
 		this.jdbc.query(RENEW_LEASES, values, (row, index) -> renewed.put(Lease.of(row, index),
 				new Renewal(row.getBoolean("cancelled"), row.getBoolean("interrupt"))));
 		return renewed;
+	}
+
+	/**
+	 * Stop counting the lingering handlers of dead nodes.
+	 * @return the queue of each
+	 */
+	List<String> removeDeadHandlers() {
+		return this.jdbc.query(REMOVE_DEAD_HANDLERS, new MapSqlParameterSource(),
+				(row, index) -> row.getString("queue"));
 	}
 
 	public List<ExpiredLease> findExpired() {

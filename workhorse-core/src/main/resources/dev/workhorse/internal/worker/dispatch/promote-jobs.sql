@@ -138,7 +138,15 @@ select
   exists (select from workhorse.event where event.dispatched_at is null) as events_pending,
   -- not exists (…), for which a planner that hopes for many would read the table
   :polls and coalesce(
-    (select min(job_run.lease_until) from workhorse.job_run where job_run.state = 'running')
-      < (select moment.at from moment),
+    least(
+      (select min(job_run.lease_until) from workhorse.job_run where job_run.state = 'running'),
+      (
+        select min(coalesce(
+          (select worker.alive_until from workhorse.worker where worker.id = handler.worker and worker.reports_returns),
+          '-infinity'
+        ))
+        from workhorse.lingering_handler as handler
+      )
+    ) < (select moment.at from moment),
     false
   ) as leases_expired

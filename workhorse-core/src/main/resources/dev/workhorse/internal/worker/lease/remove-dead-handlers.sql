@@ -1,4 +1,4 @@
--- Removes the lingering handlers of nodes that have stopped or have been dead for a minute, a bounded number at a time.
+-- Removes the lingering handlers of nodes that have stopped or died.
 -- Ends their transactions, which a frozen node keeps open. The table is small.
 with dead as materialized (
   select handler.ctid, workhorse.attempt_mark(handler.job_id, handler.fence) as mark
@@ -8,9 +8,9 @@ with dead as materialized (
     from workhorse.worker
     where worker.id = handler.worker
       and worker.reports_returns
-      and worker.alive_until > workhorse.clock() - interval '1 minute'
+      and worker.alive_until > workhorse.clock()
   )
-  limit :most
+  limit 1000
   for update skip locked
 ),
 ended as materialized (
@@ -19,3 +19,4 @@ ended as materialized (
 delete from workhorse.lingering_handler
 using dead, ended
 where lingering_handler.ctid = dead.ctid
+returning lingering_handler.queue
