@@ -30,7 +30,7 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		Duration each = Duration.ofSeconds(2);
 		double scale = 1;
 		Duration flow = Duration.ofMinutes(30);
-		Path report = Path.of("docs", "performance.md");
+		Path report = Path.of("docs", "benchmarks.md");
 		String against = null;
 		for (int i = 0; i < args.length; i += 2) {
 			if (i + 1 == args.length) {
