@@ -6,6 +6,8 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the working tree and another commit in turns, each in its own JVM and database on
@@ -20,7 +22,10 @@ final class VersionComparison {
 
 	static void run(String commit, Arguments arguments) throws IOException, InterruptedException {
 		String ownPath = System.getProperty("java.class.path");
-		String otherPath = build(commit) + File.pathSeparator + ownPath;
+		String otherPath = Stream
+			.concat(Stream.of(build(commit)),
+					Stream.of(ownPath.split(File.pathSeparator)).filter((entry) -> !entry.contains("workhorse-core")))
+			.collect(Collectors.joining(File.pathSeparator));
 		try (BenchmarkDatabase server = new BenchmarkDatabase();
 				Version other = new Version(otherPath, server.emptyDatabase(), arguments.jobs(JOBS));
 				Version own = new Version(ownPath, server.emptyDatabase(), arguments.jobs(JOBS))) {
