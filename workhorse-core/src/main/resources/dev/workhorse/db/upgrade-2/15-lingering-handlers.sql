@@ -65,16 +65,12 @@ begin
 end
 $$;
 
--- Lists the jobs that must not start before a lingering handler of their key or their schedule has returned. Every
--- claim asks, and nearly always there is no such handler.
+-- Lists the jobs that must not start before a lingering handler of their key or their schedule has returned.
 --changeset workhorse:2-held-back-jobs splitStatements:false
 create function ${schema}.held_back_jobs() returns uuid[]
 language plpgsql stable
 as $$
 begin
-  if not exists (select from ${schema}.lingering_handler) then
-    return '{}';
-  end if;
   return array(
     select held.id
     from ${schema}.live_lingering_handler as handler

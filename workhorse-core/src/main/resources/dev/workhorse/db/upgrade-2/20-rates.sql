@@ -86,10 +86,18 @@ create or replace function ${schema}.count_starts(
 )
 returns void
 language plpgsql volatile
+set enable_seqscan = off
 as $$
+declare
+  moment timestamptz := ${schema}.clock();
 begin
   if starts is not null and cardinality(keys) > 0 then
-    perform ${schema}.log_starts(of_queue, array_fill(text '', array[cardinality(keys)]), period_ms);
+    insert into ${schema}.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+    select
+      of_queue, '', greatest(moment, last.at), coalesce(last.total, 0), cardinality(keys),
+      moment + period_ms * interval '1 millisecond'
+    from (select) as always
+    left join ${schema}.last_start(of_queue, '') as last on true;
   end if;
   if starts_per_key is not null and cardinality(keys) > 0 then
     perform ${schema}.log_starts(of_queue, keys, period_per_key_ms);

@@ -33,7 +33,10 @@ declare
 begin
   perform pg_advisory_xact_lock(${schema}.limit_lock(of_queue, null));
   if max_running is not null then
-    select max_running - count(*) - cardinality(${schema}.lingering_keys(of_queue)) into jobs
+    select max_running - count(*) - case
+      when exists (select from ${schema}.lingering_handler) then cardinality(${schema}.lingering_keys(of_queue)) else 0
+    end
+    into jobs
     from (
       select from ${schema}.job_run where job_run.queue = of_queue and job_run.state = 'running' limit max_running
     ) as running;
@@ -66,7 +69,9 @@ select
     claim.max_jobs,
     claim.max_starts - coalesce(recent.count, 0),
     case when claim.max_running is not null then
-      claim.max_running - cardinality(array_positions((select ${schema}.lingering_keys(claim.queue)), of_key)) - (
+      claim.max_running - coalesce(cardinality(array_positions(
+        (select ${schema}.lingering_keys(claim.queue) from ${schema}.lingering_handler limit 1), of_key
+      )), 0) - (
         select count(*)
         from (
           select

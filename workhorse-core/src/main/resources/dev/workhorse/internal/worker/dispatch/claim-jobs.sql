@@ -16,7 +16,7 @@ with moment as materialized (
   from (select workhorse.clock() as at) as clock
 ),
 held_back as materialized (
-  select workhorse.held_back_jobs() as ids
+  select case when exists (select from workhorse.lingering_handler) then workhorse.held_back_jobs() else '{}' end as ids
 ),
 keyless as materialized (
   select

@@ -17,7 +17,8 @@ with room as materialized (
         when cast(:running as integer) is not null or cast(:starts as integer) is not null
         then workhorse.lock_queue(:queue, :running, :starts, :period_ms)
       end as capacity,
-      workhorse.held_back_jobs() as held_back
+      case when exists (select from workhorse.lingering_handler) then workhorse.held_back_jobs() else '{}' end
+        as held_back
     where not exists (select from workhorse.queue_control where queue_control.queue = :queue)
     offset 0
   ) as queue
@@ -32,7 +33,7 @@ turn as materialized (
   where :in_turns
     and room.jobs > 0
 ),
-keyless as materialized (
+keyless as (
   select job_run.ctid
   from workhorse.job_run
   where job_run.queue = :queue
@@ -44,7 +45,7 @@ keyless as materialized (
   limit coalesce((select room.jobs from room), 0)
   for no key update skip locked
 ),
-keyed as materialized (
+keyed as (
   select job_run.ctid
   from workhorse.job_run
   where job_run.queue = :queue
@@ -119,16 +120,14 @@ started as materialized (
   ) as job
 ),
 counted as materialized (
-  select
-    workhorse.count_starts(
-      :queue,
-      array(
-        select started.concurrency_key
-        from started
-        where started.crashes < :max_crashes and coalesce(started.deadline_ms > 0, true)
-      ),
-      :starts, :period_ms, :starts_per_key, :period_ms_per_key
-    )
+  select workhorse.count_starts(:queue, starts.keys, :starts, :period_ms, :starts_per_key, :period_ms_per_key)
+  from (
+    select array(
+      select started.concurrency_key
+      from started
+      where started.crashes < :max_crashes and coalesce(started.deadline_ms > 0, true)
+    ) as keys
+  ) as starts
   where cast(:starts as integer) is not null
     or cast(:starts_per_key as integer) is not null
 )
