@@ -6,13 +6,16 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job cannot be run again: it has not failed, is not stored any more, or a newer job
- * has taken its place.
+ * A job cannot be run again: it has not failed, is not stored any more, a newer job has
+ * taken its place, or there is another {@link #obstacle() obstacle}.
  */
 public class NotADeadLetterException extends WorkhorseException {
 
 	/** The job that has taken its place, if one has. */
 	private final @Nullable UUID newerJob;
+
+	/** What else prevents its recovery. */
+	private final @Nullable RecoveryObstacle obstacle;
 
 	/**
 	 * Create the exception for a job that has not failed, or is not stored any more.
@@ -23,6 +26,7 @@ public class NotADeadLetterException extends WorkhorseException {
 				+ "look at its state with Jobs.find")
 			.formatted(jobId));
 		this.newerJob = null;
+		this.obstacle = null;
 	}
 
 	/**
@@ -35,6 +39,26 @@ public class NotADeadLetterException extends WorkhorseException {
 				+ "retry that one if it has failed")
 			.formatted(jobId, newerJob));
 		this.newerJob = newerJob;
+		this.obstacle = null;
+	}
+
+	/**
+	 * Create the exception for a dead letter that cannot be recovered.
+	 * @param obstacle the reason
+	 * @param jobId the job
+	 */
+	public NotADeadLetterException(RecoveryObstacle obstacle, UUID jobId) {
+		super("Job %s cannot run again: %s".formatted(jobId, obstacle.advice()));
+		this.newerJob = null;
+		this.obstacle = obstacle;
+	}
+
+	/**
+	 * Return what prevents the recovery of the dead letter.
+	 * @return the obstacle, or {@code null} if the job is no dead letter or was replaced
+	 */
+	public @Nullable RecoveryObstacle obstacle() {
+		return this.obstacle;
 	}
 
 	/**

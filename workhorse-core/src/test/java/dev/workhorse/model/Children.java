@@ -28,6 +28,7 @@ final class Children {
 	void onEnd(Job job) {
 		if (job.state != Job.State.SUCCEEDED && job.state != Job.State.FAILED && !job.children.isEmpty()) {
 			this.ended.add(job);
+			job.children.values().forEach((child) -> child.abandoned = child.cancelWithParent);
 		}
 	}
 

@@ -44,6 +44,9 @@ enum Decision {
 		if (holder.isNew() && !holder.ranNow) {
 			return (open) ? REPLACE : WINDOW_ELAPSED;
 		}
+		if (!open && holder.isLive() && (holder.forced || holder.recovered)) {
+			return overtake(holder);
+		}
 		return (open) ? NOT_PENDING : CREATE;
 	}
 
@@ -62,6 +65,10 @@ enum Decision {
 		if (holder.isNew()) {
 			return REPLACE;
 		}
+		return overtake(holder);
+	}
+
+	private static Decision overtake(Job holder) {
 		return (holder.state == Job.State.CLAIMED || holder.suspended) ? FOLLOW : SUPERSEDE;
 	}
 

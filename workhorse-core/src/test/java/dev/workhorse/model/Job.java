@@ -89,6 +89,12 @@ final class Job {
 	/** Whether an operator ended its debounce window. */
 	boolean ranNow;
 
+	/** Whether an operator ever made it due, even behind another job. */
+	boolean forced;
+
+	/** Whether it was to be cancelled with its parent. */
+	boolean abandoned;
+
 	/** Whether its last attempt failed because a child had. */
 	boolean failedAtChild;
 

@@ -81,6 +81,7 @@ final class Operators {
 			job.wait = null;
 			if (job.request != null && job.request.mode().replaces() && !job.request.mode().dedupes()) {
 				job.keyExpiresAt = world.now;
+				job.forced = true;
 				job.ranNow = job.after == null;
 			}
 		}

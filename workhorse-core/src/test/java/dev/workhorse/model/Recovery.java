@@ -15,11 +15,13 @@ final class Recovery {
 
 	/** The dead letters that a bulk action considers. */
 	static List<Job> openLetters(World world) {
-		return world.jobs((job) -> isDead(job) && !job.redriven && !job.dismissed);
+		return world.jobs((job) -> isDead(job) && !job.redriven && !job.dismissed
+				&& !(isDead(root(job)) && world.schedules.wasRemovedSince(root(job))));
 	}
 
 	static void checkRecovered(World world, Job dead) {
 		Violation.require(isDead(dead), "Only dead letters are recovered", dead);
+		Violation.require(!isUnwanted(world, dead), "Cancelled or redefined work is not recovered", dead);
 		for (Job newer : newer(world, dead)) {
 			Violation.require(!newer.isLive() && newer.firstPlace == null, "Old content never runs after newer content",
 					dead, newer);
@@ -30,8 +32,19 @@ final class Recovery {
 	}
 
 	static void checkRefused(World world, Job dead) {
-		Violation.require(hasSuccessor(world, dead), "A dead letter without a successor can be recovered", dead);
+		Violation.require(hasSuccessor(world, dead) || isUnwanted(world, dead),
+				"A dead letter without a successor can be recovered", dead);
 		world.reached("recovery refused");
+	}
+
+	private static boolean isUnwanted(World world, Job job) {
+		Job root = root(job);
+		return job.abandoned || (job.cancelWithParent && root.isLive() && root.cancelRequested)
+				|| (isDead(root) && world.schedules.hasChangedSince(root));
+	}
+
+	private static Job root(Job job) {
+		return (job.parent != null) ? job.parent : job;
 	}
 
 	private static boolean hasSuccessor(World world, Job job) {

@@ -20,14 +20,28 @@ final class Retries {
 		for (Job job : jobs) {
 			Recovery.checkRecovered(world, job);
 			Violation.require(!job.redriven, "A job that has started over is not also retried", job);
-			for (Job relative : world
-				.jobs((other) -> failedBecauseOf(job, other) || (failedBecauseOf(other, job) && !other.dismissed))) {
+			Violation.require(!lacksChild(job, jobs), "A parent is not retried only to fail again", job);
+			for (Job relative : world.jobs((other) -> failedBecauseOf(job, other)
+					|| (failedBecauseOf(other, job) && !other.dismissed && !lacksChild(other, jobs)))) {
 				Violation.require(jobs.contains(relative), "A parent and its failed children are retried together", job,
 						relative);
 				world.reached("parent and child retried");
 			}
 		}
 		jobs.forEach((job) -> revive(world, job, request));
+	}
+
+	private static void checkRefused(World world, Job dead) {
+		if (!lacksChild(dead, (dead.dismissed) ? List.copyOf(dead.children.values()) : List.of())) {
+			Recovery.checkRefused(world, dead);
+		}
+	}
+
+	private static boolean lacksChild(Job parent, List<Job> retried) {
+		return parent.failedAtChild && parent.children.values()
+			.stream()
+			.anyMatch((child) -> child.redriven || child.state == Job.State.CANCELLED
+					|| child.state == Job.State.REMOVED || (child.dismissed && !retried.contains(child)));
 	}
 
 	private static boolean failedWithFamily(Job job) {
@@ -92,7 +106,7 @@ final class Retries {
 				return () -> check(world, dead, retry);
 			}
 			catch (NotADeadLetterException ex) {
-				return () -> Recovery.checkRefused(world, dead);
+				return () -> checkRefused(world, dead);
 			}
 		}
 
@@ -128,10 +142,10 @@ final class Retries {
 				.toList();
 			Violation.expect((long) jobs.size(), count, "number of retried jobs", jobs);
 			for (Job job : jobs) {
-				Violation.require(open.stream().anyMatch(job::isRelatedTo),
+				Violation.require(!job.dismissed && open.stream().anyMatch(job::isRelatedTo),
 						"Bulk recovery takes each open dead letter once", job);
 			}
-			open.stream().filter((job) -> !jobs.contains(job)).forEach((job) -> Recovery.checkRefused(world, job));
+			open.stream().filter((job) -> !jobs.contains(job)).forEach((job) -> checkRefused(world, job));
 			revive(world, jobs, this.request);
 		}
 

@@ -30,6 +30,15 @@ final class Schedules {
 				Move.always(8, (draw) -> new Fire(draw.node(), "s" + draw.number())));
 	}
 
+	boolean hasChangedSince(Job job) {
+		return job.schedule != null && this.definition != null && (this.definition.content() != job.content
+				|| !this.definition.program().type.equals(job.program.type));
+	}
+
+	boolean wasRemovedSince(Job job) {
+		return job.schedule != null && this.definition == null;
+	}
+
 	private void plan(long now) {
 		this.runRequested = false;
 		this.nextAt = (this.paused) ? Time.NEVER : Time.slotEnd(now, EVERY_MINUTES);

@@ -82,7 +82,8 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private <T extends @Nullable Object> T checkpoint(String name, Type type, Callable<? extends T> work) {
-		begin(name);
+		prepare(name);
+		this.failedWaits.reachCheckpoint();
 		String what = "checkpoint '%s'".formatted(name);
 		Step known = this.record.reach(name, StepKind.CHECKPOINT);
 		if (known != null) {

@@ -45,8 +45,20 @@ final class OpenLetters {
 	 * @return the total number of affected jobs
 	 */
 	long forEach(DeadLetterFilter filter, ToLongFunction<OpenLetter> action) {
+		return forEach(filter, false, action);
+	}
+
+	/**
+	 * Apply an action only to the dead letters that are safe to run again in bulk.
+	 */
+	long forEachRecoverable(DeadLetterFilter filter, ToLongFunction<OpenLetter> action) {
+		return forEach(filter, true, action);
+	}
+
+	private long forEach(DeadLetterFilter filter, boolean recoverableOnly, ToLongFunction<OpenLetter> action) {
 		Instant startedAt = this.transaction.execute((session) -> session.jdbc().now());
 		MapSqlParameterSource values = DeadLetters.filtered(new MapSqlParameterSource("most", this.pageSize), filter)
+			.addValue("recoverable_only", recoverableOnly)
 			.addValue("started_at", SqlValues.utc(startedAt))
 			.addValue("after_at", null, Types.TIMESTAMP_WITH_TIMEZONE)
 			.addValue("after_origin", null, Types.OTHER)

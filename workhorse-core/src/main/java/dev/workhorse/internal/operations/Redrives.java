@@ -23,6 +23,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Redrive;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ final class Redrives {
 	long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
 		Bounds.name("requestId", requestId);
 		// A parent that starts over starts all its children again.
-		return new OpenLetters(this.transaction).forEach(filter,
+		return new OpenLetters(this.transaction).forEachRecoverable(filter,
 				(letter) -> (!letter.ancestorListed() && (dryRun || isRedriven(letter.id(), requestId, audit))) ? 1
 						: 0);
 	}
@@ -116,6 +117,9 @@ final class Redrives {
 			if (answer.newer() != null) {
 				throw new NotADeadLetterException(jobId, answer.newer());
 			}
+			if (answer.obstacle() != null) {
+				throw new NotADeadLetterException(answer.obstacle(), jobId);
+			}
 			if (!answer.dead() || once) {
 				throw new NotADeadLetterException(jobId);
 			}
@@ -134,14 +138,15 @@ final class Redrives {
 	 * job
 	 * @param dead whether the dead letter is one
 	 * @param newer the newer job that has taken its place, {@code null} for none
+	 * @param obstacle what else prevents the redrive, {@code null} for nothing
 	 */
 	private record Answer(@Nullable UUID job, @Nullable String queue, @Nullable UUID redriveOf, boolean passesKey,
-			boolean dead, @Nullable UUID newer) {
+			boolean dead, @Nullable UUID newer, @Nullable RecoveryObstacle obstacle) {
 
 		static Answer read(ResultSet row, int index) throws SQLException {
 			return new Answer(row.getObject("job_id", UUID.class), row.getString("queue"),
 					row.getObject("redrive_of", UUID.class), row.getBoolean("passes_key"), row.getBoolean("dead"),
-					row.getObject("newer_id", UUID.class));
+					row.getObject("newer_id", UUID.class), Obstacles.read(row));
 		}
 
 	}

@@ -20,6 +20,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Retry;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ final class Retries {
 		Request request = request(requestId, audit);
 		// Only groups of several jobs are remembered: no other job comes up twice.
 		Set<UUID> covered = new HashSet<>();
-		return this.openLetters.forEach(filter, (letter) -> {
+		return this.openLetters.forEachRecoverable(filter, (letter) -> {
 			if (covered.contains(letter.id())) {
 				return 0;
 			}
@@ -142,15 +143,16 @@ final class Retries {
 
 	}
 
-	private record State(boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor) {
+	private record State(boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
+			@Nullable RecoveryObstacle obstacle) {
 
 		static State read(ResultSet row, int index) throws SQLException {
 			return new State(row.getBoolean("dead"), row.getBoolean("dismissed"), row.getBoolean("repeated"),
-					row.getObject("successor_id", UUID.class));
+					row.getObject("successor_id", UUID.class), Obstacles.read(row));
 		}
 
 		boolean isOpen() {
-			return this.dead && !this.dismissed && !this.repeated && this.successor == null;
+			return this.dead && !this.dismissed && !this.repeated && this.successor == null && this.obstacle == null;
 		}
 
 		void requireDeadLetter(UUID jobId) {
@@ -159,6 +161,9 @@ final class Retries {
 			}
 			if (!this.dead) {
 				throw new NotADeadLetterException(jobId);
+			}
+			if (this.obstacle != null) {
+				throw new NotADeadLetterException(this.obstacle, jobId);
 			}
 		}
 

@@ -56,7 +56,13 @@ held as materialized (
 ),
 locked as materialized (
   select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at,
-    job.retry_fence
+    job.retry_fence,
+    -- An operator made this debounced job run, so the next request follows it even without follow-up.
+    job.key_mode = 'debounce' and job.key_expires_at <= workhorse.clock() and (
+      job.retry_fence is not null
+      or job.redrive_of is not null
+      or (select true from workhorse.job_event where job_id = job.id and kind = 'run-now' limit 1) is not null
+    ) as forced
   from (
     select * from held where held.answer is null order by held.key_hash
   ) as affected
@@ -80,12 +86,15 @@ run as materialized (
       -- one that was given back has no attempt to show for what it has done
       when job_run.attempt > 0
         or replaceable.retry_fence is not null
+        or (replaceable.forced and job_run.fence > 0 and not job_run.ahead)
         or (select true from workhorse.checkpoint where checkpoint.job_id = job_run.job_id limit 1)
       then 'retried'
       else 'new'
     end as stage
   from (
-    select locked.id, locked.retry_fence, request.key_mode <> 'debounce' or request.follow_up as also_started
+    select
+      locked.id, locked.retry_fence, locked.forced and not request.follow_up as forced,
+      request.key_mode <> 'debounce' or request.follow_up or locked.forced as also_started
     from locked
     join request on request.ord = locked.ord
     where locked.replaceable
@@ -130,8 +139,8 @@ judged as materialized (
       when job_outcome.job_id is not null then 'free'
     end as decision,
     case
-      when run.stage = 'started' and request.follow_up then 'followed'
-      when run.stage = 'retried' and request.follow_up then 'superseded'
+      when run.stage = 'started' and (request.follow_up or locked.forced) then 'followed'
+      when run.stage = 'retried' and (request.follow_up or locked.forced) then 'superseded'
       when run.state = 'running' and request.key_mode = 'dedupe' then 'superseded'
     end as fate
   from locked

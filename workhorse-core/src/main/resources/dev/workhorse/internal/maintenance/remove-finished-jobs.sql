@@ -84,10 +84,11 @@ old as materialized (
   union all
   select id from kept
 ),
--- Children that outlive a replaced parent must still know that their content is old.
+-- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
 orphan as (
   update workhorse.job
-  set newer_id = workhorse.successor(job.parent_id)
+  set newer_id = workhorse.successor(job.parent_id),
+      abandoned = workhorse.is_abandoned(job.id)
   where job.id = any (array(
     select child.id
     from old
@@ -96,10 +97,10 @@ orphan as (
       from workhorse.job as child
       where child.parent_id = old.id
         and child.id not in (select removed.id from old as removed)
-        and workhorse.successor(child.parent_id) is not null
+        and (workhorse.successor(child.parent_id) is not null or workhorse.is_abandoned(child.id))
       for no key update skip locked
     ) as child
-    where cast(:state as text) in ('failed', 'superseded')
+    where cast(:state as text) <> 'succeeded'
   ))
 ),
 checkpoint as (

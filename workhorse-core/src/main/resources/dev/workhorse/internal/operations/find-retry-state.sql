@@ -10,4 +10,5 @@ select
       and job_event.kind = 'retried'
       and job_event.details ->> 'request' = :request
   ) as repeated,
-  workhorse.successor(:id) as successor_id
+  workhorse.successor(:id) as successor_id,
+  coalesce(workhorse.recovery_obstacle(:id, false), workhorse.child_obstacle(:id, :id, false)) as obstacle

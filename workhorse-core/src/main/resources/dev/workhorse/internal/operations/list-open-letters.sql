@@ -11,6 +11,7 @@ with letter as materialized (
       and (cast(:queue as text) is null or job.queue = :queue)
       and (cast(:type as text) is null or job.type = :type)
       and workhorse.successor(job.id) is null
+      and (not :recoverable_only or workhorse.recovery_obstacle(job.id, true) is null)
     limit 1
   ) as job
   cross join lateral (

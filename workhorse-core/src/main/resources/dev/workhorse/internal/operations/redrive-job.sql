@@ -7,7 +7,9 @@ with moment as materialized (
   select workhorse.clock() as at
 ),
 dead as materialized (
-  select job.*, job_outcome.dismissed, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as successor_id
+  select
+    job.*, job_outcome.dismissed, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as successor_id,
+    workhorse.recovery_obstacle(job.id, false) as obstacle
   from workhorse.job
   join workhorse.job_outcome on job_outcome.job_id = job.id
   where job.id = :id
@@ -30,6 +32,7 @@ accepted as (
   from dead
   cross join moment
   where dead.successor_id is null
+    and dead.obstacle is null
     and not exists (select from held)
     and not (:once and (dead.dismissed or workhorse.successor(dead.id) is not null))
   on conflict (redrive_request) where redrive_request is not null do nothing
@@ -60,7 +63,7 @@ select
   coalesce(accepted.redrive_of, held.redrive_of) as redrive_of,
   accepted.id is not null and dead.key_hash is not null
     and dead.key_mode not in ('idempotency', 'throttle', 'throttle-slot') as passes_key,
-  dead.id is not null as dead, dead.successor_id as newer_id
+  dead.id is not null as dead, dead.successor_id as newer_id, dead.obstacle
 from moment
 left join dead on true
 left join accepted on true

@@ -7,6 +7,7 @@ import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Redrive;
 import dev.workhorse.operations.Retry;
 
@@ -72,6 +73,10 @@ final class DeadLetterActions {
 	}
 
 	private static ActionDescriptor refused(ActionRequest request, NotADeadLetterException ex) {
+		RecoveryObstacle obstacle = ex.obstacle();
+		if (obstacle != null) {
+			return Actions.outcome(request, obstacle.label());
+		}
 		return new ActionDescriptor(request.action(), (ex.newerJob() != null) ? "newer-job" : "not-a-dead-letter",
 				request.by(), ex.newerJob(), null);
 	}

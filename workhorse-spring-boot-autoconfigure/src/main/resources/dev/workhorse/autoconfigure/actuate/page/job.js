@@ -55,6 +55,10 @@ function stands({ state, attempt, maxAttempts, runAt, startedAt, finishedAt, red
 
 /** What the endpoint answers, for people. */
 const OUTCOMES = {
+  'parent-cancelled': 'The job cannot run again: its parent was cancelled or purged. Dismiss it.',
+  'schedule-changed': 'The job cannot run again: its recurring job has changed. Run the recurring job instead.',
+  'child-dismissed': 'The job needs a child that was dismissed. Run that child again.',
+  'child-lost': 'The job needs a child that was cancelled, removed or started over. Start the job over, or dismiss it.',
   cancelled: 'The job is cancelled.',
   requested: 'Its handler is told within seconds.',
   'already-finished': 'The job had finished before.',
