@@ -17,6 +17,8 @@ revived as (
         job.retry_fence, cast(extract(epoch from greatest(moment.at, dead.finished_at)) * 1000000 as bigint)
       ),
       key_mode = replace(job.key_mode, 'released-', ''),
+      -- A dedupe key expires only by a release, which a retry undoes.
+      key_expires_at = case when job.key_mode not in ('dedupe', 'released-dedupe') then job.key_expires_at end,
       -- Repeats of an idempotency key are still compared with the deadline of the request.
       options = case
         when cast(job.options ->> 'deadline' as timestamptz) <= moment.at

@@ -153,6 +153,17 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void recoveredJobWhoseKeyWasReleasedRetainsItsKey(Recovery recovery) {
+		UUID old = invoke("old", InvokeOptions.dedupeKey("key"));
+		runDue();
+		this.jobs.releaseKeyOf(old, ADA);
+		UUID recovered = recovery.one(this.jobs, old);
+		repairAndRun();
+		assertThat(invoke("old", InvokeOptions.dedupeKey("key"))).isEqualTo(recovered);
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void debouncedJobIsNotRecoveredAfterAnotherModeTookItsKey(Recovery recovery) {
 		UUID old = this.node.queue()
 			.enqueue("call", "old", EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1))));
