@@ -77,8 +77,11 @@ final class Claims {
 				Step.assume(
 						!world.jobs((job) -> job.state == Job.State.PENDING && job.options.queue().equals(this.queue))
 							.isEmpty());
+				boolean continuesRound = node.worker.isWithinRound(this.queue);
 				claims = register(world, node, node.worker.claim(this.queue, free));
-				Order.checkNothingSkipped(world, this.queue, claims);
+				if (!continuesRound && !node.worker.isWithinRound(this.queue)) {
+					Order.checkNothingSkipped(world, this.queue, claims);
+				}
 			}
 			else {
 				world.reached("job claimed ahead begins");

@@ -104,6 +104,9 @@ final class Job {
 	/** The first of the dead letters that it starts over, or else the job itself. */
 	Job origin = this;
 
+	/** Stays set after retention has removed the job. */
+	boolean superseded;
+
 	boolean redriven;
 
 	boolean dismissed;
@@ -119,8 +122,15 @@ final class Job {
 		this.program = program;
 		this.options = options;
 		this.content = content;
-		// new content runs at least once
-		this.maxAttempts = Math.max(program.maxAttempts(options), this.attempts + 1);
+		this.maxAttempts = program.maxAttempts(options);
+		// New content runs at least once. A limit that belongs to the job stays raised.
+		if (program == Program.ONE_ATTEMPT && options.maxAttempts() == 0) {
+			this.maxAttempts = this.attempts + ((this.suspended) ? 0 : 1);
+		}
+		else if (this.maxAttempts <= this.attempts) {
+			this.maxAttempts = this.attempts + 1;
+			this.options = options.withMaxAttempts(this.maxAttempts);
+		}
 		return this;
 	}
 

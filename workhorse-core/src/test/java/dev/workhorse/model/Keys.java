@@ -65,12 +65,19 @@ final class Keys {
 			default -> now + Time.minutes(Request.WINDOW_MINUTES);
 		};
 		boolean debounced = mode.debounces() || mode == Mode.DEBOUNCE_SLOT;
-		job.makeDue((debounced) ? job.keyExpiresAt : now + Time.minutes(request.options().delay()), now);
+		makeDue(job, mode, (debounced) ? job.keyExpiresAt : now + Time.minutes(request.options().delay()));
 		if (mode.hasKey()) {
 			job.request = request;
 			bind(job);
 		}
 		return job;
+	}
+
+	private void makeDue(Job job, Mode mode, long time) {
+		job.makeDue(time, this.world.now);
+		if (mode.debounces()) {
+			job.place = Place.atEndOfWindow(time);
+		}
 	}
 
 	private void supersede(Job old, Job job) {
@@ -88,7 +95,7 @@ final class Keys {
 			this.world.reached("replacement keeps its place");
 		}
 		else if (due != job.dueAt) {
-			job.makeDue(due, now);
+			makeDue(job, request.mode(), due);
 		}
 		if (request.mode().debounces()) {
 			job.keyExpiresAt = due;

@@ -22,8 +22,8 @@ record Options(String queue, @Nullable String group, int priority, int delay, in
 		return new Options(this.queue, this.group, this.priority, 0, this.maxAttempts, 0);
 	}
 
-	Options withOneAttempt() {
-		return new Options(this.queue, this.group, this.priority, this.delay, 1, this.deadline);
+	Options withMaxAttempts(int maxAttempts) {
+		return new Options(this.queue, this.group, this.priority, this.delay, maxAttempts, this.deadline);
 	}
 
 	Options inGroup(@Nullable String group) {

@@ -9,6 +9,11 @@ record Place(long earliest, long latest) {
 		return new Place(time, time);
 	}
 
+	/** A window starts once its key is locked, which is at any time within the step. */
+	static Place atEndOfWindow(long time) {
+		return new Place(Time.nextTick(time) - Time.TICK, Time.nextTick(time) - 1);
+	}
+
 	Place or(long time) {
 		return new Place(Math.min(this.earliest, time), Math.max(this.latest, time));
 	}

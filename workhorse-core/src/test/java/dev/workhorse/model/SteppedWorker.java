@@ -62,8 +62,14 @@ final class SteppedWorker {
 		return accept(queue, (List<?>) call(claimer(queue), "ahead", max));
 	}
 
+	/** Whether the last claim left some keys for the next one, which follows at once. */
+	boolean isWithinRound(String queue) {
+		Object limited = get(claimer(queue), "limited");
+		return limited != null && (boolean) get(limited, "resumes");
+	}
+
 	private JobClaimer claimer(String queue) {
-		Map<?, ?> dispatchers = (Map<?, ?>) ReflectionUtils.getField(field(this.pool, "dispatchers", null), this.pool);
+		Map<?, ?> dispatchers = (Map<?, ?>) get(this.pool, "dispatchers");
 		return part(dispatchers.get(queue), JobClaimer.class);
 	}
 
@@ -104,6 +110,10 @@ final class SteppedWorker {
 
 	private static <T> T part(Object owner, Class<T> type) {
 		return type.cast(ReflectionUtils.getField(field(owner, null, type), owner));
+	}
+
+	private static @Nullable Object get(Object owner, String name) {
+		return ReflectionUtils.getField(field(owner, name, null), owner);
 	}
 
 	private static void set(Object owner, String name, Object value) {

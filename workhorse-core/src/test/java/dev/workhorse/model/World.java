@@ -117,6 +117,7 @@ final class World implements AutoCloseable {
 
 	void finish(Job job, Job.State state) {
 		job.state = state;
+		job.superseded = state == Job.State.SUPERSEDED;
 		job.finishedAt = this.now;
 		job.claim = null;
 		job.wait = null;
