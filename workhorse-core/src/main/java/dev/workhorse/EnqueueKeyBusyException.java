@@ -15,8 +15,8 @@ public class EnqueueKeyBusyException extends WorkhorseException {
 	 * @param waited how long the request waited
 	 */
 	public EnqueueKeyBusyException(String keys, Duration waited) {
-		super(("%s: still being decided by another open transaction after %d ms; try again, "
-				+ "or raise workhorse.enqueue.key-wait")
+		super(("%s: still held by another open transaction after %d ms; try again, or raise "
+				+ "workhorse.enqueue.key-wait")
 			.formatted(keys, waited.toMillis()));
 	}
 
@@ -32,7 +32,7 @@ public class EnqueueKeyBusyException extends WorkhorseException {
 	public static EnqueueKeyBusyException suspended(String keys) {
 		return new EnqueueKeyBusyException(
 				keys + ": held by a transaction that this thread has suspended, which cannot end before this request; "
-						+ "make the request in that transaction, or after its end");
+						+ "make the request in that transaction, or after it ends");
 	}
 
 }

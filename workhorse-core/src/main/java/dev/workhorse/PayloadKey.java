@@ -112,8 +112,7 @@ final class PayloadKey {
 	private <M extends AccessibleObject & Member> void add(String property, M member, Class<?> valueType) {
 		if (!isKeyType(ClassUtils.resolvePrimitiveIfNecessary(valueType))) {
 			throw new InvalidRequestException(place(member),
-					"a string, integer, boolean, enum, UUID or java.time value, which is written in one way only",
-					valueType.getName());
+					"a string, integer, boolean, enum, UUID or java.time value", valueType.getName());
 		}
 		member.setAccessible(true);
 		// a record component is both a field and a method

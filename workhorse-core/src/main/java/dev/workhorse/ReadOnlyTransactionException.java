@@ -11,7 +11,7 @@ public class ReadOnlyTransactionException extends WorkhorseException {
 	 * @param operation the attempted operation, for example {@code enqueue}
 	 */
 	public ReadOnlyTransactionException(String operation) {
-		super(("Cannot %s inside a read-only transaction; call it from a transaction that may write, "
+		super(("Cannot %s inside a read-only transaction; call it from a read-write transaction, "
 				+ "for example a method with @Transactional(propagation = REQUIRES_NEW)")
 			.formatted(operation));
 	}

@@ -64,7 +64,7 @@ class KeySecretIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ ", one, 'the secret that the schema keeps, but this node has a workhorse.keys.pepper'",
 			"one, , 'a workhorse.keys.pepper, but this node has none'",
-			"one, two, 'another workhorse.keys.pepper than this node has'" })
+			"one, two, 'a different workhorse.keys.pepper than this node has'" })
 	void nodeWithAnotherSecretDoesNotStartAndSaysWhatToDo(@Nullable String one, @Nullable String other, String why) {
 		start(node(one));
 		UUID first = node(one).queue().enqueue("type", 1, KEY);
@@ -90,7 +90,7 @@ class KeySecretIntegrationTests {
 		});
 		assertThat(outcomes.values()).hasSize(1);
 		assertThat(outcomes.failures()).hasSize(5)
-			.allSatisfy((failure) -> assertThat(failure).hasMessageContaining("another workhorse.keys.pepper"));
+			.allSatisfy((failure) -> assertThat(failure).hasMessageContaining("a different workhorse.keys.pepper"));
 		assertThat(this.database.count("job")).isOne();
 	}
 
@@ -133,7 +133,7 @@ class KeySecretIntegrationTests {
 		});
 		start(node("two"));
 		assertThatExceptionOfType(WorkhorseException.class).isThrownBy(() -> early.enqueue("type", 1, KEY))
-			.withMessageContaining("another workhorse.keys.pepper");
+			.withMessageContaining("a different workhorse.keys.pepper");
 	}
 
 	@Test

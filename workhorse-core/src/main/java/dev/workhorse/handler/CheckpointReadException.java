@@ -15,8 +15,8 @@ public class CheckpointReadException extends WorkhorseException {
 	 * @param cause why it could not be read
 	 */
 	public CheckpointReadException(String what, String type, Throwable cause) {
-		super(("The stored value of %s cannot be read as %s; let the type accept what is stored, or give a step that "
-				+ "may run again a new name")
+		super(("The stored value of %s cannot be read as %s; make the type compatible with the stored "
+				+ "JSON, or rename the step if it may run again")
 			.formatted(PrintableText.of(what), type), cause);
 	}
 

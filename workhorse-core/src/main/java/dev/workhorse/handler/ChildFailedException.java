@@ -19,7 +19,7 @@ public class ChildFailedException extends WorkhorseException {
 	 * @param child how the child ended
 	 */
 	public ChildFailedException(Child child) {
-		super(PrintableText.of("Child '%s' (job %s) %s%s; catch this exception to go on without it"
+		super(PrintableText.of("Child '%s' (job %s) %s%s; catch this exception to continue without it"
 			.formatted(child.name(), child.jobId(), child.end(), describe(child))));
 		this.child = child;
 	}

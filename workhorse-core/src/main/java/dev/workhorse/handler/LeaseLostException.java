@@ -15,7 +15,7 @@ public class LeaseLostException extends WorkhorseException {
 	 * @param what the step or event that was refused
 	 */
 	public LeaseLostException(String what) {
-		super("%s was refused, since the attempt has lost its lease; end the handler"
+		super("%s was refused because the attempt has lost its lease; return from the handler"
 			.formatted(PrintableText.of(what)));
 	}
 

@@ -16,7 +16,7 @@ public class SwallowedSuspensionException extends WorkhorseException {
 	 */
 	public SwallowedSuspensionException(String step, @Nullable Throwable thrown) {
 		super(("The handler caught the SuspendExecution of step '%s' and %s, so it does not wait; catch Exception "
-				+ "instead of Throwable, or throw the SuspendExecution on")
+				+ "instead of Throwable, or rethrow the SuspendExecution")
 			.formatted(PrintableText.of(step), (thrown != null) ? "threw something else" : "returned"), thrown);
 	}
 

@@ -16,8 +16,7 @@ public class WaitTimeoutException extends WorkhorseException {
 	 * @param step the name of the step that waited
 	 */
 	public WaitTimeoutException(String step) {
-		super("What step '%s' waited for did not come in time; catch this exception to go on without it"
-			.formatted(PrintableText.of(step)));
+		super("Step '%s' timed out while waiting; catch this exception to continue".formatted(PrintableText.of(step)));
 		this.step = step;
 	}
 

@@ -125,7 +125,8 @@ final class DurableEvents {
 	}
 
 	private void ignore(EnqueueRequest repeated, EnqueueIdempotencyConflictException ex) {
-		String message = "Ignored an event for {}, which has had one with the same @JobKey and other content: {}";
+		String message = "Ignored an event for {}, which already received one with the same @JobKey and different "
+				+ "content: {}";
 		if (this.warned.add(repeated.type())) {
 			logger.warn(message, repeated.type(), ex.getMessage());
 		}

@@ -49,7 +49,7 @@ record DurableListener(ResolvableType event, String jobType, String queue, boole
 
 	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {
 		reject(event == Object.class, handler + " does not say which event it listens for",
-				"let it take the event, as a class of its own");
+				"add a parameter of the event's class");
 		reject(ApplicationEvent.class.isAssignableFrom(event),
 				"%s listens for %s, an ApplicationEvent, which cannot be stored".formatted(handler, event.getName()),
 				"publish a plain object such as a record, or use @EventListener");
@@ -57,7 +57,7 @@ record DurableListener(ResolvableType event, String jobType, String queue, boole
 				"%s listens for %s, which is abstract, so the event cannot be read back".formatted(handler,
 						event.getName()),
 				"listen for the classes that are published, or annotate the abstract one with @JsonTypeInfo");
-		reject(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which nobody gets",
+		reject(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which would be ignored",
 				"publish further events with an ApplicationEventPublisher, and return nothing");
 		reject(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
 				handler + " is an @EventListener, too, and would get each event twice",

@@ -148,7 +148,7 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 			throw ex;
 		}
 		catch (IllegalStateException | LinkageError ex) {
-			logger.debug("Looked for no handlers in {}, which refers to classes that are not there", beanClass, ex);
+			logger.debug("Skipped looking for handlers in {}, which refers to missing classes", beanClass, ex);
 			return Map.of();
 		}
 	}
@@ -157,9 +157,9 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 		JobHandler annotation = AnnotatedElementUtils.findMergedAnnotation(method, JobHandler.class);
 		if (annotation == null && method.getAnnotations().length > 0
 				&& !AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class).isEmpty()) {
-			throw new StartupException("%s.%s() recurs, but handles no job"
+			throw new StartupException("%s.%s() has @Recurring, but is not a job handler"
 				.formatted(method.getDeclaringClass().getName(), method.getName()),
-					"add @JobHandler(\"…\") beside @Recurring", null);
+					"add @JobHandler(\"…\") next to @Recurring", null);
 		}
 		return annotation;
 	}

@@ -111,8 +111,8 @@ final class JobHandlerMethod implements Handler<Object> {
 		}
 		catch (IllegalStateException ex) {
 			throw new StartupException(this + " cannot be called through the proxy around its bean",
-					"declare the method in an interface of the bean, or let the bean be proxied by its class "
-							+ "(spring.aop.proxy-target-class=true) and the method not be private",
+					"declare the method in an interface of the bean, or use class proxies "
+							+ "(spring.aop.proxy-target-class=true) and a non-private method",
 					ex);
 		}
 	}

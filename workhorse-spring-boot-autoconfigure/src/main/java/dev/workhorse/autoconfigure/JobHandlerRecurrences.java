@@ -30,7 +30,7 @@ final class JobHandlerRecurrences {
 			String cron = annotation.cron().strip();
 			String every = annotation.every().strip();
 			if (cron.isEmpty() == every.isEmpty()) {
-				throw new StartupException(handler + " recurs, but neither or both of 'cron' and 'every' say when",
+				throw new StartupException(handler + " needs exactly one of 'cron' and 'every' in @Recurring",
 						"write one of them, for example @Recurring(cron = \"0 0 6 * * *\")", null);
 			}
 			if (handler.requiresPayload()) {

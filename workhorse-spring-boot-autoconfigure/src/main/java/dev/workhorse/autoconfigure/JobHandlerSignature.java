@@ -66,8 +66,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 				continue;
 			}
 			reject(payloadIndex >= 0, description + " takes more than one payload",
-					"let it take one payload, a JobContext, EventMetadata, an Occurrence, or some of these; several "
-							+ "values belong into one record");
+					"declare at most one payload, JobContext, EventMetadata and Occurrence; combine several "
+							+ "values in one record");
 			payloadIndex = i;
 			payloadType = payloadType(method, i, beanClass, description);
 		}
@@ -144,7 +144,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	static void checkProxy(Method method, Class<?> type, String description) {
 		boolean byClass = SpringProxy.class.isAssignableFrom(type) && method.getDeclaringClass().isAssignableFrom(type);
 		reject(byClass && Modifier.isFinal(method.getModifiers()),
-				description + " is final, so the proxy around its bean cannot pass it on", "make it not final");
+				description + " is final, so the proxy around its bean cannot delegate it",
+				"remove the final modifier");
 	}
 
 	private static void reject(boolean condition, String description, String action) {

@@ -59,7 +59,7 @@ final class JobStoreTransactionManager implements Supplier<PlatformTransactionMa
 		throw new StartupException(
 				"A transactional @JobHandler needs the transaction manager for the DataSource that keeps the jobs, "
 						+ "but there are several and none of them is the primary one: " + fitting.keySet(),
-				"mark the one that handlers are to use with @Primary", null);
+				"mark the one that handlers should use with @Primary", null);
 	}
 
 	private boolean manages(PlatformTransactionManager manager) {

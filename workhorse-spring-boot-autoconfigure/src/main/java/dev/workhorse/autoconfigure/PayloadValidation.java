@@ -34,7 +34,7 @@ record PayloadValidation(Validator validator, Object[] hints) {
 				Validator validator = beanFactory.getBeanProvider(Validator.class).getIfUnique();
 				if (validator == null) {
 					throw new StartupException(
-							description + " wants its payload to be validated, but there is no single Validator bean",
+							description + " requires payload validation, but there is no single Validator bean",
 							"add spring-boot-starter-validation, or remove the annotation", null);
 				}
 				return new PayloadValidation(validator, hints);

@@ -60,8 +60,7 @@ final class WorkerDataSource extends HikariDataSource {
 			}
 			else if (!this.pooled) {
 				this.pooled = true;
-				logger.info("The database is behind a connection pooler, so the worker does without planner settings "
-						+ "of its own");
+				logger.info("The database is behind a connection pooler, so the worker skips its planner settings");
 			}
 		}
 	}

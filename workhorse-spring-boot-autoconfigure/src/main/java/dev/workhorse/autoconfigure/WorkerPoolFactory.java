@@ -46,7 +46,7 @@ final class WorkerPoolFactory {
 		}
 		HikariConfig config = settings(application);
 		if (config == null) {
-			logger.info("Cannot derive connections of the worker's own from {}: it shares the application's",
+			logger.info("Could not derive a worker pool from {}; sharing the application's pool",
 					application.getClass().getName());
 			return null;
 		}

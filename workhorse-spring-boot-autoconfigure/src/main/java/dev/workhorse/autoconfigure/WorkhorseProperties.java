@@ -35,7 +35,7 @@ record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Keys keys,
 	 * The database schema.
 	 *
 	 * @param name Schema that holds the jobs
-	 * @param mode Whether to migrate, validate or ignore the schema at startup
+	 * @param mode Whether to migrate the schema, validate it, or check it only if present
 	 */
 	record Schema(@DefaultValue("workhorse") String name, @DefaultValue("migrate") SchemaMode mode) {
 

@@ -480,7 +480,7 @@ class DurableEventListenerIntegrationTests {
 
 	}
 
-	@EventHandlerIntegrationTests.Says("returns a value, which nobody gets")
+	@EventHandlerIntegrationTests.Says("returns a value, which would be ignored")
 	static class Returning {
 
 		@DurableEventListener

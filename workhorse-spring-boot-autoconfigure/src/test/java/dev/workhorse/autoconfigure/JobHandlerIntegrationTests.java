@@ -246,7 +246,8 @@ class JobHandlerIntegrationTests {
 		assertFails(BadRetention.class, "'failedRetention' must be a duration such as 15m, 90d or PT1H");
 		assertFails(NegativeRetention.class, "'cancelledRetention' must be 0 to 3,650 days");
 		assertFails(BadTimeout.class, "'executionTimeout' must be 1 ms to 365 days");
-		assertFails(OnlyRecurring.class, "OnlyRecurring.tidy() recurs, but handles no job", "add @JobHandler");
+		assertFails(OnlyRecurring.class, "OnlyRecurring.tidy() has @Recurring, but is not a job handler",
+				"add @JobHandler");
 		assertFails(NoType.class, "'type' must be 1 to 256 UTF-8 bytes");
 		assertFails(Nameless.class, "names no job type", "@JobType");
 		assertFails(OtherType.class, "is for job type 'other', but", "Capture belongs to 'invoice.capture'");

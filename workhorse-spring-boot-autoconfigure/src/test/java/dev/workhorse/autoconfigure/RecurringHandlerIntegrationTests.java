@@ -158,7 +158,7 @@ class RecurringHandlerIntegrationTests {
 
 	}
 
-	@Says("neither or both of 'cron' and 'every'")
+	@Says("exactly one of 'cron' and 'every'")
 	static class Neither {
 
 		@JobHandler("bad")
@@ -168,7 +168,7 @@ class RecurringHandlerIntegrationTests {
 
 	}
 
-	@Says("neither or both of 'cron' and 'every'")
+	@Says("exactly one of 'cron' and 'every'")
 	static class Both {
 
 		@JobHandler("bad")

@@ -125,7 +125,7 @@ class WorkerConnectionsIntegrationTests {
 
 		};
 		assertThat(WorkerConnections.of(unknown, worker(true, 5)).dataSource()).isSameAs(unknown);
-		assertThat(output).containsOnlyOnce("Cannot derive connections of the worker's own");
+		assertThat(output).containsOnlyOnce("Could not derive a worker pool");
 	}
 
 	@Test

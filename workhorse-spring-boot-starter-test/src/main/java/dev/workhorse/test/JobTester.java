@@ -187,7 +187,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 		}
 		if (TestTransaction.isActive()) {
 			throw new IllegalStateException(
-					"Workers do not see what this test has not committed; " + "let it have no transaction");
+					"Workers do not see what this test has not committed; remove @Transactional from the test");
 		}
 		long deadline = System.nanoTime() + patience.toNanos();
 		while (this.store.isBusy()) {

@@ -126,7 +126,7 @@ final class TestJobStore implements DisposableBean {
 			this.jdbc.execute("drop schema if exists " + old + " cascade");
 		}
 		catch (DataAccessException ex) {
-			logger.debug("Schema '{}' is left for the tests of another day", old, ex);
+			logger.debug("Could not drop schema '{}'; a later test run will remove it", old, ex);
 		}
 	}
 

@@ -52,7 +52,7 @@ public final class PostgresConductor implements Conductor {
 		if (decision.outcome() == RequestOutcome.RETAINED) {
 			this.transaction.afterCommit(() -> this.untaken.log(task, decision.payloadDiffers(),
 					"An invoke ran nothing, because the execution of its dedupe key has finished; use "
-							+ "InvokeOptions.latest to have the last invoke run in any case, or look at the outcome "
+							+ "InvokeOptions.latest to always run the last invoke, or check the outcome "
 							+ "of invokeWithResult"));
 		}
 		return result(decision).jobId();

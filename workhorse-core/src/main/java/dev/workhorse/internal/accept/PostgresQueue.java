@@ -46,10 +46,10 @@ public final class PostgresQueue implements Queue {
 		NonReplaceableReason reason = decision.reason();
 		if (reason != null) {
 			String advice = (reason == NonReplaceableReason.INCOMPATIBLE_KEY_MODE)
-					? "its key is held in another mode; give each use of a key a scope of its own"
-					: "it came too late; use Debounce.followUp to have the last request run in any case";
-			this.transaction.afterCommit(() -> this.untaken.log(type, decision.payloadDiffers(),
-					"No job has a debounced request: " + advice));
+					? "its key is held in another mode; give each use of a key its own scope"
+					: "it came too late; use Debounce.followUp to always run the last request";
+			this.transaction.afterCommit(
+					() -> this.untaken.log(type, decision.payloadDiffers(), "Dropped a debounced request: " + advice));
 		}
 		return decision.jobId();
 	}

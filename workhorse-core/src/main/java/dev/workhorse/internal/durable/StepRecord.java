@@ -66,15 +66,16 @@ final class StepRecord {
 		}
 		if (step.kind() != kind) {
 			throw new StepMismatchException(
-					("Step '%s' of job %s was first reached as a step of kind '%s', not '%s'; give "
-							+ "steps that are not the same different names")
+					("Step '%s' of job %s was first reached as a step of kind '%s', not '%s'; give each step "
+							+ "its own name")
 						.formatted(name, this.lease.jobId(), step.kind().label(), kind.label()));
 		}
 		if (this.reached.add(name) && step.seq() > 0 && !this.rolledBack) {
 			if (step.seq() < this.last) {
-				throw new StepMismatchException(("Step '%s' of job %s comes after steps that it came before when they "
-						+ "were first reached; reach the steps in the same order each time")
-					.formatted(name, this.lease.jobId()));
+				throw new StepMismatchException(
+						("Step '%s' of job %s is out of order compared with an earlier run; reach the steps in the"
+								+ " same order each time")
+							.formatted(name, this.lease.jobId()));
 			}
 			this.last = step.seq();
 		}

@@ -11,7 +11,8 @@ public final class Suspension extends SuspendExecution {
 	private final transient WaitRequest wait;
 
 	Suspension(WaitRequest wait) {
-		super("Suspended by step '%s', which is no error; do not catch it".formatted(PrintableText.of(wait.name())));
+		super("Suspended by step '%s', which is not an error; do not catch it"
+			.formatted(PrintableText.of(wait.name())));
 		this.wait = wait;
 	}
 

@@ -63,7 +63,7 @@ public final class KeySecret {
 			scheme();
 		}
 		catch (DataAccessException ex) {
-			DatabaseFailure.log(logger, "The secret of keys cannot be checked yet", ex);
+			DatabaseFailure.log(logger, "Could not check the key secret yet", ex);
 		}
 	}
 
@@ -75,7 +75,7 @@ public final class KeySecret {
 		Known known = this.known;
 		if (known != null && known.noted() && !Arrays.equals(find().checkValue(), known.scheme().hash(CHECKED_TEXT))) {
 			this.known = null;
-			logger.error("The secret of keys in schema '{}' was replaced while this node was running. "
+			logger.error("The key secret in schema '{}' was replaced while this node was running. "
 					+ "Check the jobs accepted since then for duplicates, and stop all nodes before the next restore",
 					this.transaction.jdbc().schema());
 		}
@@ -136,7 +136,7 @@ public final class KeySecret {
 		}
 		return (Arrays.equals(stored.checkValue(), stored.scheme(null).hash(CHECKED_TEXT)))
 				? "the secret that the schema keeps, but this node has a workhorse.keys.pepper"
-				: "another workhorse.keys.pepper than this node has";
+				: "a different workhorse.keys.pepper than this node has";
 	}
 
 	private Stored find() {

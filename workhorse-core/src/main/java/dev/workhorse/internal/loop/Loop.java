@@ -208,7 +208,7 @@ public abstract class Loop {
 		catch (RuntimeException | Error ex) {
 			if (this.running && !isFailing()) {
 				DatabaseFailure.log(this.logger,
-						StringUtils.capitalize(this.name) + " failed and is tried again until it succeeds", ex);
+						StringUtils.capitalize(this.name) + " failed; retrying until it succeeds", ex);
 			}
 			if (!isFailing()) {
 				this.failingSince = System.nanoTime();

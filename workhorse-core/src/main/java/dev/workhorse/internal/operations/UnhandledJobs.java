@@ -47,11 +47,10 @@ public final class UnhandledJobs implements Runnable {
 		List<WorkerNode> living = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
 		List<WorkerNode> handling = living.stream().filter((node) -> node.types().contains(type)).toList();
 		if (handling.isEmpty()) {
-			return "No living node handles job type '%s', which is due in queue '%s'; %s".formatted(type, queue,
+			return "No live node handles job type '%s', which is due in queue '%s'; %s".formatted(type, queue,
 					hint(type, living.stream().map(WorkerNode::types), "add a handler for it"));
 		}
-		return "No living node that handles job type '%s' works on queue '%s', where it is due; %s".formatted(type,
-				queue,
+		return "No live node that handles job type '%s' works on queue '%s', where it is due; %s".formatted(type, queue,
 				hint(queue, handling.stream().map(WorkerNode::queues), "add the queue to workhorse.worker.queues"));
 	}
 

@@ -132,13 +132,13 @@ public final class JobSchema {
 		}
 		if (found < VERSION) {
 			String preparation = (found == 0) ? "stop all nodes of the old release, then " : "";
-			throw new SchemaException(("Schema '%s' is of version %d, but version %d is needed; "
+			throw new SchemaException(("Schema '%s' is at version %d, but version %d is needed; "
 					+ "%sset workhorse.schema.mode=migrate, or apply the SQL that \"%s --from=%2$d\" prints")
 				.formatted(this.name, found, VERSION, preparation, sqlCommand()), null);
 		}
 		if (found > VERSION && !isTrue(new JdbcTemplate(this.dataSource),
 				"select " + SchemaName.inSql(this.name) + ".oldest_supported_version() <= ?", VERSION)) {
-			throw new SchemaException(("Schema '%s' is of version %d, which no longer supports nodes of version %d; "
+			throw new SchemaException(("Schema '%s' is at version %d, which no longer supports nodes of version %d; "
 					+ "use the release of Workhorse that upgraded it, or restore a backup from before the upgrade")
 				.formatted(this.name, found, VERSION), null);
 		}
@@ -182,9 +182,11 @@ public final class JobSchema {
 	private static void checkOwner(JdbcTemplate jdbc, String name) {
 		List<String> found = jdbc.queryForList(FIND_FOREIGN_TABLE, String.class, name);
 		if (!found.isEmpty()) {
-			throw new SchemaException(("Schema '%s' belongs to another application: it has a table '%s', and none of "
-					+ "Workhorse; set workhorse.schema.name to a name that is free, such as %1$s_jobs")
-				.formatted(name, found.get(0)), null);
+			throw new SchemaException(
+					("Schema '%s' belongs to another application: it has a table '%s', and no Workhorse "
+							+ "tables; set workhorse.schema.name to an unused name, such as %1$s_jobs")
+						.formatted(name, found.get(0)),
+					null);
 		}
 	}
 
@@ -194,7 +196,7 @@ public final class JobSchema {
 			int version = connection.getMetaData().getDatabaseMajorVersion();
 			if (!"PostgreSQL".equals(product) || version < OLDEST_POSTGRESQL) {
 				throw new SchemaException(
-						("Jobs are kept in PostgreSQL %d or later, but the DataSource leads to %s %d; "
+						("Workhorse needs PostgreSQL %d or later, but the DataSource connects to %s %d; "
 								+ "point spring.datasource.url at a PostgreSQL database")
 							.formatted(OLDEST_POSTGRESQL, product, version),
 						null);

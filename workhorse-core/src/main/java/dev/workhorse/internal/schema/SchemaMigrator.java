@@ -84,7 +84,7 @@ final class SchemaMigrator {
 	private boolean isUpToDate() {
 		Integer found = JobSchema.version(new JdbcTemplate(this.dataSource), this.schema);
 		if (found != null && found > this.version) {
-			logger.info("Schema '{}' is newer than this version of Workhorse and left as it is", this.schema);
+			logger.info("Schema '{}' is newer than this version of Workhorse and was left unchanged", this.schema);
 		}
 		return found != null && found >= this.version;
 	}

@@ -90,7 +90,7 @@ final class SchemaUpgrade {
 						+ "used its tables for ten minutes: %s; find them in pg_stat_activity, end them, and start again")
 					.formatted(this.schema, this.version, cause.getMessage()), ex);
 			}
-			logger.info("The upgrade of schema '{}' waits for transactions that use its tables: {}", this.schema,
+			logger.info("The upgrade of schema '{}' is waiting for transactions that use its tables: {}", this.schema,
 					cause.getMessage());
 			return false;
 		}

@@ -169,7 +169,7 @@ public final class Session {
 		if (isHeldBySuspended(run)) {
 			throw new IllegalStateException(
 					("An earlier step of job %s is in a transaction that this thread has suspended, "
-							+ "which cannot end before this step; take this step in that transaction, or after its end")
+							+ "which cannot end before this step; take this step in that transaction, or after it ends")
 						.formatted(jobId));
 		}
 		hold(run);

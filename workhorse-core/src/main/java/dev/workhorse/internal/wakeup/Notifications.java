@@ -109,15 +109,16 @@ public final class Notifications extends Loop {
 			}
 			listen(connection, connection.unwrap(PGConnection.class));
 			if (isRunning() && !this.polls) {
-				this.logger.info("Polls for new jobs instead of listening, because others wait for the connection; "
-						+ "a larger pool, or one for the worker alone, has room for both");
+				this.logger
+					.info("Polling for new jobs instead of listening, because other threads need the connection; "
+							+ "enlarge the pool, or give the worker its own");
 			}
 			this.polls = true;
 			return RETRY_IN_A_SMALL_POOL;
 		}
 		catch (SQLException | RuntimeException ex) {
 			if (isRunning() && (this.listening || !this.polls)) {
-				this.logger.info("Cannot listen for new jobs and polls instead; tries again: {}", ex.getMessage());
+				this.logger.info("Could not listen for new jobs; polling until the next try: {}", ex.getMessage());
 			}
 			this.polls = true;
 			return RETRY;

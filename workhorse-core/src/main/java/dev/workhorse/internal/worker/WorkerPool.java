@@ -219,7 +219,7 @@ public final class WorkerPool {
 		this.held.all().forEach(Attempt::release);
 		long running = this.held.all().stream().filter(Attempt::hasBegun).count();
 		if (running > 0) {
-			logger.info("Waiting up to {} for {} running jobs, then giving them back", grace, running);
+			logger.info("Waiting up to {} for {} running jobs, then releasing them", grace, running);
 		}
 		long patience = after(PATIENCE);
 		this.eventDispatcher.stop(patience);
@@ -228,7 +228,7 @@ public final class WorkerPool {
 		await(this::areResultsRecorded, deadline);
 		List<Attempt> left = this.held.all().stream().filter(Attempt::abandon).toList();
 		if (!left.isEmpty()) {
-			logger.warn("Giving back {} jobs that did not end within {}", left.size(), grace);
+			logger.warn("Releasing {} jobs that did not finish within {}", left.size(), grace);
 		}
 		await(this::areResultsRecorded, after(PATIENCE));
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);

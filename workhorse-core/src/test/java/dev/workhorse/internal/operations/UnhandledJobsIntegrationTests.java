@@ -61,15 +61,15 @@ class UnhandledJobsIntegrationTests {
 		this.queue.enqueue("invoice.capture", 1, EnqueueOptions.defaults().queue("emial"));
 		awaitWarnings(2);
 		assertThat(warnings()).containsExactlyInAnyOrder(
-				"No living node handles job type 'invoice.captrue', which is due in queue 'default'; "
+				"No live node handles job type 'invoice.captrue', which is due in queue 'default'; "
 						+ "did you mean 'invoice.capture'?",
-				"No living node that handles job type 'invoice.capture' works on queue 'emial', where it is due; "
+				"No live node that handles job type 'invoice.capture' works on queue 'emial', where it is due; "
 						+ "did you mean 'email'?");
 		// told after a later look, which has seen the others again
 		this.queue.enqueue("report\n", 1);
 		awaitWarnings(3);
 		assertThat(warnings().get(2))
-			.isEqualTo("No living node handles job type 'report\\n', which is due in queue 'default'; "
+			.isEqualTo("No live node handles job type 'report\\n', which is due in queue 'default'; "
 					+ "add a handler for it");
 	}
 

@@ -88,7 +88,7 @@ class ReleasedSchemaIntegrationTests {
 		restore(dump);
 		for (SchemaMode mode : List.of(SchemaMode.VALIDATE, SchemaMode.NONE)) {
 			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
-				.withMessageContainingAll("is of version " + dump.version(), "mode=migrate",
+				.withMessageContainingAll("is at version " + dump.version(), "mode=migrate",
 						"--from=" + dump.version());
 		}
 	}
@@ -103,7 +103,7 @@ class ReleasedSchemaIntegrationTests {
 						create or replace function workhorse.oldest_supported_version() returns integer language sql as 'select 98'
 						""");
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
-			.withMessageContainingAll("is of version 99", "use the release of Workhorse that upgraded it");
+			.withMessageContainingAll("is at version 99", "use the release of Workhorse that upgraded it");
 	}
 
 	@Test

@@ -58,7 +58,7 @@ class SchemaRightsIntegrationTests {
 		version(0);
 		assertThatExceptionOfType(SchemaException.class)
 			.isThrownBy(() -> prepare(this.database.dataSource(), SchemaMode.VALIDATE))
-			.withMessageContainingAll("of version 0", "version " + JobSchema.VERSION + " is needed");
+			.withMessageContainingAll("at version 0", "version " + JobSchema.VERSION + " is needed");
 		version(99);
 		assertThatCode(() -> prepare(this.database.dataSource(), SchemaMode.VALIDATE)).doesNotThrowAnyException();
 	}

@@ -95,12 +95,12 @@ class ExecutionLimitsIntegrationTests {
 			assertThat(node.workerStatus().inFlight()).containsEntry("default", 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
 			Await.until("said so", Nodes.PATIENCE,
-					() -> logs.containing("keeps its slot of queue 'default'").size() == 1);
+					() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
 			goOn.countDown();
 			Await.until("the thread is free", Nodes.PATIENCE, () -> node.workerStatus().inFlight().get("default") == 0);
 			assertThat(this.nodes.job(job).result()).isEqualTo("\"attempt 2\"");
 			assertThat(told).containsExactly("timeout of stubborn in default", "late return of stubborn in default");
-			assertThat(logs.containing("frees its slot; refused: attempt 1 of job " + job)).hasSize(1);
+			assertThat(logs.containing("freed its slot; result discarded: attempt 1 of job " + job)).hasSize(1);
 		}
 	}
 

@@ -184,7 +184,7 @@ class GracefulStopIntegrationTests {
 			node.stop(Duration.ofMillis(100));
 			pool.close();
 			Nodes.pass(Duration.ofMillis(500));
-			assertThat(logs.warnings()).singleElement().asString().startsWith("Giving back 1 jobs");
+			assertThat(logs.warnings()).singleElement().asString().startsWith("Releasing 1 jobs");
 			assertThat(this.nodes.job(blocked)).returns(JobState.READY, JobDetails::state);
 			end.countDown();
 			this.nodes
@@ -228,7 +228,7 @@ class GracefulStopIntegrationTests {
 			assertThat(logs.traces()).isEmpty();
 			assertThat(logs.containing("Maintenance failed")).hasSize(1);
 			assertThat(logs.containing("cut off")).hasSizeGreaterThan(2);
-			assertThat(logs.containing("Could not store how 1 attempts ended")).hasSize(1);
+			assertThat(logs.containing("Could not store the results of 1 attempts")).hasSize(1);
 			assertThat(logs.containing("next attempt in")).as("of an attempt that is given back").isEmpty();
 		}
 		end.countDown();

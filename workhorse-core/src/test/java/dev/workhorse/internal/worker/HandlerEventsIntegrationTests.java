@@ -106,7 +106,7 @@ class HandlerEventsIntegrationTests {
 
 	private static void assertRefused(Runnable emit) {
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(emit::run)
-			.withMessage("event 'synced' was refused, since the attempt has lost its lease; end the handler");
+			.withMessage("event 'synced' was refused because the attempt has lost its lease; return from the handler");
 	}
 
 }

@@ -57,7 +57,7 @@ final class RecentAnswer<T> {
 			this.answer = this.question.get();
 		}
 		catch (RuntimeException ex) {
-			logger.debug("Cannot look into the job store", ex);
+			logger.debug("Could not query the job store", ex);
 		}
 		finally {
 			this.asking.set(false);

@@ -69,9 +69,8 @@ final class JobStatisticsPoller implements SmartLifecycle {
 		}
 		catch (RuntimeException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
-				logger.warn("Cannot count jobs for the meters; tries again every {}: {}", this.interval,
-						ex.getMessage());
-				logger.debug("Why jobs cannot be counted", ex);
+				logger.warn("Could not count jobs for metrics; retrying every {}: {}", this.interval, ex.getMessage());
+				logger.debug("Job counting failed", ex);
 			}
 			this.failing = true;
 		}

@@ -97,8 +97,8 @@ public final class AttemptRunner {
 			returnedLate(attempt, Duration.ofNanos(System.nanoTime() - start));
 		}
 		else if (!attempt.isCommitted()) {
-			logger.info("The handler returned after {} when its attempt was over; refused: {}", result.duration(),
-					attempt);
+			logger.info("The handler returned after {}, when its attempt had already ended; result discarded: {}",
+					result.duration(), attempt);
 		}
 		return true;
 	}
@@ -142,7 +142,7 @@ public final class AttemptRunner {
 			Future<?> unused = after(INTERRUPTED, () -> {
 				if (attempt.isOnThread()) {
 					this.held.lingering().blocked(attempt);
-					logger.warn("The handler ignores that it was interrupted, and keeps its slot of queue '{}' until "
+					logger.warn("The handler ignored its interrupt and keeps its slot in queue '{}' until "
 							+ "it returns: {}", attempt.queue(), attempt);
 				}
 			});
@@ -151,7 +151,8 @@ public final class AttemptRunner {
 
 	private void returnedLate(Attempt attempt, Duration duration) {
 		Duration late = duration.minus(Objects.requireNonNull(attempt.executionTimeout()));
-		logger.info("The handler returned {} after its timeout and frees its slot; refused: {}", late, attempt);
+		logger.info("The handler returned {} after its timeout and freed its slot; result discarded: {}", late,
+				attempt);
 		this.listeners
 			.tell((listener) -> listener.onLateReturn(attempt.jobId(), attempt.queue(), attempt.type(), late));
 	}

@@ -83,7 +83,7 @@ public final class HandlerRunner {
 	}
 
 	private static AttemptResult notRun(Attempt attempt, String type, String message) {
-		logger.warn("Failed for good: job {} ({}): {}", attempt.jobId(), attempt.type(), message);
+		logger.warn("Failed permanently: job {} ({}): {}", attempt.jobId(), attempt.type(), message);
 		return AttemptResult.failed(attempt, AttemptError.json(type, message, null), null);
 	}
 

@@ -125,7 +125,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 			this.wakeUps.scheduled(result.delay());
 		}
 		if (outcome == AttemptOutcome.SUPERSEDED) {
-			logger.info("Not tried again, as a newer job waits to run instead: {}", attempt);
+			logger.info("Not retrying, because a newer job is waiting to run: {}", attempt);
 		}
 		boolean endsChild = attempt.job().origin().parentId() != null && !runsAgain
 				&& outcome != AttemptOutcome.SUSPENDED;
@@ -163,7 +163,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 */
 	public void cancel(Attempt attempt, boolean interrupt) {
 		if (attempt.cancel()) {
-			logger.info("To be cancelled: {}", attempt);
+			logger.info("Cancellation requested: {}", attempt);
 			attempt.release();
 		}
 		if (interrupt) {
@@ -180,7 +180,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 		this.lingering.add(attempt);
 		this.attempts.remove(attempt.lease());
 		if (news) {
-			logger.info("{}, what it writes is refused: {}", (superseded) ? "Superseded" : "Lease lost", attempt);
+			logger.info("{}, further writes are refused: {}", (superseded) ? "Superseded" : "Lease lost", attempt);
 			if (!superseded) {
 				this.listeners
 					.tell((listener) -> listener.onLeaseLost(attempt.jobId(), attempt.queue(), attempt.type()));

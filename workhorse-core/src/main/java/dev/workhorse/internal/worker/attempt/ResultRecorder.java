@@ -86,8 +86,8 @@ public final class ResultRecorder extends Loop {
 		super.stop(deadline);
 		int left = this.unrecorded.get();
 		if (left > 0) {
-			this.logger.warn("Could not store how {} attempts ended; their jobs run again once their leases are over",
-					left);
+			this.logger.warn("Could not store the results of {} attempts; their jobs will run again when their leases "
+					+ "expire", left);
 		}
 	}
 
@@ -178,7 +178,7 @@ public final class ResultRecorder extends Loop {
 				this.held.lost(result.attempt(), superseded);
 			}
 			else {
-				this.logger.info("The result was recorded, although that was not confirmed: {}", result.attempt());
+				this.logger.info("The result was recorded, but its confirmation was lost: {}", result.attempt());
 				this.held.recorded(result.recordedAs(ending));
 			}
 		});

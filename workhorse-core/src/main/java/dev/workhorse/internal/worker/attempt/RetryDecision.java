@@ -29,12 +29,12 @@ final class RetryDecision {
 		attempt.fail(error);
 		String json = AttemptError.json(error, attempt.failedWaits());
 		if (isPermanent(error, attempt)) {
-			log(Level.WARN, "Failed for good", error, attempt);
+			log(Level.WARN, "Failed permanently", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
 		Duration delay = delay(error, attempt);
 		if (attempt.isOverdueIn(delay)) {
-			log(Level.WARN, "Failed for good, the deadline is before the next attempt", error, attempt);
+			log(Level.WARN, "Failed permanently, the deadline is before the next attempt", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
 		log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);

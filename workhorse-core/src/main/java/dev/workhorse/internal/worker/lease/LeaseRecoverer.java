@@ -54,7 +54,7 @@ public final class LeaseRecoverer {
 			.toList();
 		List<String> queues = (lost.isEmpty()) ? List.of() : this.leases.recover(lost);
 		if (!queues.isEmpty()) {
-			logger.info("Jobs made ready again because their lease was over: {}", queues.size());
+			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}
 		Set<String> freed = new HashSet<>(queues);
 		if (anyExpired && this.heartbeat.isSteady()) {
