@@ -25,7 +25,7 @@ public final class Bounds {
 	/** Longest scope, queue, type and event name in UTF-8 bytes. */
 	public static final int MAX_NAME_BYTES = 256;
 
-	/** Most tags of one job. */
+	/** Maximum number of tags on a job. */
 	public static final int MAX_TAGS = 20;
 
 	/** Longest tag in characters. */
@@ -34,19 +34,19 @@ public final class Bounds {
 	/** Highest priority; the lowest is 0. */
 	public static final int MAX_PRIORITY = 100;
 
-	/** Most attempts of one job. */
+	/** Maximum number of attempts for a job. */
 	public static final int MAX_ATTEMPTS = 100;
 
-	/** Most requests of one batch. */
+	/** Maximum number of requests in a batch. */
 	public static final int MAX_BATCH = 1_000;
 
-	/** Most entries of one page of a list. */
+	/** Maximum number of entries on a page. */
 	public static final int MAX_PAGE = 1_000;
 
 	/** Longest ttl, window or timeout. */
 	public static final Duration MAX_WINDOW = Duration.ofDays(365);
 
-	/** Longest time that a finished job stays. */
+	/** Maximum retention of a finished job. */
 	public static final Duration MAX_RETENTION = Duration.ofDays(3_650);
 
 	private static final String CHARACTERS = "not blank, without NUL and unpaired surrogates";
@@ -66,7 +66,7 @@ public final class Bounds {
 	}
 
 	/**
-	 * Check a key that goes by another name.
+	 * Check a key, reporting errors under the given field name.
 	 * @param field the name of the field, for the message
 	 * @param value the key
 	 * @return the key
@@ -146,7 +146,7 @@ public final class Bounds {
 
 	/**
 	 * Check the length of a page.
-	 * @param most the most entries
+	 * @param most the maximum number of entries
 	 * @return the same number
 	 */
 	public static int page(int most) {

@@ -5,17 +5,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gather requests into one job: until the window is over, each request takes the place of
- * the one before it, and the job runs once with the last. What happens to the time of
- * running is chosen with {@link #reset(String, Duration)} or
- * {@link #preserve(String, Duration)}. Add {@link #followUp()} unless a request that
- * comes too late may be dropped.
+ * Collapses a burst of requests into one job, which runs with the last request. Choose
+ * when it runs with {@link #reset(String, Duration)} or
+ * {@link #preserve(String, Duration)}. Add {@link #followUp()} unless late requests may
+ * be dropped.
  */
 public sealed interface Debounce extends KeyUse {
 
 	/**
-	 * Run once no request has come for a whole window. As long as requests keep coming,
-	 * the job does not run, unless {@link Reset#maxDelay(Duration)} bounds that.
+	 * Run after a whole window without requests. Steady requests postpone the job
+	 * indefinitely, unless you set {@link Reset#maxDelay(Duration)}.
 	 * @param key the key, 1 to 512 UTF-8 bytes
 	 * @param window the length of the window, 1 ms to 365 days in whole milliseconds
 	 * @return the debounce
@@ -25,7 +24,7 @@ public sealed interface Debounce extends KeyUse {
 	}
 
 	/**
-	 * Run one window after the first request, whatever comes in between.
+	 * Run one window after the first request, regardless of later ones.
 	 * @param key the key, 1 to 512 UTF-8 bytes
 	 * @param window the length of the window, 1 ms to 365 days in whole milliseconds
 	 * @return the debounce
@@ -42,13 +41,12 @@ public sealed interface Debounce extends KeyUse {
 	Debounce scope(String scope);
 
 	/**
-	 * Have the last request always run, and never beside the job before it. A job that
-	 * has not started takes the request even after its window. If the job has started,
-	 * the request becomes a new one that waits for it to end, and later requests replace
-	 * that.
+	 * Always run the last request, and never concurrently with the previous job. A job
+	 * that has not started is replaced even after its window. If it has started, the
+	 * request creates a follow-up job, which later requests replace.
 	 * <p>
-	 * The started job is not retried then: if it fails, or already waits for another
-	 * attempt, it has failed as superseded.
+	 * A job with a follow-up is not retried. If it fails or is already awaiting a retry,
+	 * it ends as superseded.
 	 * @return a copy that follows up
 	 */
 	Debounce followUp();
@@ -88,7 +86,7 @@ public sealed interface Debounce extends KeyUse {
 		 * @param isFollowUp whether the last request always runs
 		 * @param maxDelay the longest time from the first acceptance to the run,
 		 * {@code null} for no bound
-		 * @throws InvalidRequestException if a length is out of its bounds
+		 * @throws InvalidRequestException if a length is out of bounds
 		 */
 		public Reset {
 			Bounds.window("window", window);
@@ -108,8 +106,7 @@ public sealed interface Debounce extends KeyUse {
 		}
 
 		/**
-		 * Bound the delay, so that requests that keep coming cannot put off the job for
-		 * ever.
+		 * Limit the delay, so that steady requests cannot postpone the job forever.
 		 * @param maxDelay the longest time from the first acceptance to the run, 1 ms to
 		 * 365 days in whole milliseconds; default none
 		 * @return a copy with the bound
@@ -134,7 +131,7 @@ public sealed interface Debounce extends KeyUse {
 		 * @param key the key with its scope
 		 * @param window the length of the window, 1 ms to 365 days in whole milliseconds
 		 * @param isFollowUp whether the last request always runs
-		 * @throws InvalidRequestException if a length is out of its bounds
+		 * @throws InvalidRequestException if a length is out of bounds
 		 */
 		public Preserve {
 			Bounds.window("window", window);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class EnqueueIdempotencyConflictException extends WorkhorseException {
 
-	/** Most pointers reported for a payload. */
+	/** Maximum number of pointers reported for a payload. */
 	public static final int MAX_POINTERS = 20;
 
 	/** How the two requests differ. */
@@ -22,7 +22,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 
 	/**
 	 * Create the exception.
-	 * @param conflict what the requests differ in
+	 * @param conflict the differences between the requests
 	 * @param index the index of the request in its batch, {@code null} outside a batch
 	 */
 	public EnqueueIdempotencyConflictException(Conflict conflict, @Nullable Integer index) {

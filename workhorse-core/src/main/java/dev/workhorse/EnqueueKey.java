@@ -3,14 +3,13 @@ package dev.workhorse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scope and a key: what makes a request recognisable when it comes again. A value that
- * exists is within its bounds. The raw key is handed to the hash and to nothing else;
- * {@link #toString()} shows only the preview.
+ * A scoped key that identifies repeats of a request. It is validated on creation. The raw
+ * key is only used for hashing; {@link #toString()} shows a preview.
  *
- * @param scope the name space of the key, 1 to 256 UTF-8 bytes
+ * @param scope the namespace of the key, 1 to 256 UTF-8 bytes
  * @param value the key, 1 to 512 UTF-8 bytes, compared byte for byte
- * @param owner whose key it is, 1 to 512 UTF-8 bytes; hashed with the key and shown
- * nowhere; {@code null} for nobody in particular
+ * @param owner the owner of the key, 1 to 512 UTF-8 bytes, or {@code null} for none;
+ * hashed with the key and never shown
  */
 public record EnqueueKey(String scope, String value, @Nullable String owner) {
 
@@ -23,9 +22,9 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 
 	/**
 	 * Create a key.
-	 * @param scope the name space of the key
+	 * @param scope the namespace of the key
 	 * @param value the key
-	 * @param owner whose key it is, or {@code null} for nobody in particular
+	 * @param owner the owner of the key, or {@code null} for none
 	 * @throws InvalidRequestException if a part is empty or too long
 	 */
 	public EnqueueKey {
@@ -37,8 +36,8 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	}
 
 	/**
-	 * Create a key that belongs to nobody in particular.
-	 * @param scope the name space of the key
+	 * Create a key without an owner.
+	 * @param scope the namespace of the key
 	 * @param value the key
 	 */
 	public EnqueueKey(String scope, String value) {

@@ -3,9 +3,9 @@ package dev.workhorse;
 import java.time.Duration;
 
 /**
- * Another transaction has not decided about the key within
- * {@code workhorse.enqueue.key-wait}, or never will, because the calling thread has
- * suspended it. The caller's transaction is still usable, and nothing was enqueued.
+ * Thrown when another open transaction holds the key for longer than
+ * {@code workhorse.enqueue.key-wait}, or when the calling thread has suspended that
+ * transaction. Nothing was enqueued, and the caller's transaction stays usable.
  */
 public class EnqueueKeyBusyException extends WorkhorseException {
 

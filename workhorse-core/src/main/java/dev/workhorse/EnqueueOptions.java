@@ -68,8 +68,7 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	}
 
 	/**
-	 * Options for a job that gathers the requests of a window. Its time of running
-	 * follows from the window.
+	 * Options for a debounced job. The window determines when it runs.
 	 * @param debounce the key and its window
 	 * @return the options
 	 */

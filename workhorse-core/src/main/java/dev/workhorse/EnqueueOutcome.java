@@ -8,10 +8,10 @@ public enum EnqueueOutcome implements Labeled {
 	/** A new job was created. */
 	ACCEPTED,
 
-	/** The request is a repeat; nothing was written and the original job answers. */
+	/** The request is a repeat. It gets the original job, and nothing was written. */
 	REPLAYED,
 
-	/** A debounced request took the place of the one that was waiting; same job. */
+	/** A debounced request replaced the one that was waiting; same job. */
 	REPLACED,
 
 	/** A debounced request came too late or met another mode; the reason says which. */

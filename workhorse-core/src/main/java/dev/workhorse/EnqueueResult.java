@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to an enqueue request.
  *
- * @param jobId the job that stands for the request: the new one, or the one that holds
+ * @param jobId the job that represents the request: the new one, or the one that holds
  * the key
  * @param outcome the decision on the request
  * @param reason why a debounced request was not taken, {@code null} for every outcome but
@@ -18,7 +18,7 @@ public record EnqueueResult(UUID jobId, EnqueueOutcome outcome, @Nullable NonRep
 
 	/**
 	 * Create an answer without a reason.
-	 * @param jobId the job that stands for the request
+	 * @param jobId the job that represents the request
 	 * @param outcome the decision on the request
 	 */
 	public EnqueueResult(UUID jobId, EnqueueOutcome outcome) {
@@ -26,8 +26,7 @@ public record EnqueueResult(UUID jobId, EnqueueOutcome outcome, @Nullable NonRep
 	}
 
 	/**
-	 * Whether this request made the job, so that whatever belongs to it is still to be
-	 * done.
+	 * Return whether this request created the job. Use it to do related work only once.
 	 * @return whether the outcome is {@link EnqueueOutcome#ACCEPTED}
 	 */
 	@JsonIgnore

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accept a request once: until the ttl is over, a repeat with the same key answers with
- * the original job, and a different request with the same key is refused with a
+ * the original job, and a different request with the same key is refused with an
  * {@link EnqueueIdempotencyConflictException}.
  *
  * @param key the key with its scope
@@ -19,7 +19,7 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	 * @param key the key with its scope
 	 * @param ttl how long a repeat is recognised, 1 ms to 365 days in whole milliseconds;
 	 * {@code null} for the configured default
-	 * @throws InvalidRequestException if a length is out of its bounds
+	 * @throws InvalidRequestException if a length is out of bounds
 	 */
 	public Idempotency {
 		if (ttl != null) {
@@ -49,7 +49,7 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	/**
 	 * Keep the key apart from equal keys of others, for example of other customers. Only
 	 * a hash of the owner and the key is stored.
-	 * @param owner whose key it is, 1 to 512 UTF-8 bytes; default nobody in particular
+	 * @param owner the owner of the key, 1 to 512 UTF-8 bytes; default none
 	 * @return a copy with the owner
 	 */
 	public Idempotency owner(String owner) {

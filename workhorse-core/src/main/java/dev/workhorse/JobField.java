@@ -1,15 +1,15 @@
 package dev.workhorse;
 
 /**
- * The fields of a request that can make two of them differ, in the order of their names,
- * which is the order they are hashed in.
+ * The fields in which requests can differ, in alphabetical order, which is also the order
+ * of hashing.
  */
 public enum JobField {
 
-	/** What the job works on. */
+	/** The concurrency key. */
 	CONCURRENCY_KEY("concurrencyKey"),
 
-	/** When no attempt starts any more. */
+	/** The time after which no attempt starts. */
 	DEADLINE("deadline"),
 
 	/** How long to wait before the first attempt. */

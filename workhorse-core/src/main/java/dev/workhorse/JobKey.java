@@ -7,14 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks what a job is accepted once for: a record component, a field or a method without
- * parameters of the payload's class. {@link Queue} uses it as the idempotency key, in the
- * scope of the job type, and {@code Conductor} as the dedupe key, unless the options name
- * another key or say that there is none.
+ * Marks the record component, field or no-argument method that identifies a payload.
+ * {@link Queue} uses it as the idempotency key, scoped to the job type, and
+ * {@code Conductor} as the dedupe key. The options of a request can override or disable
+ * it.
  * <p>
- * Allowed are strings, integers, booleans, enums, UUIDs and {@code java.time} values. If
- * several are marked, all of them together are the key. The marked methods of interfaces
- * count if the class and its superclasses mark nothing.
+ * Strings, integers, booleans, enums, UUIDs and {@code java.time} values are supported.
+ * Several marked members form one composite key. Interface methods count only if the
+ * class and its superclasses have no marked member.
  */
 @Target({ ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,10 +12,10 @@ import java.util.Arrays;
  */
 public abstract class JobOptions<O extends JobOptions<O>> {
 
-	/** The queue of jobs that name none. */
+	/** The default queue. */
 	public static final String DEFAULT_QUEUE = "default";
 
-	/** The priority of jobs that name none. */
+	/** The default priority. */
 	public static final int DEFAULT_PRIORITY = 0;
 
 	private final GivenOptions given;
@@ -58,8 +58,8 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 	}
 
 	/**
-	 * Name what the job works on, for example a customer. The limits of a queue can apply
-	 * to each of them.
+	 * Group the job with others, for example by customer, for the per-key limits and
+	 * order of its queue.
 	 * @param concurrencyKey the name, 1 to 256 UTF-8 bytes; default none
 	 * @return a copy with the key
 	 */
@@ -97,7 +97,7 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 	}
 
 	/**
-	 * Give the job up after a point in time: no attempt starts after it.
+	 * Set a deadline. After it, the job fails instead of starting another attempt.
 	 * @param deadline the time, by the database's clock, kept at microsecond precision;
 	 * default none
 	 * @return a copy with the deadline
@@ -107,8 +107,8 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 	}
 
 	/**
-	 * Limit how long one attempt may take. An attempt that takes longer is interrupted
-	 * and fails, and what its handler still returns is refused.
+	 * Limit the duration of each attempt. An attempt that exceeds it is interrupted and
+	 * fails, and a late result is discarded.
 	 * @param executionTimeout 1 ms to 365 days in whole milliseconds; default none
 	 * @return a copy with the timeout
 	 */

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says on a payload's class which job it belongs to, once for all who enqueue it and for
- * the handler: {@code queue.enqueue(new CaptureInvoice(4711, amount))}. Subclasses and
+ * Declares the job type of a payload class, so that callers and handlers need not name
+ * it: {@code queue.enqueue(new CaptureInvoice(4711, amount))}. Subclasses and
  * implementations inherit it, unless they declare their own.
  *
  * @see JobKey
@@ -27,7 +27,7 @@ public @interface JobType {
 	/**
 	 * How long a repeat with the same {@link JobKey} is recognised, up to 365 days, for
 	 * example {@code 90d}, {@code P90D} or a placeholder.
-	 * @return the ttl; empty stands for {@code workhorse.enqueue.idempotency-ttl}
+	 * @return the ttl; empty means {@code workhorse.enqueue.idempotency-ttl}
 	 */
 	String ttl() default "";
 

@@ -1,7 +1,7 @@
 package dev.workhorse;
 
 /**
- * The use of a key: one of three, never two at once.
+ * How a request uses its key: for idempotency, debounce or throttle.
  */
 public sealed interface KeyUse permits Idempotency, Throttle, Debounce {
 

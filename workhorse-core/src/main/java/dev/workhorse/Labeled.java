@@ -3,8 +3,8 @@ package dev.workhorse;
 import java.util.Locale;
 
 /**
- * A constant with a name of its own wherever it leaves Java: in the database, metrics and
- * JSON. It is the constant's in lower case, with hyphens.
+ * A constant with a label for the database, metrics and JSON: its name in lower case,
+ * with hyphens.
  */
 public interface Labeled {
 
@@ -23,7 +23,7 @@ public interface Labeled {
 	}
 
 	/**
-	 * Find a constant by the name it has outside of Java.
+	 * Find a constant by its label.
 	 * @param <E> the type of the constant
 	 * @param type the type of the constant
 	 * @param label the name

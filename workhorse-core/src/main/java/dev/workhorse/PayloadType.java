@@ -82,7 +82,7 @@ public final class PayloadType {
 	}
 
 	/**
-	 * Read the class of a payload. It is read once.
+	 * Inspect a payload class. The result is cached.
 	 * @param type the class
 	 * @return what it says
 	 * @throws InvalidRequestException if it cannot be used as it is annotated

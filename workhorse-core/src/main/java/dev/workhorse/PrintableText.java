@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes text that callers chose fit for messages and logs: control characters are
- * escaped, so that a line break in a key or a name cannot forge a line of a log.
+ * Escapes control characters in caller-supplied text, so that a key or name cannot forge
+ * a log line.
  * <p>
  * Applications do not need this class. It is public so that the packages of Workhorse can
  * share it.

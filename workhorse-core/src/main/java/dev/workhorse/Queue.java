@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Every method joins the caller's transaction when there is one on the same
  * {@code DataSource}: the job exists if and only if that transaction commits. Without a
- * transaction each call is a short one of its own.
+ * transaction each call commits by itself.
  * <p>
  * All methods throw {@link InvalidRequestException} before any SQL when the request
  * breaks a bound, {@link ReadOnlyTransactionException} inside a read-only transaction,
  * {@link EnqueueIdempotencyConflictException} when the key is held for a different
- * request, and {@link EnqueueKeyBusyException} when another transaction has not decided
- * about the key within {@code workhorse.enqueue.key-wait}. None of these breaks the
- * caller's transaction. Instances are safe for use by any number of threads.
+ * request, and {@link EnqueueKeyBusyException} when another transaction holds the key for
+ * longer than {@code workhorse.enqueue.key-wait}. None of these breaks the caller's
+ * transaction. Instances are thread-safe.
  */
 public interface Queue {
 
@@ -26,7 +26,7 @@ public interface Queue {
 	 * Enqueue the job that the payload's class names with {@link JobType}. If the class
 	 * marks a {@link JobKey}, the job is accepted once for it.
 	 * @param payload the payload for the handler, written as JSON
-	 * @return the id of the job that stands for the request, new or original
+	 * @return the id of the new or existing job
 	 */
 	default UUID enqueue(Object payload) {
 		return enqueue(payload, EnqueueOptions.defaults());
@@ -35,17 +35,16 @@ public interface Queue {
 	/**
 	 * Enqueue the job that the payload's class names with {@link JobType}.
 	 * @param payload the payload for the handler, written as JSON
-	 * @param options how to accept and run it; a key in them takes the place of the
-	 * {@link JobKey}
-	 * @return the id of the job that stands for the request, new or original
+	 * @param options how to accept and run it; a key in them replaces the {@link JobKey}
+	 * @return the id of the new or existing job
 	 */
 	default UUID enqueue(Object payload, EnqueueOptions options) {
 		return enqueue(PayloadType.of(payload.getClass()).requireJobType(), payload, options);
 	}
 
 	/**
-	 * Enqueue the job that the payload's class names with {@link JobType} and learn what
-	 * became of the request.
+	 * Enqueue the job that the payload's class names with {@link JobType} and return the
+	 * outcome.
 	 * @param payload the payload for the handler, written as JSON
 	 * @param options how to accept and run it
 	 * @return the job's id and the outcome
@@ -67,7 +66,7 @@ public interface Queue {
 	 * Enqueue a job without a payload.
 	 * @param type the job type
 	 * @param options how to accept and run it, {@code null} for the defaults
-	 * @return the id of the job that stands for the request, new or original
+	 * @return the id of the new or existing job
 	 */
 	default UUID enqueue(String type, @Nullable EnqueueOptions options) {
 		return enqueue(type, (Object) null, Objects.requireNonNullElseGet(options, EnqueueOptions::defaults));
@@ -85,20 +84,20 @@ public interface Queue {
 	}
 
 	/**
-	 * Enqueue a job. If no job has the request, because a debounced one came too late, a
-	 * warning says so in the log once an hour for each type. Use
-	 * {@link Debounce#followUp()} to have the last request run in any case.
+	 * Enqueue a job. If a debounced request is dropped because it came too late, a
+	 * warning is logged once an hour for each type. Use {@link Debounce#followUp()} to
+	 * always run the last request.
 	 * @param type the job type
 	 * @param payload the payload for the handler, written as JSON
 	 * @param options how to accept and run it
-	 * @return the id of the job that stands for the request, new or original
+	 * @return the id of the new or existing job
 	 */
 	default UUID enqueue(String type, @Nullable Object payload, EnqueueOptions options) {
 		return enqueueWithResult(type, payload, options).jobId();
 	}
 
 	/**
-	 * Enqueue a job and learn what became of the request.
+	 * Enqueue a job and return the outcome.
 	 * @param type the job type
 	 * @param payload the payload for the handler, written as JSON
 	 * @param options how to accept and run it
@@ -107,14 +106,14 @@ public interface Queue {
 	EnqueueResult enqueueWithResult(String type, @Nullable Object payload, EnqueueOptions options);
 
 	/**
-	 * Enqueue several jobs together, in a number of statements that does not depend on
-	 * how many they are. All are accepted or answered, or, if one is refused, none: what
-	 * the caller's transaction did before stays.
+	 * Enqueue several jobs atomically, with a constant number of statements. If one
+	 * request is refused, none takes effect. Earlier work in the caller's transaction is
+	 * kept.
 	 * <p>
 	 * The same key twice is one job: the second request is a repeat of the first, or
 	 * takes its place when debounced. One key in two modes is refused.
 	 * @param requests at most 1,000 requests
-	 * @return the answers in the order of the requests; none for no request
+	 * @return one result for each request, in the same order
 	 * @throws EnqueueIdempotencyConflictException with the index of the request that
 	 * differs from the one its key is held for
 	 */

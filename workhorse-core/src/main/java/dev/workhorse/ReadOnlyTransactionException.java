@@ -1,8 +1,7 @@
 package dev.workhorse;
 
 /**
- * A job was offered inside a read-only transaction, which could not write it. Thrown
- * before any SQL.
+ * Thrown when a write is attempted in a read-only transaction, before any SQL is sent.
  */
 public class ReadOnlyTransactionException extends WorkhorseException {
 

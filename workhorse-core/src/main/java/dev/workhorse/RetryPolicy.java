@@ -30,7 +30,7 @@ public sealed interface RetryPolicy {
 	}
 
 	/**
-	 * A random delay between nothing and a limit that doubles with every failure (full
+	 * A random delay between zero and a limit that doubles with every failure (full
 	 * jitter).
 	 * @param initial the limit after the first failure, 1 ms to 365 days
 	 * @param max the highest limit, at least {@code initial} and at most 365 days
@@ -119,7 +119,7 @@ public sealed interface RetryPolicy {
 		/**
 		 * Create a policy.
 		 * @param delay 1 ms to 365 days in whole milliseconds
-		 * @throws InvalidRequestException if the delay is out of its bounds
+		 * @throws InvalidRequestException if the delay is out of bounds
 		 */
 		public Fixed {
 			Bounds.window("retryPolicy.delay", delay);
@@ -150,7 +150,7 @@ public sealed interface RetryPolicy {
 		 * @param initial the limit after the first failure, 1 ms to 365 days in whole
 		 * milliseconds
 		 * @param max the highest limit, from {@code initial} to 365 days
-		 * @throws InvalidRequestException if a limit is out of its bounds
+		 * @throws InvalidRequestException if a limit is out of bounds
 		 */
 		public Exponential {
 			Bounds.window("retryPolicy.initial", initial);

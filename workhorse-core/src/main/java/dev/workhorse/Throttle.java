@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Let one request through in each window: until the window is over, an equivalent request
  * is coalesced into the job of the first, whatever has become of it, and a different one
- * is refused with a {@link EnqueueIdempotencyConflictException}. Limits acceptance, not
+ * is refused with an {@link EnqueueIdempotencyConflictException}. Limits acceptance, not
  * how often jobs run.
  *
  * @param key the key with its scope
@@ -17,7 +17,7 @@ public record Throttle(EnqueueKey key, Duration window) implements KeyUse {
 	 * Create a throttle.
 	 * @param key the key with its scope
 	 * @param window the length of the window, 1 ms to 365 days in whole milliseconds
-	 * @throws InvalidRequestException if a length is out of its bounds
+	 * @throws InvalidRequestException if a length is out of bounds
 	 */
 	public Throttle {
 		Bounds.window("window", window);

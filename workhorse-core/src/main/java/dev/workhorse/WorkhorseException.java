@@ -3,8 +3,8 @@ package dev.workhorse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base of the exceptions Workhorse throws on its own account. Failures of the database
- * itself arrive as Spring's {@code DataAccessException} instead.
+ * Base class of Workhorse's exceptions. Database failures are thrown as Spring's
+ * {@code DataAccessException} instead.
  */
 public abstract class WorkhorseException extends RuntimeException {
 

@@ -10,21 +10,20 @@ import dev.workhorse.PayloadType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the last invoke of each key. With {@link InvokeOptions#latest(String)} it runs in
- * any case, and never beside the one before it. With
- * {@link InvokeOptions#dedupeKey(String)} an invoke updates the execution that is
- * waiting, supersedes the one that is running, and runs nothing if it has finished.
- * Throttles and debounces by fixed slots of time, and emits events. An execution is a
- * job; its task is the job's type.
+ * Runs the last request for each key. With {@link InvokeOptions#latest(String)} it always
+ * runs, after the previous one has ended. With {@link InvokeOptions#dedupeKey(String)} it
+ * updates a waiting execution, supersedes a running one, and runs nothing after a
+ * finished one. Also throttles and debounces in fixed time slots, and emits events. An
+ * execution is a job, and its task is the job type.
  * <p>
  * Every method joins the caller's transaction when there is one on the same
- * {@code DataSource}: rolled back, everything is as it was, a superseded execution
- * included. Without a transaction each call is a short one of its own. All methods throw
+ * {@code DataSource}: a rollback undoes everything, including superseding an execution.
+ * Without a transaction each call commits by itself. All methods throw
  * {@link dev.workhorse.InvalidRequestException} before any SQL when the request breaks a
  * bound, {@link dev.workhorse.ReadOnlyTransactionException} inside a read-only
  * transaction, and {@link dev.workhorse.EnqueueKeyBusyException} when another transaction
- * has not decided about the key within {@code workhorse.enqueue.key-wait}. None of these
- * breaks the caller's transaction. Instances are safe for use by any number of threads.
+ * holds the key for longer than {@code workhorse.enqueue.key-wait}. None of these breaks
+ * the caller's transaction. Instances are thread-safe.
  */
 public interface Conductor {
 
@@ -33,7 +32,7 @@ public interface Conductor {
 	 * marks a {@link JobKey}, this is an invoke with
 	 * {@link InvokeOptions#latest(String)}.
 	 * @param payload the payload for the handler, written as JSON
-	 * @return the id of the execution that stands for the invoke
+	 * @return the id of the execution that represents the invoke
 	 */
 	default UUID invoke(Object payload) {
 		return invoke(PayloadType.of(payload.getClass()).requireJobType(), payload);
@@ -42,9 +41,8 @@ public interface Conductor {
 	/**
 	 * Invoke the task that the payload's class names with {@link JobType}.
 	 * @param payload the payload for the handler, written as JSON
-	 * @param options the key, which takes the place of the {@link JobKey}, and how to run
-	 * it
-	 * @return the id of the execution that stands for the invoke; {@code null} only for a
+	 * @param options the key, which replaces the {@link JobKey}, and how to run it
+	 * @return the id of the execution that represents the invoke; {@code null} only for a
 	 * throttled invoke that was dropped
 	 */
 	default @Nullable UUID invoke(Object payload, InvokeOptions options) {
@@ -64,7 +62,7 @@ public interface Conductor {
 	 * Invoke a task without a payload.
 	 * @param task the task
 	 * @param options the key, and how to run it, {@code null} for the defaults
-	 * @return the id of the execution that stands for the invoke; {@code null} only for a
+	 * @return the id of the execution that represents the invoke; {@code null} only for a
 	 * throttled invoke that was dropped
 	 */
 	default @Nullable UUID invoke(String task, @Nullable InvokeOptions options) {
@@ -88,12 +86,12 @@ public interface Conductor {
 
 	/**
 	 * Invoke a task. If nothing runs, because the execution of a dedupe key has finished,
-	 * a warning says so in the log once an hour for each task. Use
-	 * {@link InvokeOptions#latest(String)} to have the last invoke run in any case.
+	 * a warning is logged once an hour for each task. Use
+	 * {@link InvokeOptions#latest(String)} to always run the last invoke.
 	 * @param task the task
 	 * @param payload the payload for the handler, written as JSON
 	 * @param options the key, and how to run it
-	 * @return the id of the execution that stands for the invoke; {@code null} only for a
+	 * @return the id of the execution that represents the invoke; {@code null} only for a
 	 * throttled invoke that was dropped
 	 */
 	default @Nullable UUID invoke(String task, @Nullable Object payload, InvokeOptions options) {
@@ -101,7 +99,7 @@ public interface Conductor {
 	}
 
 	/**
-	 * Invoke a task and learn what became of it.
+	 * Invoke a task and return the outcome.
 	 * @param task the task
 	 * @param payload the payload for the handler, written as JSON
 	 * @param options the key, and how to run it
@@ -110,11 +108,10 @@ public interface Conductor {
 	InvokeResult invokeWithResult(String task, @Nullable Object payload, InvokeOptions options);
 
 	/**
-	 * Invoke several tasks together, in a number of statements that does not depend on
-	 * how many they are: all take effect, or none. The same key twice is one execution
-	 * with the last payload, and both positions get its id.
+	 * Invoke several tasks atomically, with a constant number of statements. Requests
+	 * with the same key share one execution, which has the last payload.
 	 * @param requests at most 1,000 invokes
-	 * @return the answers in the order of the invokes; none for no invoke
+	 * @return one result for each request, in the same order
 	 */
 	List<InvokeResult> invokeAll(List<InvokeRequest> requests);
 
@@ -129,7 +126,7 @@ public interface Conductor {
 	}
 
 	/**
-	 * Emit an event. No subscriber is no error.
+	 * Emit an event. It need not have any subscribers.
 	 * @param event the event's name
 	 * @param payload the payload for subscribers, written as JSON
 	 * @param options the dedupe key

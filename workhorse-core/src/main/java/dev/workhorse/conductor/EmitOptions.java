@@ -23,7 +23,7 @@ public record EmitOptions(@Nullable EnqueueKey dedupeKey) {
 	 * Options for an event that is emitted once for each key: a repeat emits nothing and
 	 * gets the id of the first, while that is being dispatched and for at least
 	 * {@code workhorse.events.dedupe-retention} after.
-	 * @param key the key, 1 to 512 UTF-8 bytes, one name space for each event name
+	 * @param key the key, 1 to 512 UTF-8 bytes, one namespace for each event name
 	 * @return the options
 	 */
 	public static EmitOptions dedupeKey(String key) {

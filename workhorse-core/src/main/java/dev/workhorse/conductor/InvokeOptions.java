@@ -41,8 +41,8 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	 * has started, an invoke updates the execution that waits. After one has started, the
 	 * next invoke creates one that waits for it to end, and later invokes update that.
 	 * <p>
-	 * The started execution is not retried then: if it fails, or already waits for
-	 * another attempt, it has failed as superseded.
+	 * An execution with a successor is not retried. If it fails or is already awaiting a
+	 * retry, it ends as superseded.
 	 * @param key the key, 1 to 512 UTF-8 bytes, for the task and the queue; the same key
 	 * as that of {@link #dedupeKey(String)}
 	 * @return the options
@@ -53,10 +53,10 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 
 	/**
 	 * Options for the one execution of a key, which is not run again once it has
-	 * finished: an invoke that comes later changes only its stored payload. To have the
-	 * last invoke run in any case, use {@link #latest(String)}.
-	 * @param key the key, 1 to 512 UTF-8 bytes; with the task and the queue it is what
-	 * the execution is known by for as long as it is stored
+	 * finished: an invoke that comes later changes only its stored payload. To always run
+	 * the last invoke, use {@link #latest(String)}.
+	 * @param key the key, 1 to 512 UTF-8 bytes; identifies the execution within its task
+	 * and queue for as long as it is stored
 	 * @return the options
 	 */
 	static Schedulable dedupeKey(String key) {
@@ -180,7 +180,7 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	 *
 	 * @param dedupeKey the dedupe key, {@code null} for none
 	 * @param slot the slots, {@code null} for none
-	 * @param latest whether the last invoke of the key runs in any case
+	 * @param latest whether the last invoke of the key always runs
 	 * @param ofPayload whether the payload's class may mark a key
 	 */
 	record Identity(@Nullable EnqueueKey dedupeKey, @Nullable Slot slot, boolean latest, boolean ofPayload) {

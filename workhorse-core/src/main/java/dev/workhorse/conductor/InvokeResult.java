@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to an invoke.
  *
- * @param jobId the execution that stands for the invoke, {@code null} for
+ * @param jobId the execution that represents the invoke, {@code null} for
  * {@link InvokeOutcome#THROTTLED} only
  * @param outcome the decision on the invoke
  */

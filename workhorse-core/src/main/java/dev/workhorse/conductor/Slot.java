@@ -7,7 +7,7 @@ import dev.workhorse.Bounds;
 /**
  * The fixed time slots an invoke belongs to: each begins at a multiple of its length
  * counted from 1970-01-01T00:00:00Z by the database's clock. Slots of different lengths
- * know nothing of each other.
+ * are independent.
  *
  * @param use what a slot is used for
  * @param length the length, 1 second to 365 days in whole seconds
@@ -18,7 +18,7 @@ public record Slot(Use use, Duration length) {
 	 * Create a slot.
 	 * @param use what the slot is used for
 	 * @param length 1 second to 365 days in whole seconds
-	 * @throws dev.workhorse.InvalidRequestException if the length is out of its bounds
+	 * @throws dev.workhorse.InvalidRequestException if the length is out of bounds
 	 */
 	public Slot {
 		Bounds.slot((use == Use.THROTTLE) ? "throttle" : "debounce", length);

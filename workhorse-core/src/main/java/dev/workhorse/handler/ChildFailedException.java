@@ -40,7 +40,7 @@ public class ChildFailedException extends WorkhorseException {
 	/**
 	 * A child that did not succeed.
 	 *
-	 * @param name the name its parent knows it by
+	 * @param name the name that the parent gave the child
 	 * @param jobId its job
 	 * @param end {@code failed}, {@code cancelled} or {@code purged}
 	 * @param errorType the class of the exception that failed it, {@code null} if there

@@ -34,7 +34,7 @@ public final class ChildOptions extends JobOptions.Timed<ChildOptions> {
 	/**
 	 * Cancel the child when its parent is cancelled or superseded. A parent that fails
 	 * leaves its children alone.
-	 * @return a copy that says so
+	 * @return a copy that is cancelled with its parent
 	 */
 	public ChildOptions cancelWithParent() {
 		return new ChildOptions(given(), true);

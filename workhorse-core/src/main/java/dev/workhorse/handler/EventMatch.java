@@ -8,7 +8,7 @@ import dev.workhorse.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which event a handler waits for. Immutable: every method returns a copy.
+ * Selects the event that a handler waits for. Immutable: every method returns a copy.
  *
  * @param event the event's name, 1 to 256 UTF-8 bytes
  * @param filter what the payload must contain: JSON pointers and the value that must be
@@ -28,7 +28,7 @@ public record EventMatch(String event, Map<String, @Nullable Object> filter) {
 	}
 
 	/**
-	 * Wait for any event of a name.
+	 * Match any event with the given name.
 	 * @param event the event's name
 	 * @return the match
 	 */
@@ -37,9 +37,8 @@ public record EventMatch(String event, Map<String, @Nullable Object> filter) {
 	}
 
 	/**
-	 * Want an event whose payload has a value at a place, as well as those demanded
-	 * before.
-	 * @param pointer the place, a JSON pointer such as {@code /orderId}
+	 * Add the condition that the payload has the given value at a JSON pointer.
+	 * @param pointer a JSON pointer such as {@code /orderId}
 	 * @param value the value, written as JSON
 	 * @return a copy with the condition
 	 */

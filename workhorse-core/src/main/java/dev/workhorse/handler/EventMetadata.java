@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The event that a job was made for.
+ * The event that a job was created for.
  *
  * @param id the event's id, the same for all subscribers
  * @param name the event's name

@@ -180,7 +180,7 @@ public final class HandlerDefinition {
 
 	/**
 	 * Fail a job at once after some exceptions, however many attempts are left.
-	 * @param exceptions the exceptions, instead of those named before; subclasses count
+	 * @param exceptions the exceptions, replacing any set earlier; subclasses count
 	 * @return a copy with the exceptions
 	 */
 	@SafeVarargs
@@ -199,7 +199,7 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Keep finished jobs for another time than those of other handlers.
+	 * Override how long this handler's finished jobs are kept.
 	 * @param retention how long they stay
 	 * @return a copy with the retention
 	 */
@@ -208,8 +208,8 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Let events become jobs of this type, too.
-	 * @param subscriptions the events, each named once, instead of those named before
+	 * Subscribe to events, each of which becomes a job of this type.
+	 * @param subscriptions the events, each named once, replacing any set earlier
 	 * @return a copy with the subscriptions
 	 */
 	public HandlerDefinition subscribedTo(Subscription... subscriptions) {
@@ -228,7 +228,7 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Let a job without a payload run again and again, known by the job type.
+	 * Add a recurring job without a payload, named after the job type.
 	 * @param recurrence when it runs, and how
 	 * @return a copy with the recurring job
 	 */
@@ -237,8 +237,8 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Let a job without a payload run again and again, as well as those named before.
-	 * @param name what the recurring job is known by, 1 to 256 UTF-8 bytes
+	 * Add a named recurring job without a payload.
+	 * @param name the name of the recurring job, 1 to 256 UTF-8 bytes
 	 * @param recurrence when it runs, and how
 	 * @return a copy with the recurring job
 	 */
@@ -277,7 +277,7 @@ public final class HandlerDefinition {
 
 	/**
 	 * The number of attempts.
-	 * @return the number, {@code null} for what is configured
+	 * @return the number, {@code null} for the configured default
 	 */
 	public @Nullable Integer maxAttempts() {
 		return this.maxAttempts;
@@ -285,7 +285,7 @@ public final class HandlerDefinition {
 
 	/**
 	 * The delay between attempts.
-	 * @return the policy, {@code null} for what is configured
+	 * @return the policy, {@code null} for the configured default
 	 */
 	public @Nullable RetryPolicy retryPolicy() {
 		return this.retryPolicy;

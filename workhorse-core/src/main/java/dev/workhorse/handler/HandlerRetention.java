@@ -6,13 +6,15 @@ import dev.workhorse.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the finished jobs of one handler stay, instead of what is configured for all.
- * It counts from the end of a job and is fixed then: a later change is for jobs that end
- * later. Zero removes a job the next time that is cleaned up.
+ * Overrides how long one handler's finished jobs are kept. The retention is fixed when a
+ * job ends, so a change affects only jobs that end later. With zero, the next cleanup
+ * removes the job.
  *
- * @param succeeded how long succeeded jobs stay, or {@code null} for what is configured
- * @param failed how long dead letters stay, or {@code null} for what is configured
- * @param cancelled how long cancelled jobs stay, or {@code null} for what is configured
+ * @param succeeded how long succeeded jobs stay, or {@code null} for the configured
+ * default
+ * @param failed how long dead letters stay, or {@code null} for the configured default
+ * @param cancelled how long cancelled jobs stay, or {@code null} for the configured
+ * default
  */
 public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration failed, @Nullable Duration cancelled) {
 
@@ -24,7 +26,7 @@ public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration 
 	 * @param succeeded how long succeeded jobs stay, or {@code null}
 	 * @param failed how long dead letters stay, or {@code null}
 	 * @param cancelled how long cancelled jobs stay, or {@code null}
-	 * @throws dev.workhorse.InvalidRequestException if a time is out of its bounds
+	 * @throws dev.workhorse.InvalidRequestException if a time is out of bounds
 	 */
 	public HandlerRetention {
 		check("succeededRetention", succeeded);

@@ -16,12 +16,12 @@ import org.springframework.core.ParameterizedTypeReference;
 /**
  * The running attempt, as its handler sees it. Valid until the handler returns.
  * <p>
- * A handler may go in steps that survive retries, crashes and restarts: checkpoints,
- * sleeps, children and waits for events. Each step has a name that is its identity within
- * the job, 1 to 256 UTF-8 bytes. A handler that waits is left by {@link SuspendExecution}
- * and called again from its top when the wait is over; the steps before it answer with
- * what is stored. So it must reach the same steps in the same order each time, on its own
- * thread. What it does between steps is repeated.
+ * A handler can take steps that survive retries, crashes and restarts: checkpoints,
+ * sleeps, children and waits for events. Each step has a unique name within its job, 1 to
+ * 256 UTF-8 bytes. A wait exits the handler with {@link SuspendExecution}. Afterwards the
+ * handler runs again from the top, and finished steps return their stored values. It must
+ * therefore reach the same steps in the same order, on its own thread. Code between steps
+ * is repeated.
  */
 public interface JobContext {
 
@@ -51,7 +51,7 @@ public interface JobContext {
 	int attempt();
 
 	/**
-	 * The last attempt the job gets.
+	 * The maximum number of attempts.
 	 * @return the number of attempts
 	 */
 	int maxAttempts();
@@ -65,18 +65,18 @@ public interface JobContext {
 	boolean isLeaseLost();
 
 	/**
-	 * Whether an invoke with the same dedupe key has taken the place of this execution,
-	 * which has failed thereby: its result will be refused, so a long handler may stop
-	 * early. Known at once if the invoke came from the same process, else by the next
-	 * heartbeat at the latest. The lease of a superseded execution is lost, too.
+	 * Whether an invoke with the same dedupe key has superseded this execution. If so,
+	 * its lease is lost and its result will be discarded, so a long handler can stop
+	 * early. Updated at once for an invoke from this process, and otherwise by the next
+	 * heartbeat.
 	 * @return whether it is superseded
 	 */
 	boolean isSuperseded();
 
 	/**
-	 * Whether somebody has asked for the job to be cancelled. A handler that then throws
-	 * ends the job as cancelled; one that returns all the same has succeeded. Known by
-	 * the next heartbeat at the latest.
+	 * Whether cancellation has been requested. If the handler then throws, the job is
+	 * cancelled; if it returns, the job succeeds. Updated by the next heartbeat at the
+	 * latest.
 	 * @return whether the job is to be cancelled
 	 */
 	boolean isCancelled();
@@ -88,20 +88,20 @@ public interface JobContext {
 	@Nullable Instant deadline();
 
 	/**
-	 * Compute a value once: it is stored, and from then on every attempt gets the stored
-	 * value without running the work. Should the node die between the work and the
-	 * storing, the work runs again. Joins the transaction of a transactional handler, and
-	 * any other on the job store's {@code DataSource}.
+	 * Compute a value and store it. Later attempts get the stored value without running
+	 * the work. If the node dies before the value is stored, the work runs again. Joins
+	 * any transaction on the job store's {@code DataSource}, including that of a
+	 * transactional handler.
 	 * <p>
-	 * An exception of the work passes through as it is, even a checked one, and nothing
-	 * is stored.
+	 * If the work throws, nothing is stored and the exception propagates unchanged, even
+	 * a checked one.
 	 * @param <T> the type of the value
-	 * @param name the name of the step; used again, it answers with the first value
-	 * @param type the type that the value is read as, JSON in between
+	 * @param name the name of the step; reusing it returns the first value
+	 * @param type the type to read the stored JSON as
 	 * @param work computes the value, at most 1 MiB of JSON; may be {@code null}
 	 * @return the value
 	 * @throws CheckpointReadException if the stored value does not fit the type
-	 * @throws StepMismatchException if the stored steps are not the handler's
+	 * @throws StepMismatchException if the handler's steps do not match the stored ones
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	<T extends @Nullable Object> T checkpoint(String name, Class<T> type, Callable<? extends T> work);
@@ -119,25 +119,24 @@ public interface JobContext {
 			Callable<? extends T> work);
 
 	/**
-	 * Give the worker back and go on later, in the same attempt. The time counts from the
-	 * moment the job is stored as waiting; a retry or a restart does not begin it anew.
+	 * Release the worker and resume later, in the same attempt. The duration counts from
+	 * when the job is stored as waiting. A retry or restart does not reset it.
 	 * @param name the name of the step
 	 * @param duration 1 ms to 365 days in whole milliseconds
 	 */
 	void sleep(String name, Duration duration);
 
 	/**
-	 * Give the worker back and go on at a given time, in the same attempt.
+	 * Release the worker and resume at the given time, in the same attempt.
 	 * @param name the name of the step
-	 * @param time the time, by the database's clock, at most 365 days ahead; one that is
-	 * over ends the wait at once
+	 * @param time the time by the database's clock, at most 365 days ahead; a past time
+	 * ends the wait at once
 	 */
 	void sleepUntil(String name, Instant time);
 
 	/**
-	 * Start a job as a child, once for each name, whatever attempt gets here first. Joins
-	 * the caller's transaction as a checkpoint does. A child may have children of its
-	 * own, up to 32 levels.
+	 * Start a child job, once for each name across all attempts. Joins the caller's
+	 * transaction, like a checkpoint. Children can nest up to 32 levels.
 	 * @param name the name of the step
 	 * @param type the job type
 	 * @param payload the payload for the handler, written as JSON
@@ -170,14 +169,14 @@ public interface JobContext {
 	}
 
 	/**
-	 * Wait for a child for a while.
+	 * Wait for a child, with a timeout.
 	 * @param <T> the type of the result
 	 * @param name the name the child was started by
 	 * @param type the type to read its result as
 	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
 	 * @return its result
 	 * @throws ChildFailedException if it did not succeed
-	 * @throws WaitTimeoutException if it has not ended in time; it goes on
+	 * @throws WaitTimeoutException if it has not ended in time; it continues
 	 */
 	default <T extends @Nullable Object> T awaitChild(String name, Class<T> type, Duration timeout) {
 		return awaitAll(List.of(name), type, timeout).get(0);
@@ -194,22 +193,22 @@ public interface JobContext {
 	<T extends @Nullable Object> List<T> awaitAll(Collection<String> names, Class<T> type);
 
 	/**
-	 * Wait for several children for a while.
+	 * Wait for several children, with a timeout.
 	 * @param <T> the type of the results
 	 * @param names the names the children were started by
 	 * @param type the type to read each result as
 	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
 	 * @return their results in the order of the names
 	 * @throws ChildFailedException if one did not succeed, naming the first of them
-	 * @throws WaitTimeoutException if one has not ended in time; all go on
+	 * @throws WaitTimeoutException if one has not ended in time; all continue
 	 */
 	<T extends @Nullable Object> List<T> awaitAll(Collection<String> names, Class<T> type, Duration timeout);
 
 	/**
-	 * Wait for an event without holding a worker. Counts events that were emitted after
-	 * the job was accepted, also before its handler came here, as long as they are stored
-	 * ({@code workhorse.events.dedupe-retention} after their dispatch, a day by default).
-	 * An event ends one wait of a job.
+	 * Wait for an event without holding a worker. Any event emitted since the job was
+	 * accepted can match, even one from before this call, as long as it is retained
+	 * ({@code workhorse.events.dedupe-retention} after dispatch, a day by default). Each
+	 * event ends one wait of a job.
 	 * @param <T> the type of the payload
 	 * @param name the name of the step
 	 * @param match which event
@@ -219,8 +218,8 @@ public interface JobContext {
 	<T extends @Nullable Object> T awaitEvent(String name, EventMatch match, Class<T> type);
 
 	/**
-	 * Wait for an event for a while. It ends by an event or by the time, never both, and
-	 * every later attempt gets the same end.
+	 * Wait for an event, with a timeout. Every later attempt gets the same event or
+	 * timeout.
 	 * @param <T> the type of the payload
 	 * @param name the name of the step
 	 * @param match which event
@@ -233,8 +232,8 @@ public interface JobContext {
 	<T extends @Nullable Object> T awaitEvent(String name, EventMatch match, Class<T> type, Duration timeout);
 
 	/**
-	 * Emit an event. Repeated when the attempt is, and after each wait, unless it is
-	 * emitted in the work of a checkpoint or with a dedupe key.
+	 * Emit an event. Call this in a checkpoint or use a dedupe key; otherwise the event
+	 * is emitted again after each retry or wait.
 	 * @param event the event's name, 1 to 256 UTF-8 bytes
 	 * @param payload the payload for subscribers, written as JSON
 	 * @return the event's id
@@ -246,10 +245,9 @@ public interface JobContext {
 	}
 
 	/**
-	 * Emit an event as {@code Conductor.emit} does, but only while the attempt has its
-	 * lease: one that another attempt or an invoke has taken the place of emits nothing.
-	 * Joins the transaction of a transactional handler, and any other on the job store's
-	 * {@code DataSource}.
+	 * Emit an event like {@code Conductor.emit}, but only while this attempt holds its
+	 * lease. Joins any transaction on the job store's {@code DataSource}, including that
+	 * of a transactional handler.
 	 * @param event the event's name
 	 * @param payload the payload for subscribers, written as JSON
 	 * @param options the dedupe key
@@ -259,20 +257,20 @@ public interface JobContext {
 	UUID emit(String event, @Nullable Object payload, EmitOptions options);
 
 	/**
-	 * Tell how far the handler is. Only the latest value is kept, and not every value on
-	 * the way to it is stored. Shown by {@code Jobs.find}.
+	 * Report progress, which {@code Jobs.find} shows. Only the latest value is kept, and
+	 * intermediate values may be skipped.
 	 * @param value the progress, at most 1 MiB of JSON
 	 */
 	void progress(@Nullable Object value);
 
 	/**
-	 * The event that the job was made for.
+	 * The event that the job was created for.
 	 * @return the event, or {@code null} if the job was made in another way
 	 */
 	@Nullable EventMetadata event();
 
 	/**
-	 * The occurrence of a recurring job that the job was made for.
+	 * The occurrence of a recurring job that the job was created for.
 	 * @return the occurrence, or {@code null} if the job was made in another way
 	 */
 	@Nullable Occurrence occurrence();

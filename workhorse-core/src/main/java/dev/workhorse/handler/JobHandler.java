@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * Marks the method that runs the jobs of one type. The method takes the payload (any type
  * JSON can be read as, including {@code JsonNode}, {@code String}, {@code byte[]} and
  * generic types), a {@link JobContext}, and the {@link EventMetadata} of the event the
- * job was made for; each of them once or not at all, in any order. What it returns is
+ * job was created for; each of them once or not at all, in any order. What it returns is
  * stored as the job's result; an exception fails the attempt, and the job is retried by
  * its retry policy.
  * <p>
@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  * Delivery is at least once: an attempt whose node died, or whose result could not be
  * stored in time, is repeated. Make the effects of a handler safe to repeat, for example
  * by passing {@link JobContext#jobId()} on as the idempotency key of an external call, or
- * let it be {@linkplain #transactional() transactional}.
+ * make it {@linkplain #transactional() transactional}.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
@@ -29,23 +29,23 @@ public @interface JobHandler {
 	/**
 	 * The job type the method runs, 1 to 256 UTF-8 bytes. One application has at most one
 	 * handler for a type.
-	 * @return the job type; empty stands for the one that the payload's class names with
+	 * @return the job type; empty means the one that the payload's class names with
 	 * {@link dev.workhorse.JobType}
 	 */
 	String value() default "";
 
 	/**
 	 * The number of attempts for jobs that were enqueued without one, 1 to 100.
-	 * @return the number of attempts; 0 stands for {@code workhorse.enqueue.max-attempts}
-	 * as it was at acceptance
+	 * @return the number of attempts; 0 means {@code workhorse.enqueue.max-attempts} as
+	 * it was at acceptance
 	 */
 	int maxAttempts() default 0;
 
 	/**
 	 * The delay between attempts for jobs that were enqueued without a policy, in the
 	 * text form of {@code RetryPolicy}, for example {@code fixed:PT10S}.
-	 * @return the retry policy; empty stands for {@code workhorse.enqueue.retry-policy}
-	 * as it was at acceptance
+	 * @return the retry policy; empty means {@code workhorse.enqueue.retry-policy} as it
+	 * was at acceptance
 	 */
 	String retryPolicy() default "";
 
@@ -63,35 +63,34 @@ public @interface JobHandler {
 	/**
 	 * How long an attempt may take, as a duration of 1 ms to 365 days, for example
 	 * {@code 5m} or {@code PT5M}. A handler that takes longer is interrupted, and the
-	 * attempt fails. A job that is enqueued with a timeout of its own keeps that.
-	 * @return the timeout; empty stands for none
+	 * attempt fails. A job that is enqueued with its own timeout keeps it.
+	 * @return the timeout; empty means none
 	 */
 	String executionTimeout() default "";
 
 	/**
-	 * Exceptions that fail a job at once, however many attempts are left, because trying
-	 * again is pointless. Subclasses count. The same can be said for one occasion with
-	 * {@link PermanentFailureException}.
+	 * Exceptions that fail the job without a retry, including their subclasses. To decide
+	 * case by case, throw {@link PermanentFailureException}.
 	 * @return the exception classes; none by default
 	 */
 	Class<? extends Throwable>[] noRetryFor() default {};
 
 	/**
 	 * How long succeeded jobs stay, as a duration of 0 to 3,650 days, for example
-	 * {@code PT1H}. Zero removes them the next time that is cleaned up.
-	 * @return the retention; empty stands for {@code workhorse.retention.succeeded}
+	 * {@code PT1H}. Zero removes them at the next cleanup.
+	 * @return the retention; empty means {@code workhorse.retention.succeeded}
 	 */
 	String succeededRetention() default "";
 
 	/**
 	 * How long failed jobs, the dead letters, stay, in the same form.
-	 * @return the retention; empty stands for {@code workhorse.retention.failed}
+	 * @return the retention; empty means {@code workhorse.retention.failed}
 	 */
 	String failedRetention() default "";
 
 	/**
 	 * How long cancelled jobs stay, in the same form.
-	 * @return the retention; empty stands for {@code workhorse.retention.cancelled}
+	 * @return the retention; empty means {@code workhorse.retention.cancelled}
 	 */
 	String cancelledRetention() default "";
 
@@ -118,9 +117,8 @@ public @interface JobHandler {
 	String[] payloadFields() default {};
 
 	/**
-	 * The queue of the jobs that events become. Jobs that are enqueued say their queue
-	 * themselves.
-	 * @return the queue; empty stands for {@code default}
+	 * The queue for jobs created from events. Does not apply to enqueued jobs.
+	 * @return the queue; empty means {@code default}
 	 */
 	String eventQueue() default "";
 

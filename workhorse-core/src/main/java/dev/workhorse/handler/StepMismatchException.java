@@ -4,8 +4,8 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.WorkhorseException;
 
 /**
- * A handler went another way than the steps that are stored for its job: it used the name
- * of a step for one of another kind, or reached its steps in another order.
+ * Thrown when a handler's steps do not match the stored ones: it reused a name for a
+ * different kind of step, or reached its steps in a different order.
  */
 public class StepMismatchException extends WorkhorseException {
 

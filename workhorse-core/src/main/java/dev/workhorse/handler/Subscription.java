@@ -15,8 +15,8 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobOptions;
 
 /**
- * Which events a handler gets a job for, and what of them. Immutable: every method
- * returns a copy.
+ * Selects the events that a handler subscribes to, and the parts of their payload that it
+ * gets. Immutable: every method returns a copy.
  *
  * @param event the event's name, 1 to 256 UTF-8 bytes
  * @param queue the queue of the jobs, 1 to 256 UTF-8 bytes
@@ -27,10 +27,10 @@ import dev.workhorse.JobOptions;
  */
 public record Subscription(String event, String queue, Map<String, String> filter, List<String> payloadFields) {
 
-	/** Most pointers of a filter. */
+	/** Maximum number of pointers in a filter. */
 	public static final int MAX_POINTERS = 8;
 
-	/** Most members of a payload that can be named. */
+	/** Maximum number of payload fields. */
 	public static final int MAX_PAYLOAD_FIELDS = 100;
 
 	private static final JsonMapper JSON = JsonMapper.builder()
@@ -44,8 +44,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 	 * @param queue the queue of the jobs
 	 * @param filter the JSON pointers and the JSON value that must be there
 	 * @param payloadFields the members of the payload that are passed on
-	 * @throws InvalidRequestException if a part is out of its bounds, or a value is not
-	 * JSON
+	 * @throws InvalidRequestException if a part is out of bounds, or a value is not JSON
 	 */
 	public Subscription {
 		Bounds.name("event", event);
@@ -82,9 +81,8 @@ public record Subscription(String event, String queue, Map<String, String> filte
 	}
 
 	/**
-	 * Want only events whose payload has a value at a place, as well as those demanded
-	 * before.
-	 * @param pointer the place, a JSON pointer such as {@code /currency}
+	 * Add the condition that the payload has the given value at a JSON pointer.
+	 * @param pointer a JSON pointer such as {@code /currency}
 	 * @param json the value as JSON, compared as JSON: {@code 1} is {@code 1.0}, and
 	 * {@code null} is not an absent member; a string may be in single quotes
 	 * @return a copy with the condition
@@ -98,8 +96,8 @@ public record Subscription(String event, String queue, Map<String, String> filte
 	}
 
 	/**
-	 * Want only events that meet a condition in the form {@code /pointer = value}, for
-	 * example {@code /currency = 'EUR'}, as well as those demanded before.
+	 * Add a condition of the form {@code /pointer = value}, for example
+	 * {@code /currency = 'EUR'}.
 	 * @param condition the condition, split at its first equals sign
 	 * @return a copy with the condition
 	 */

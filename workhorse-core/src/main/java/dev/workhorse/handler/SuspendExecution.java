@@ -1,10 +1,9 @@
 package dev.workhorse.handler;
 
 /**
- * Leaves a handler that waits, so that it holds no thread meanwhile. Not an error: the
- * attempt goes on later from the top of the handler. Do not catch it; whoever catches
- * {@code Throwable} around a step of a {@link JobContext} must throw it on. An attempt
- * that swallows it fails.
+ * Exits a waiting handler, so that it holds no thread. The attempt resumes later from the
+ * top of the handler. If you catch {@code Throwable} around a step of a
+ * {@link JobContext}, rethrow this error, or the attempt fails.
  */
 public abstract class SuspendExecution extends Error {
 

@@ -5,7 +5,7 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler caught the {@link SuspendExecution} of a step and went on.
+ * A handler caught the {@link SuspendExecution} of a step and continued.
  */
 public class SwallowedSuspensionException extends WorkhorseException {
 

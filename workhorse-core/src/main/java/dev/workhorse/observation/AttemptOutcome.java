@@ -10,7 +10,7 @@ public enum AttemptOutcome implements Labeled {
 	/** The handler returned. */
 	SUCCEEDED,
 
-	/** The job has failed for good. */
+	/** The job has failed permanently. */
 	FAILED,
 
 	/** The job was cancelled. */
@@ -22,10 +22,10 @@ public enum AttemptOutcome implements Labeled {
 	/** The handler failed, and another attempt follows. */
 	RETRIED,
 
-	/** The handler waits, and the attempt goes on later. */
+	/** The handler waits, and the attempt continues later. */
 	SUSPENDED,
 
-	/** The job was given back to be run by another node. */
+	/** The job was released to be run by another node. */
 	RELEASED
 
 }

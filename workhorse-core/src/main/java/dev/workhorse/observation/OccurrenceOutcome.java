@@ -7,7 +7,7 @@ import dev.workhorse.Labeled;
  */
 public enum OccurrenceOutcome implements Labeled {
 
-	/** There is a job for it. */
+	/** A job was created for the occurrence. */
 	STARTED,
 
 	/** There is one job for it and all that were missed while no node ran. */
@@ -16,7 +16,7 @@ public enum OccurrenceOutcome implements Labeled {
 	/** The job before it was running. */
 	SKIPPED,
 
-	/** No node ran when it was due, and it is not to be made up for. */
+	/** No node was running when it was due, and catching up is disabled. */
 	MISSED,
 
 	/** The next time could not be found, so the recurring job is paused. */

@@ -22,7 +22,7 @@ public enum RequestMode implements Labeled {
 	/** {@code Conductor}: one execution for each key. */
 	DEDUPE,
 
-	/** {@code Conductor}: the last request for a key runs in any case. */
+	/** {@code Conductor}: the last request for a key always runs. */
 	LATEST,
 
 	/** {@code Conductor}: one request runs in each slot. */

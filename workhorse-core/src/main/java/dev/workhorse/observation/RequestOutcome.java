@@ -13,7 +13,7 @@ public enum RequestOutcome implements Labeled {
 	/** {@code Queue}: the request is a repeat, and the original job answers. */
 	REPLAYED,
 
-	/** {@code Queue}: the request took the place of the one that was waiting. */
+	/** {@code Queue}: the request replaced the one that was waiting. */
 	REPLACED,
 
 	/** {@code Queue}: a debounced request came too late or met another mode. */
@@ -34,7 +34,7 @@ public enum RequestOutcome implements Labeled {
 	/** {@code Conductor}: the waiting execution has the new payload and options. */
 	UPDATED,
 
-	/** {@code Conductor}: a new execution took the place of a started one. */
+	/** {@code Conductor}: a new execution replaced a started one. */
 	SUPERSEDED,
 
 	/** {@code Conductor}: the execution had finished, and nothing runs. */

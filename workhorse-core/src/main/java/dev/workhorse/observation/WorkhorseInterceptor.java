@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 import dev.workhorse.handler.JobContext;
 
 /**
- * Goes around calls that enqueue, invoke or emit, and attempts that run, for example to
- * trace them. What it throws reaches the caller, or fails the attempt.
+ * Wraps attempts and calls that enqueue, invoke or emit, for example to trace them. An
+ * exception from an interceptor reaches the caller or fails the attempt.
  */
 public interface WorkhorseInterceptor {
 
 	/**
-	 * Goes around a call that enqueues or invokes.
-	 * @param call what is asked for
+	 * Wraps a call that enqueues or invokes.
+	 * @param call the intercepted call
 	 * @param proceed decides; to be called once
 	 * @param <T> what the caller gets
 	 * @return what {@code proceed} returned
@@ -24,8 +24,8 @@ public interface WorkhorseInterceptor {
 	}
 
 	/**
-	 * Goes around a call that emits an event. Its jobs are made later.
-	 * @param call what is told
+	 * Wraps a call that emits an event. Its jobs are made later.
+	 * @param call the intercepted call
 	 * @param proceed decides; to be called once
 	 * @param <T> what the caller gets
 	 * @return what {@code proceed} returned
@@ -35,9 +35,9 @@ public interface WorkhorseInterceptor {
 	}
 
 	/**
-	 * Goes around a handler, on its thread, with the reading of the payload and the
-	 * writing of the result. Around the transaction of a transactional handler, so an
-	 * attempt that cannot be committed is seen to fail.
+	 * Wraps a handler on its thread, including reading the payload and writing the
+	 * result. It also wraps the transaction of a transactional handler, so it sees a
+	 * failed commit.
 	 * @param job the attempt
 	 * @param traceContext what was stored with the job
 	 * @param proceed runs the handler; to be called once

@@ -8,8 +8,8 @@ import dev.workhorse.Labeled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Told what happened, after it is committed. Called on the thread that did the work, so
- * an implementation must be quick; what it throws is logged and ignored.
+ * Receives notifications after changes are committed. Methods run on the thread that did
+ * the work, so keep them short. Exceptions are logged and ignored.
  */
 @SuppressWarnings("InlineMeSuggester")
 public interface WorkhorseListener {
@@ -48,7 +48,7 @@ public interface WorkhorseListener {
 
 	/**
 	 * An occurrence of a recurring job was due.
-	 * @param decided what became of it
+	 * @param decided the outcome
 	 */
 	default void onOccurrence(OccurrenceDecided decided) {
 	}
@@ -69,7 +69,7 @@ public interface WorkhorseListener {
 	}
 
 	/**
-	 * The ends of some attempts were stored together.
+	 * A batch of attempt results was stored.
 	 * @param attempts the number of attempts, at least one
 	 */
 	default void onResultsRecorded(int attempts) {
@@ -85,7 +85,7 @@ public interface WorkhorseListener {
 	}
 
 	/**
-	 * An attempt ended and its end is stored.
+	 * An attempt ended and its result was stored.
 	 * @param ended the attempt
 	 */
 	default void onAttemptEnd(AttemptEnded ended) {
@@ -101,8 +101,8 @@ public interface WorkhorseListener {
 	}
 
 	/**
-	 * The time of an attempt is over, so it fails. Its handler is interrupted and keeps
-	 * its slot until it returns: {@link #onLateReturn} follows.
+	 * An attempt timed out and fails. Its handler is interrupted and keeps its slot until
+	 * it returns, when {@link #onLateReturn} is called.
 	 * @param jobId the job
 	 * @param queue the queue
 	 * @param type the job type
@@ -111,8 +111,8 @@ public interface WorkhorseListener {
 	}
 
 	/**
-	 * A handler whose time was over has returned, or thrown. That is refused, and its
-	 * slot is free again.
+	 * A timed-out handler returned or threw. Its result is discarded, and its slot is
+	 * free again.
 	 * @param jobId the job
 	 * @param queue the queue
 	 * @param type the job type
@@ -142,7 +142,7 @@ public interface WorkhorseListener {
 	/**
 	 * A decision on a request that enqueues or invokes.
 	 *
-	 * @param jobId the job that stands for the request, {@code null} for an invoke that
+	 * @param jobId the job that represents the request, {@code null} for an invoke that
 	 * was throttled
 	 * @param mode how the request uses its key
 	 * @param outcome the decision on the request
@@ -183,7 +183,7 @@ public interface WorkhorseListener {
 	/**
 	 * A decision on an event.
 	 *
-	 * @param eventId the event that stands for the call
+	 * @param eventId the event that represents the call
 	 * @param event the event's name
 	 * @param outcome {@link RequestOutcome#EMITTED} or {@link RequestOutcome#REPEATED}
 	 */
@@ -207,7 +207,7 @@ public interface WorkhorseListener {
 	 * An occurrence of a recurring job that was due.
 	 *
 	 * @param name the name of the recurring job
-	 * @param outcome what became of it
+	 * @param outcome the outcome
 	 * @param late how long it had been due
 	 * @param queue the queue of its jobs
 	 * @param type their type
@@ -217,7 +217,7 @@ public interface WorkhorseListener {
 	}
 
 	/**
-	 * An attempt whose end is stored.
+	 * An attempt whose result was stored.
 	 *
 	 * @param jobId the job
 	 * @param queue the queue

@@ -13,7 +13,7 @@ import dev.workhorse.InvalidRequestException;
 public record Audit(String by, String reason) {
 
 	/**
-	 * Say who does something, and why.
+	 * Create an audit entry.
 	 * @param by who
 	 * @param reason why
 	 * @throws InvalidRequestException if either is blank or too long

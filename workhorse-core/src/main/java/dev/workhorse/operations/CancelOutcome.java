@@ -10,7 +10,7 @@ public enum CancelOutcome implements Labeled {
 	/** The job was waiting and is now cancelled. */
 	CANCELLED,
 
-	/** The job is running; its handler is told by the next heartbeat. */
+	/** The job is running; its handler is notified by the next heartbeat. */
 	REQUESTED,
 
 	/** The job had ended before. */

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that has failed for good.
+ * A job that has failed permanently.
  *
  * @param id the job
  * @param queue the queue
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedAt when it failed
  * @param errorType the class of the last exception
  * @param errorMessage its message, bounded
- * @param redriveOf the dead letter it was itself to run again, {@code null} for none
+ * @param redriveOf the dead letter that this job is a redrive of, {@code null} for none
  * @param redrivenAs the jobs that run it again, oldest first
  * @param newerJob the newer job that has taken its dedupe or debounce key, {@code null}
  * for none; with one it cannot be run again, as that would undo the newer request
@@ -36,7 +36,8 @@ public record DeadLetter(UUID id, String queue, String type, List<String> tags, 
 	 * @param failedAt when it failed
 	 * @param errorType the class of the last exception
 	 * @param errorMessage its message, bounded
-	 * @param redriveOf the dead letter it was itself to run again, {@code null} for none
+	 * @param redriveOf the dead letter that this job is a redrive of, {@code null} for
+	 * none
 	 * @param redrivenAs the jobs that run it again, oldest first
 	 * @deprecated use the canonical constructor
 	 */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which dead letters are meant; what is {@code null} does not count.
+ * Selects dead letters. Null criteria are ignored.
  *
  * @param queue the queue
  * @param type the job type
@@ -42,7 +42,7 @@ public record DeadLetterFilter(@Nullable String queue, @Nullable String type, @N
 	}
 
 	/**
-	 * Only those of a queue.
+	 * Filter by queue.
 	 * @param queue the queue
 	 * @return a copy with the queue
 	 */
@@ -51,7 +51,7 @@ public record DeadLetterFilter(@Nullable String queue, @Nullable String type, @N
 	}
 
 	/**
-	 * Only those of a job type.
+	 * Filter by job type.
 	 * @param type the job type
 	 * @return a copy with the type
 	 */
@@ -60,7 +60,7 @@ public record DeadLetterFilter(@Nullable String queue, @Nullable String type, @N
 	}
 
 	/**
-	 * Only those whose last exception was of a class.
+	 * Filter by the class of the last exception.
 	 * @param errorType the name of the class
 	 * @return a copy with the class
 	 */
@@ -69,7 +69,7 @@ public record DeadLetterFilter(@Nullable String queue, @Nullable String type, @N
 	}
 
 	/**
-	 * Only those that failed within a time.
+	 * Filter by the time of failure.
 	 * @param from failed at this time or later
 	 * @param until failed before this time
 	 * @return a copy with the time

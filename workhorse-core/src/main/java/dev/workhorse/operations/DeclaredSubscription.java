@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param payloadFields the members of the payload that are passed on; none for the whole
  * payload
  * @param declaredAt when it was first declared as it is now
- * @param endedAt when somebody ended it, {@code null} while it goes on
+ * @param endedAt when somebody ended it, {@code null} while it continues
  * @param endedBy who ended it
  * @param endReason why
  */

@@ -26,11 +26,11 @@ public record JobActivity(Instant from, Minutes total, Map<String, Minutes> queu
 	 * One number for each minute.
 	 *
 	 * @param accepted requests that made a job
-	 * @param repeated requests that were answered with a job that was there
+	 * @param repeated requests that got an existing job
 	 * @param succeeded jobs that succeeded
-	 * @param failed jobs that failed for good
-	 * @param waited within how many milliseconds 95 of 100 due jobs started, rounded up;
-	 * {@code null} if none did
+	 * @param failed jobs that failed permanently
+	 * @param waited the 95th percentile of the wait of due jobs in milliseconds, rounded
+	 * up; {@code null} if none started
 	 */
 	public record Minutes(List<Long> accepted, List<Long> repeated, List<Long> succeeded, List<Long> failed,
 			List<@Nullable Long> waited) {

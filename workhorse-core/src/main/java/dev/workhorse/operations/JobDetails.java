@@ -7,8 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as it stands now. Not meant to be implemented: methods are added as jobs learn
- * more.
+ * A snapshot of a job. Do not implement this interface: later versions may add methods.
  */
 public interface JobDetails extends JobSummary {
 
@@ -38,7 +37,7 @@ public interface JobDetails extends JobSummary {
 	@Nullable String result();
 
 	/**
-	 * The latest progress that the handler has told.
+	 * The latest progress that the handler reported.
 	 * @return the progress as JSON text, {@code null} for none
 	 */
 	@Nullable String progress();
@@ -78,7 +77,7 @@ public interface JobDetails extends JobSummary {
 	@Nullable LiveKey key();
 
 	/**
-	 * The job whose child the job is.
+	 * The parent job.
 	 * @return its id, {@code null} for none
 	 */
 	@Nullable UUID parentId();

@@ -7,11 +7,11 @@ import dev.workhorse.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which jobs are meant; what is {@code null} does not count.
+ * Selects jobs. Null criteria are ignored.
  *
  * @param queue the queue
  * @param type the job type
- * @param state where the job stands
+ * @param state the state of the job
  * @param tag one of its tags
  * @param acceptedFrom accepted at this time or later
  * @param acceptedUntil accepted before this time
@@ -24,7 +24,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	 * Create a filter.
 	 * @param queue the queue, or {@code null} for all
 	 * @param type the job type, or {@code null} for all
-	 * @param state where the jobs stand, or {@code null} for all
+	 * @param state the state of the jobs, or {@code null} for all
 	 * @param tag one of their tags, or {@code null} for all
 	 * @param acceptedFrom accepted at this time or later, or {@code null}
 	 * @param acceptedUntil accepted before this time, or {@code null}
@@ -44,7 +44,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	 * Create a filter without a time range.
 	 * @param queue the queue
 	 * @param type the job type
-	 * @param state where the job stands
+	 * @param state the state of the job
 	 * @param tag one of its tags
 	 * @deprecated use the canonical constructor
 	 */
@@ -72,7 +72,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	}
 
 	/**
-	 * Only those of a queue.
+	 * Filter by queue.
 	 * @param queue the queue
 	 * @return a copy with the queue
 	 */
@@ -81,7 +81,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	}
 
 	/**
-	 * Only those of a job type.
+	 * Filter by job type.
 	 * @param type the job type
 	 * @return a copy with the type
 	 */
@@ -90,8 +90,8 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	}
 
 	/**
-	 * Only those in a state.
-	 * @param state where the jobs stand
+	 * Filter by state.
+	 * @param state the state of the jobs
 	 * @return a copy with the state
 	 */
 	public JobFilter in(JobState state) {
@@ -99,7 +99,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	}
 
 	/**
-	 * Only those with a tag.
+	 * Filter by tag.
 	 * @param tag the tag
 	 * @return a copy with the tag
 	 */
@@ -108,7 +108,7 @@ public record JobFilter(@Nullable String queue, @Nullable String type, @Nullable
 	}
 
 	/**
-	 * Only those that were accepted within a time.
+	 * Filter by the time of acceptance.
 	 * @param from accepted at this time or later
 	 * @param until accepted before this time
 	 * @return a copy with the time

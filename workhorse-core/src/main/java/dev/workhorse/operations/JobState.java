@@ -17,15 +17,15 @@ public enum JobState implements Labeled {
 	RUNNING,
 
 	/**
-	 * Suspended: its handler sleeps, or waits for a child or an event. Or it has not
-	 * started, because another job of its key has and must end first.
+	 * Suspended in a sleep or a wait for a child or event, or waiting for another job of
+	 * its key or schedule to end.
 	 */
 	WAITING,
 
 	/** Ended with a result. */
 	SUCCEEDED,
 
-	/** Failed for good: a dead letter, unless a newer job took its place. */
+	/** Failed permanently: a dead letter, unless a newer job took its place. */
 	FAILED,
 
 	/** Called off. */
@@ -35,7 +35,7 @@ public enum JobState implements Labeled {
 
 	/**
 	 * Whether the job has ended.
-	 * @return whether nothing more will happen to it
+	 * @return whether the job succeeded, failed or was cancelled
 	 */
 	public boolean isFinished() {
 		return this == SUCCEEDED || this == FAILED || this == CANCELLED;

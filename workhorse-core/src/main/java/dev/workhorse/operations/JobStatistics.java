@@ -9,11 +9,11 @@ import java.util.Map;
  *
  * @param takenAt when they were taken
  * @param jobs live jobs by queue and state
- * @param oldestReady since when the longest waiting due job of a queue is due, by queue
+ * @param oldestReady the due time of the oldest ready job, by queue
  * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT} on
- * @param unhandled due jobs that no living node would take
+ * @param unhandled due jobs that no live node would take
  * @param deadLetters dead letters that are left, by queue and type
- * @param nodes living nodes that run jobs
+ * @param nodes live nodes that run jobs
  */
 @SuppressWarnings("InlineMeSuggester")
 public record JobStatistics(Instant takenAt, List<QueueCount> jobs, Map<String, Instant> oldestReady,
@@ -23,11 +23,10 @@ public record JobStatistics(Instant takenAt, List<QueueCount> jobs, Map<String, 
 	 * Create statistics without dead letters and nodes.
 	 * @param takenAt when they were taken
 	 * @param jobs live jobs by queue and state
-	 * @param oldestReady since when the longest waiting due job of a queue is due, by
-	 * queue
+	 * @param oldestReady the due time of the oldest ready job, by queue
 	 * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT}
 	 * on
-	 * @param unhandled due jobs that no living node would take
+	 * @param unhandled due jobs that no live node would take
 	 * @deprecated use the canonical constructor
 	 */
 	@Deprecated(since = "0.1.0")

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job in a list. Not meant to be implemented: methods are added as jobs learn more.
+ * A job in a list. Do not implement this interface: later versions may add methods.
  */
 public interface JobSummary {
 

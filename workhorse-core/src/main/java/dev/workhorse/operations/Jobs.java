@@ -10,17 +10,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the job store and acts on single jobs, keys and queues. Methods that change
- * something note who did it and why, and join the caller's transaction. Reads are
- * committed data as of the call; inside a transaction on the same {@code DataSource} they
- * see its own writes. Safe for use by any number of threads.
+ * Inspects and manages jobs, keys and queues. Changes record an actor and a reason, and
+ * join the caller's transaction. Reads see committed data, plus the writes of the
+ * caller's transaction on the same {@code DataSource}. Thread-safe.
  * <p>
  * If you implement this interface, override every method that takes an {@link Audit}, or
  * its deprecated overload: by default, each calls the other.
  */
 public interface Jobs {
 
-	/** Counting stops here, so that a long backlog does not make looking at it slow. */
+	/**
+	 * The limit at which counting stops, so that a large backlog does not slow down
+	 * queries.
+	 */
 	int COUNT_LIMIT = 100_000;
 
 	/**
@@ -31,8 +33,8 @@ public interface Jobs {
 	Optional<JobDetails> find(UUID jobId);
 
 	/**
-	 * Tell what happened to a job and its key, in order. The ordinary path is read off
-	 * the job's rows; absorbed duplicates are counted in the metrics and not listed.
+	 * Return the history of a job and its key. Repeated requests appear only in the
+	 * metrics.
 	 * @param jobId the job
 	 * @return the entries, oldest first; only the note that it was purged for a purged
 	 * job
@@ -53,13 +55,13 @@ public interface Jobs {
 	 * List jobs, the latest first.
 	 * @param filter which ones
 	 * @param after the {@code next} of the page before, {@code null} for the first page
-	 * @param most how many to list at the most, 1 to 1,000
-	 * @return a page; 10,000 jobs at the most are looked at
+	 * @param most the maximum number of entries, 1 to 1,000
+	 * @return a page; 10,000 jobs at most are scanned
 	 */
 	Page<JobSummary> list(JobFilter filter, @Nullable String after, int most);
 
 	/**
-	 * Tell how many jobs were accepted, succeeded and failed in the last hour.
+	 * Return how many jobs were accepted, succeeded and failed in the last hour.
 	 * @return the numbers of each minute, for all nodes together
 	 */
 	default JobActivity lastHour() {
@@ -74,7 +76,7 @@ public interface Jobs {
 	List<QueueCount> countLive();
 
 	/**
-	 * Tell since when the longest waiting due job of each queue is due.
+	 * Return the due time of each queue's oldest ready job.
 	 * @return the times by queue; queues without a due job are absent
 	 */
 	default Map<String, Instant> oldestReady() {
@@ -88,8 +90,8 @@ public interface Jobs {
 	Map<JobState, Long> countFinished();
 
 	/**
-	 * Counts for meters. They are taken by one node for all of them: by the first that
-	 * finds the latest ones older than it wants them.
+	 * Return counts for metrics. All nodes share them, and the first node to find them
+	 * too old refreshes them.
 	 * @param maxAge how old they may be
 	 * @return the counts, each but that of keys up to {@link #COUNT_LIMIT}; older ones,
 	 * or none, while another node is taking them
@@ -98,13 +100,13 @@ public interface Jobs {
 
 	/**
 	 * List the nodes that run jobs.
-	 * @return the nodes, also those that died within the last day
+	 * @return the nodes, including those that died within the last day
 	 */
 	List<WorkerNode> workers();
 
 	/**
-	 * List the keys that are held, those that hold longest first.
-	 * @param most how many to list at the most, 1 to 1,000
+	 * List the held keys, latest expiry first.
+	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return the keys
 	 */
 	default List<LiveKey> liveKeys(int most) {
@@ -112,24 +114,24 @@ public interface Jobs {
 	}
 
 	/**
-	 * List the keys that are held, those that hold longest first.
+	 * List the held keys, latest expiry first.
 	 * @param scope only those of a scope, {@code null} for all
 	 * @param after the {@code next} of the page before, {@code null} for the first page
-	 * @param most how many to list at the most, 1 to 1,000
-	 * @return a page; 10,000 keys at the most are looked at
+	 * @param most the maximum number of entries, 1 to 1,000
+	 * @return a page; 10,000 keys at most are scanned
 	 */
 	Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int most);
 
 	/**
-	 * Tell who holds an enqueue key, and what each kind of request would get now.
+	 * Return who holds an enqueue key, and what each kind of request would get now.
 	 * @param scope the scope
 	 * @param key the raw key, which is hashed and not kept
-	 * @return the explanation, also for a key that is free
+	 * @return the explanation, even for a key that is free
 	 */
 	KeyExplanation explain(String scope, String key);
 
 	/**
-	 * Tell whether a job holds a key.
+	 * Return whether a job holds a key.
 	 * @param jobId the job
 	 * @param key the raw enqueue key, whatever its scope, or dedupe key; it is hashed and
 	 * not kept
@@ -140,7 +142,8 @@ public interface Jobs {
 	}
 
 	/**
-	 * Tell whether a job holds the idempotency key of an owner, such as a signed-in user.
+	 * Return whether a job holds the idempotency key of an owner, such as a signed-in
+	 * user.
 	 * @param jobId the job
 	 * @param key the raw key, whatever its scope
 	 * @param owner the owner of the key
@@ -162,7 +165,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Find held keys by a digest, for those who do not know the key.
+	 * Find held keys by a digest, without needing the raw key.
 	 * @param digest the first 12 hex characters of the hash, or more
 	 * @return the key, nothing if it is free, or two of the keys with that digest
 	 */
@@ -172,7 +175,7 @@ public interface Jobs {
 
 	/**
 	 * Free an enqueue key at once: the next request with it is accepted. The job that
-	 * held it goes on.
+	 * held it continues.
 	 * @param scope the scope
 	 * @param key the raw key, which is hashed and not kept
 	 * @param audit the actor and the reason
@@ -183,7 +186,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Free the enqueue key that a job holds, for those who do not know the key.
+	 * Free the enqueue key that a job holds, without needing the raw key.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
 	 * @return whether it held a key
@@ -193,7 +196,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Free the enqueue key with a digest, for those who do not know the key.
+	 * Free the enqueue key with a digest, without needing the raw key.
 	 * @param scope the scope
 	 * @param digest the first 12 hex characters of the hash, or more
 	 * @param audit the actor and the reason
@@ -204,14 +207,14 @@ public interface Jobs {
 	}
 
 	/**
-	 * Cancel a job, and with it the children that are to be cancelled with their parent.
-	 * One that waits to run, or whose handler is suspended, is cancelled at once, and if
-	 * it never started, its key is free. The handler of a running one is told by the next
-	 * heartbeat, see {@code JobContext.isCancelled()}; the first end that is stored
-	 * counts, and repeats keep the first reason.
+	 * Cancel a job, and any children started with {@code cancelWithParent}. A waiting or
+	 * suspended job is cancelled at once; if it never started, its key is freed, unless
+	 * that is a dedupe key. A running handler sees {@code JobContext.isCancelled()} by
+	 * the next heartbeat. The first stored result wins, and repeated calls keep the first
+	 * reason.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
-	 * @return what became of it
+	 * @return the outcome
 	 */
 	default CancelOutcome cancel(UUID jobId, Audit audit) {
 		return cancel(jobId, audit.by(), audit.reason());
@@ -222,15 +225,15 @@ public interface Jobs {
 	 * running handler.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
-	 * @return what became of it
+	 * @return the outcome
 	 */
 	default CancelOutcome cancelAndInterrupt(UUID jobId, Audit audit) {
 		return cancelAndInterrupt(jobId, audit.by(), audit.reason());
 	}
 
 	/**
-	 * Make a scheduled job due at once. A debounced job ends its window. A suspended job
-	 * goes on, too: its sleep is over, while it waits on for a child or an event.
+	 * Make a scheduled job due now. This ends a debounce window or a sleep, but not a
+	 * wait for a child or an event.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
 	 * @return whether the job was scheduled or suspended
@@ -241,8 +244,9 @@ public interface Jobs {
 
 	/**
 	 * Remove all jobs of a queue that wait to run or are suspended, with the keys they
-	 * hold, and cancel the children that are to be cancelled with them. Running jobs go
-	 * on. Outside a transaction it works in bounded batches, each committed by itself.
+	 * hold, and cancel the children that are to be cancelled with them. Running jobs
+	 * continue. Outside a transaction it works in bounded batches, each committed by
+	 * itself.
 	 * @param queue the queue
 	 * @param audit the actor and the reason
 	 * @return how many jobs were removed
@@ -252,8 +256,8 @@ public interface Jobs {
 	}
 
 	/**
-	 * Pause a queue: running jobs go on, none is claimed until it is resumed. Jobs are
-	 * accepted as before.
+	 * Pause a queue, so that no jobs are claimed until it is resumed. Running jobs
+	 * continue, and new ones are still accepted.
 	 * @param queue the queue
 	 * @param audit the actor and the reason
 	 * @return whether it was not paused before
@@ -297,14 +301,14 @@ public interface Jobs {
 
 	/**
 	 * List who subscribes to which events.
-	 * @return the subscriptions, also those that were ended, sorted by event and type
+	 * @return the subscriptions, including those that were ended, sorted by event and
+	 * type
 	 */
 	List<DeclaredSubscription> subscriptions();
 
 	/**
-	 * End a subscription that no deployment declares any more: its type gets no jobs for
-	 * events that are dispatched from now on. Jobs that were made stay. A node that
-	 * declares it at its start begins it again.
+	 * End a subscription, so that later events create no jobs for it. Existing jobs are
+	 * kept. A node that still declares the subscription restores it at startup.
 	 * @param event the event's name
 	 * @param type the job type
 	 * @param audit the actor and the reason
@@ -315,7 +319,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Count the due jobs that no living node would take.
+	 * Count the due jobs that no live node would take.
 	 * @return the counts, sorted by queue and type
 	 */
 	List<UnhandledType> unhandledTypes();
@@ -324,8 +328,8 @@ public interface Jobs {
 	 * List the dead letters that were not dismissed, the latest first.
 	 * @param filter which ones
 	 * @param after the {@code next} of the page before, {@code null} for the first page
-	 * @param most how many to list at the most, 1 to 1,000
-	 * @return a page; 10,000 dead letters at the most are looked at
+	 * @param most the maximum number of entries, 1 to 1,000
+	 * @return a page; 10,000 dead letters at most are scanned
 	 */
 	Page<DeadLetter> deadLetters(DeadLetterFilter filter, @Nullable String after, int most);
 
@@ -357,7 +361,7 @@ public interface Jobs {
 	 * <p>
 	 * A parent that failed because of a child is retried together with its failed
 	 * children, whichever of them you name. If the handler caught a timeout or a child's
-	 * failure and went on to other steps, that wait or child stays as it is.
+	 * failure and continued to other steps, that wait or child stays as it is.
 	 * @param jobId the dead letter
 	 * @param requestId makes the call safe to repeat: a job is retried once per request
 	 * id, even if it fails again; 1 to 512 UTF-8 bytes
@@ -491,7 +495,7 @@ public interface Jobs {
 	 * @param jobId the job
 	 * @param by the actor
 	 * @param reason the reason
-	 * @return what became of it
+	 * @return the outcome
 	 * @deprecated use {@link #cancel(UUID, Audit)}
 	 */
 	@Deprecated(since = "0.1.0")
@@ -504,7 +508,7 @@ public interface Jobs {
 	 * @param jobId the job
 	 * @param by the actor
 	 * @param reason the reason
-	 * @return what became of it
+	 * @return the outcome
 	 * @deprecated use {@link #cancelAndInterrupt(UUID, Audit)}
 	 */
 	@Deprecated(since = "0.1.0")

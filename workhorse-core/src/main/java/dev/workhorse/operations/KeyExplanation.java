@@ -24,7 +24,7 @@ public record KeyExplanation(String scope, String preview, String digest, @Nulla
 	 *
 	 * @param jobId the job
 	 * @param mode how the key is bound
-	 * @param state where the job stands
+	 * @param state the state of the job
 	 * @param acceptedAt when it was accepted
 	 * @param expiresAt when its ttl or window is over
 	 * @param live whether that lies ahead

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a list. Making it looks at a bounded number of rows, so with a filter that
- * few of them pass it may be short, or empty, and there may be more all the same.
+ * One page of a list. Each page scans a bounded number of rows, so with a selective
+ * filter it can be short or empty even though more pages follow.
  *
  * @param items what was found
  * @param next where the next page begins, {@code null} if this is the last one

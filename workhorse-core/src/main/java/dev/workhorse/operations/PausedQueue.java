@@ -3,7 +3,7 @@ package dev.workhorse.operations;
 import java.time.Instant;
 
 /**
- * A queue none of whose jobs is claimed.
+ * A paused queue, from which no jobs are claimed.
  *
  * @param queue the queue
  * @param pausedAt since when

@@ -1,7 +1,7 @@
 package dev.workhorse.operations;
 
 /**
- * Due jobs that no living node would take: none has a handler for their type and works on
+ * Due jobs that no live node would take: none has a handler for their type and works on
  * their queue. They wait until one does.
  *
  * @param queue the queue

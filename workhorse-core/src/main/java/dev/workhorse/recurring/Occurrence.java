@@ -5,8 +5,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The planned run of a recurring job that a job was made for. A handler method takes it
- * as a parameter, or asks {@code JobContext.occurrence()}. Work on what happened after
+ * The planned run of a recurring job that a job was created for. A handler method takes
+ * it as a parameter, or asks {@code JobContext.occurrence()}. Work on what happened after
  * {@link #previous()} up to {@link #planned()}, and nothing is left out when occurrences
  * were missed or skipped.
  *

@@ -14,8 +14,8 @@ import dev.workhorse.JobOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a job runs again and again, and how: the {@link Recurring} annotation as a value.
- * Immutable: every method returns a copy.
+ * The schedule and options of a recurring job: the programmatic form of
+ * {@link Recurring}. Immutable: every method returns a copy.
  */
 public final class Recurrence extends JobOptions<Recurrence> {
 
@@ -41,7 +41,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @param expression second, minute, hour, day of the month, month and day of the
 	 * week, for example {@code 0 0 6 * * MON-FRI}, or a macro such as {@code @daily}
 	 * @return the recurrence
-	 * @throws InvalidRequestException if it is no cron expression, or never fires
+	 * @throws InvalidRequestException if it is not a cron expression, or never fires
 	 */
 	public static Recurrence cron(String expression) {
 		return of(CronTimetable.parse(expression));
@@ -89,7 +89,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	/**
 	 * Choose whether an occurrence runs even if the one before has not ended.
 	 * @param overlap whether they may overlap; default {@code false}
-	 * @return a copy that says so
+	 * @return a copy that is cancelled with its parent
 	 * @see Recurring#overlap()
 	 */
 	public Recurrence overlap(boolean overlap) {
@@ -100,7 +100,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * Choose whether one job makes up for the occurrences that were missed while no node
 	 * ran.
 	 * @param catchUp whether to catch up; default {@code true}
-	 * @return a copy that says so
+	 * @return a copy that is cancelled with its parent
 	 */
 	public Recurrence catchUp(boolean catchUp) {
 		return new Recurrence(given(), this.timetable, this.zone, this.overlap, catchUp);

@@ -8,7 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a {@code @JobHandler} method again and again: each occurrence is one job, however
+ * Runs a {@code @JobHandler} method on a schedule: each occurrence is one job, however
  * many nodes there are. The method takes no payload, or one that may be {@code null}, and
  * perhaps the {@link Occurrence}. All texts may contain <code>${…}</code> placeholders
  * and <code>#{…}</code> expressions.
@@ -43,20 +43,20 @@ public @interface Recurring {
 
 	/**
 	 * The time zone of the cron expression, for example {@code Europe/Berlin}.
-	 * @return the zone; empty stands for {@code workhorse.recurring.zone}, UTC by default
+	 * @return the zone; empty means {@code workhorse.recurring.zone}, UTC by default
 	 */
 	String zone() default "";
 
 	/**
 	 * The name by which the recurring job is known, 1 to 256 UTF-8 bytes. Keep it when
-	 * the method moves, and the job goes on where it was.
-	 * @return the name; empty stands for the job type
+	 * the method moves, and the job continues where it was.
+	 * @return the name; empty means the job type
 	 */
 	String name() default "";
 
 	/**
 	 * The queue of its jobs.
-	 * @return the queue; empty stands for {@code default}
+	 * @return the queue; empty means {@code default}
 	 */
 	String queue() default "";
 

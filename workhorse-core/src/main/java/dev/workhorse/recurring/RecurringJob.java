@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param recurrence when it runs; without a zone if this JVM lacks the stored one
  * @param isDeclared whether a handler declares it; {@code false} if it was made at run
  * time
- * @param nextTimes the next planned times; none while it is paused, or no living node
+ * @param nextTimes the next planned times; none while it is paused, or no live node
  * declares it
  * @param lastJob its last job, {@code null} if there was none
  * @param skipped how many occurrences were skipped because the job before them was
@@ -44,7 +44,7 @@ public record RecurringJob(String name, String type, String queue, Recurrence re
 	}
 
 	/**
-	 * A pause that somebody has made.
+	 * The details of a pause.
 	 *
 	 * @param since when it began
 	 * @param audit who paused it, and why

@@ -9,29 +9,27 @@ import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes jobs recur that are not known before run time, such as one for each customer, and
- * looks after all recurring jobs, including those that are declared with
- * {@link Recurring}. Methods that change something join the caller's transaction. Safe
- * for use by any number of threads.
+ * Creates recurring jobs at run time, such as one for each customer, and manages all
+ * recurring jobs, including those declared with {@link Recurring}. Changes join the
+ * caller's transaction. Thread-safe.
  */
 public interface RecurringJobs {
 
 	/**
-	 * Let a job recur, or change one that does. The same call again changes nothing.
-	 * @param name what it is known by, 1 to 256 UTF-8 bytes, for example
-	 * {@code report-4711}
+	 * Create or update a recurring job. Repeating the call changes nothing.
+	 * @param name its unique name, 1 to 256 UTF-8 bytes, for example {@code report-4711}
 	 * @param type the job type
 	 * @param payload what the handler is given each time, written as JSON
 	 * @param recurrence when it runs, and how
 	 * @throws dev.workhorse.InvalidRequestException if a handler declares a recurring job
-	 * of that name, or something is out of its bounds
+	 * of that name, or something is out of bounds
 	 */
 	void put(String name, String type, @Nullable Object payload, Recurrence recurrence);
 
 	/**
-	 * Let a job recur whose payload's class names its type with
+	 * Create or update a recurring job whose type comes from the payload's
 	 * {@link dev.workhorse.JobType}.
-	 * @param name what it is known by
+	 * @param name its unique name
 	 * @param payload what the handler is given each time
 	 * @param recurrence when it runs, and how
 	 */
@@ -40,16 +38,15 @@ public interface RecurringJobs {
 	}
 
 	/**
-	 * Remove a recurring job. Jobs that it has made stay. One that a living node declares
-	 * cannot be removed: pause it, or remove its annotation.
+	 * Remove a recurring job, keeping the jobs that it created. If a live node declares
+	 * it, pause it or remove its annotation instead.
 	 * @param name the recurring job
 	 * @return whether it was removed
 	 */
 	boolean remove(String name);
 
 	/**
-	 * Pause a recurring job until somebody resumes it, however often the application is
-	 * deployed meanwhile.
+	 * Pause a recurring job until it is resumed. The pause survives deployments.
 	 * @param name the recurring job
 	 * @param audit who does it, and why
 	 * @return whether there is one and it was not paused
@@ -57,16 +54,15 @@ public interface RecurringJobs {
 	boolean pause(String name, Audit audit);
 
 	/**
-	 * Resume a paused recurring job at its next planned time. Nothing makes up for the
-	 * pause.
+	 * Resume a recurring job at its next planned time, without catching up.
 	 * @param name the recurring job
 	 * @return whether it was paused
 	 */
 	boolean resume(String name);
 
 	/**
-	 * Run a recurring job at once, also while it is paused, on the terms of any other
-	 * occurrence: it is skipped if the last one is running.
+	 * Run a recurring job now, even if it is paused. The usual overlap rules apply, so
+	 * the run may be skipped.
 	 * @param name the recurring job
 	 * @param audit who does it, and why
 	 * @return whether there is one
@@ -83,15 +79,15 @@ public interface RecurringJobs {
 	/**
 	 * List recurring jobs by name.
 	 * @param after the {@code next} of the page before, {@code null} for the first page
-	 * @param most how many to list at the most, 1 to 1,000
+	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return a page
 	 */
 	Page<RecurringJob> list(@Nullable String after, int most);
 
 	/**
-	 * List recurring jobs that need somebody: they are more than a minute late, or have
+	 * List recurring jobs that need attention: they are more than a minute late, or have
 	 * not succeeded for more than an hour.
-	 * @param most how many to list at the most, 1 to 1,000
+	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return the recurring jobs
 	 */
 	List<RecurringJob> findTroubled(int most);

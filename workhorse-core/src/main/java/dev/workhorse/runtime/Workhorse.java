@@ -62,9 +62,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * One job store and what works on it. Create it with {@link #builder(DataSource)}, bring
- * the schema up to date with {@link #prepareSchema()}, and {@link #start()} it to run
- * jobs. Accepting jobs works without a start, except that other nodes are then not told.
+ * A job store and its worker. Create it with {@link #builder(DataSource)}, update the
+ * schema with {@link #prepareSchema()}, and {@link #start()} it to run jobs. It accepts
+ * jobs before it is started, but does not notify other nodes of them.
  */
 public final class Workhorse {
 
@@ -213,7 +213,7 @@ public final class Workhorse {
 
 	/**
 	 * Create, update or check the schema, as configured.
-	 * @throws dev.workhorse.WorkhorseException if the database is no supported
+	 * @throws dev.workhorse.WorkhorseException if the database is not a supported
 	 * PostgreSQL, or its schema is not the one that is needed, or belongs to another
 	 * application
 	 */
@@ -251,7 +251,7 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Makes jobs recur, and looks after those that do.
+	 * Creates and manages recurring jobs.
 	 * @return the recurring jobs
 	 */
 	public RecurringJobs recurringJobs() {
@@ -259,9 +259,9 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Start to run jobs, if the worker is enabled, and to tell other nodes of new ones.
-	 * Does nothing if it runs already. Calls {@link #prepareSchema()} if the schema is
-	 * absent. What its handlers subscribe to is declared in any case.
+	 * Declare subscriptions, start notifying other nodes, and start the worker if it is
+	 * enabled. Calls {@link #prepareSchema()} if the schema is absent. Does nothing if
+	 * already started.
 	 * @throws dev.workhorse.WorkhorseException if this node hashes keys with another
 	 * secret than the others
 	 * @throws IllegalStateException if two handlers have the same type
@@ -345,9 +345,8 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Stop running jobs: claim nothing more, let handlers finish within the grace period,
-	 * give back what is left without costing it an attempt. Does nothing if it does not
-	 * run.
+	 * Stop claiming jobs, let handlers finish within the grace period, and release the
+	 * remaining jobs without counting an attempt. Does nothing if not started.
 	 * @param grace how long handlers may still run
 	 */
 	public void stop(Duration grace) {

@@ -127,7 +127,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose what is done about the schema at start.
+	 * Set how the schema is handled at startup.
 	 * @param schemaMode the mode; default {@link SchemaMode#MIGRATE}
 	 * @return this builder
 	 */
@@ -137,10 +137,11 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Let the worker's own statements (claims, heartbeats, completions, hints) take their
-	 * connections from somewhere else than the application's pool, so that neither can
-	 * starve the other. It needs up to five.
-	 * @param workerDataSource leads to the same database; default: the job store itself
+	 * Use a separate pool for claims, heartbeats, results and notifications, so that the
+	 * worker and the application cannot starve each other. The worker needs up to five
+	 * connections.
+	 * @param workerDataSource connects to the same database; default: the job store
+	 * itself
 	 * @return this builder
 	 */
 	public WorkhorseBuilder workerDataSource(DataSource workerDataSource) {
@@ -149,7 +150,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose what begins and commits the transactions of transactional handlers.
+	 * Set the transaction manager for transactional handlers.
 	 * @param transactionManager manages transactions on the job store's
 	 * {@code DataSource}, and exposes their connection to JDBC; default: a
 	 * {@code JdbcTransactionManager}
@@ -160,8 +161,8 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose a transaction manager that is known later than the job store is built. It is
-	 * asked for at {@link Workhorse#start()} if there are transactional handlers to run.
+	 * Supply the transaction manager lazily. {@link Workhorse#start()} resolves it if
+	 * there are transactional handlers to run.
 	 * @param source finds the transaction manager
 	 * @return this builder
 	 */
@@ -261,8 +262,8 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound the wait for another transaction to decide about a key. In a transaction of
-	 * the caller's the bound costs every request with a key four round trips more.
+	 * Limit the wait for another transaction that holds the same key. Inside a
+	 * transaction, this adds four round trips to each keyed request.
 	 * @param keyWait 1 ms to 365 days; default 30 seconds for requests outside of a
 	 * transaction, and no bound within one
 	 * @return this builder
@@ -283,8 +284,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Register handlers that are known later than the job store is built. They are asked
-	 * for at every {@link Workhorse#start()}.
+	 * Supply handlers lazily. Every {@link Workhorse#start()} resolves them.
 	 * @param source finds the handlers
 	 * @return this builder
 	 */
@@ -304,7 +304,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Go around calls that enqueue and attempts that run.
+	 * Add an interceptor for requests and attempts.
 	 * @param interceptor the interceptor; the first one is the outermost
 	 * @return this builder
 	 */
@@ -314,7 +314,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose the time zone of recurring jobs that name none.
+	 * Set the default time zone of recurring jobs.
 	 * @param zone the zone; default UTC
 	 * @return this builder
 	 */
@@ -344,7 +344,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Work on a queue, beside the queue {@code default}, which every node works on.
+	 * Process a queue in addition to {@code default}.
 	 * @param queue the queue
 	 * @param concurrency how many of its jobs this node runs at once, up to 10,000; 0 not
 	 * to work on it; default 10 for the queue {@code default}
@@ -355,9 +355,9 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound how many jobs of a queue run at once on all nodes together. Every node that
-	 * works on the queue needs the same setting; while they differ, the highest one
-	 * holds. So it is with all limits of a queue.
+	 * Limit the concurrent jobs of a queue across all nodes. As with every queue limit,
+	 * set it on each node that processes the queue; while nodes differ, the highest limit
+	 * applies.
 	 * @param queue the queue, which this node works on
 	 * @param total the number of jobs, 1 to 10,000; default no limit
 	 * @return this builder
@@ -367,8 +367,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound how many jobs of one concurrency key of a queue run at once on all nodes
-	 * together.
+	 * Limit how many jobs of one concurrency key of a queue run at once across all nodes.
 	 * @param queue the queue, which this node works on
 	 * @param perKey the number of jobs, 1 to 10,000; default no limit
 	 * @return this builder
@@ -378,7 +377,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound how many jobs of a queue start within a time on all nodes together.
+	 * Limit how many jobs of a queue start within a period across all nodes.
 	 * @param queue the queue, which this node works on
 	 * @param starts the number of jobs, 1 to 1,000,000, which may also start at once
 	 * after a quiet period; default no limit
@@ -391,8 +390,8 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound how many jobs of one concurrency key of a queue start within a time on all
-	 * nodes together.
+	 * Limit how many jobs of one concurrency key of a queue start within a period across
+	 * all nodes.
 	 * @param queue the queue, which this node works on
 	 * @param starts the number of jobs, 1 to 1,000,000, which may also start at once
 	 * after a quiet period; default no limit
@@ -406,8 +405,8 @@ public final class WorkhorseBuilder {
 
 	/**
 	 * Run the jobs of one concurrency key of a queue one at a time, in the order in which
-	 * they were accepted, on all nodes together. A job that is retried holds up its key
-	 * until it succeeds or becomes a dead letter.
+	 * they were accepted, across all nodes. A job that is retried holds up its key until
+	 * it succeeds or becomes a dead letter.
 	 * @param queue the queue, which this node works on
 	 * @return this builder
 	 */
@@ -421,7 +420,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Name this node for people.
+	 * Set the display name of this node.
 	 * @param name the name; default {@code worker}
 	 * @return this builder
 	 */
@@ -441,7 +440,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose how often an idle queue is looked at.
+	 * Set how often to poll an idle queue.
 	 * @param pollInterval 1 ms to 1 minute; default 1 second
 	 * @return this builder
 	 */
@@ -451,8 +450,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose how long finished jobs stay. A job that a live key answers with stays
-	 * longer.
+	 * Set how long to keep finished jobs. A job that still holds a key is kept longer.
 	 * @param succeeded how long succeeded jobs stay; default 1 day
 	 * @param failed how long failed jobs stay; default 14 days
 	 * @param cancelled how long cancelled jobs stay; default 1 day
@@ -465,8 +463,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose how long the dedupe key of an event is remembered after every subscriber got
-	 * its job. As long is the event itself kept.
+	 * Set how long to keep an event and its dedupe key after dispatch.
 	 * @param dedupeRetention 1 to 2 days; default 1 day
 	 * @return this builder
 	 */
@@ -477,7 +474,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose how often is looked for expired keys and finished jobs to remove.
+	 * Set how often to remove expired keys and finished jobs.
 	 * @param interval 1 ms to 365 days; default 1 minute
 	 * @return this builder
 	 */
@@ -498,10 +495,10 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Put the parts together. Nothing touches the database yet, and what is changed here
-	 * afterwards does not reach the job store.
+	 * Build the instance without accessing the database. Later changes to this builder do
+	 * not affect it.
 	 * @return the job store
-	 * @throws InvalidRequestException if a setting is out of its bounds
+	 * @throws InvalidRequestException if a setting is out of bounds
 	 * @throws IllegalStateException if two handlers have the same type
 	 */
 	public Workhorse build() {

@@ -3,9 +3,9 @@ package dev.workhorse.autoconfigure;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
- * Configures what properties cannot. Beans of this type are called in their order, after
- * the properties were applied. The {@code DataSource}, the schema and what is done about
- * the schema are properties only, since the schema is prepared before.
+ * Customizes the builder after the properties have been applied. Beans of this type are
+ * called in order. Do not set the {@code DataSource}, schema or schema mode here, because
+ * the schema is prepared earlier.
  */
 @FunctionalInterface
 public interface WorkhorseCustomizer {

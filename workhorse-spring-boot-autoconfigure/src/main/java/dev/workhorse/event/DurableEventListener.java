@@ -32,8 +32,8 @@ public @interface DurableEventListener {
 	/**
 	 * The job type of the listener, 1 to 256 UTF-8 bytes. Jobs are stored with it, so it
 	 * must stay the same when the method or its class is renamed.
-	 * @return the job type; empty stands for the names of the class, the method and the
-	 * event, such as {@code com.example.Receipts.send(OrderPaid)}
+	 * @return the job type; empty means the names of the class, the method and the event,
+	 * such as {@code com.example.Receipts.send(OrderPaid)}
 	 */
 	@AliasFor(annotation = JobHandler.class, attribute = "value")
 	String id() default "";
@@ -46,21 +46,21 @@ public @interface DurableEventListener {
 
 	/**
 	 * The number of attempts, see {@link JobHandler#maxAttempts()}.
-	 * @return the number of attempts; 0 stands for {@code workhorse.enqueue.max-attempts}
+	 * @return the number of attempts; 0 means {@code workhorse.enqueue.max-attempts}
 	 */
 	@AliasFor(annotation = JobHandler.class)
 	int maxAttempts() default 0;
 
 	/**
 	 * The delay between attempts, see {@link JobHandler#retryPolicy()}.
-	 * @return the retry policy; empty stands for {@code workhorse.enqueue.retry-policy}
+	 * @return the retry policy; empty means {@code workhorse.enqueue.retry-policy}
 	 */
 	@AliasFor(annotation = JobHandler.class)
 	String retryPolicy() default "";
 
 	/**
 	 * How long one attempt may take, see {@link JobHandler#executionTimeout()}.
-	 * @return the timeout, such as {@code PT5M}; empty stands for none
+	 * @return the timeout, such as {@code PT5M}; empty means none
 	 */
 	@AliasFor(annotation = JobHandler.class)
 	String executionTimeout() default "";

@@ -24,7 +24,7 @@ import org.springframework.boot.test.context.PropertyMapping;
 public @interface AutoConfigureWorkhorse {
 
 	/**
-	 * Whether worker threads run the jobs as in production, and the clock goes on. Then
+	 * Whether worker threads run the jobs as in production, and the clock continues. Then
 	 * wait with {@link JobTester#awaitDone()}.
 	 * @return whether there are worker threads; by default only the test runs jobs
 	 */

@@ -14,8 +14,8 @@ import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asserts more about the jobs that {@link JobsAssert} has found. Each assertion leaves
- * those that fulfil it, so together they speak of the same job.
+ * Further assertions on the jobs that {@link JobsAssert} found. Each assertion keeps only
+ * the matching jobs, so a chain describes the same job.
  */
 public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert, List<JobDetails>> {
 
@@ -34,7 +34,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * One has this payload. Payloads are compared as JSON.
+	 * Verify that a job has this payload, compared as JSON.
 	 * @param payload the payload as it was enqueued
 	 * @return assertions about the jobs with that payload
 	 */
@@ -45,7 +45,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * One has this value in its payload.
+	 * Verify that a job has this value in its payload.
 	 * @param pointer where it is, as a JSON pointer such as {@code /invoiceId}
 	 * @param value the value, compared as JSON
 	 * @return assertions about the jobs with that value
@@ -76,7 +76,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * One holds this key.
+	 * Verify that a job holds this key.
 	 * @param key the idempotency, debounce or throttle key of any scope and owner, or the
 	 * dedupe key
 	 * @return assertions about the jobs with that key
@@ -86,7 +86,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * One is in this queue.
+	 * Verify that a job is in this queue.
 	 * @param queue the queue
 	 * @return assertions about the jobs in that queue
 	 */
@@ -95,7 +95,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * One is due after exactly this time, counted from where the clock stands.
+	 * Verify that a job is due exactly this long after the test clock's current time.
 	 * @param delay the time
 	 * @return assertions about the jobs that are due then
 	 */
@@ -105,7 +105,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * The last attempt of one has failed with this exception.
+	 * Verify that a job's last attempt failed with this exception.
 	 * @param error the class of the exception
 	 * @return assertions about the jobs that failed with it
 	 */
@@ -125,7 +125,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * There is one such job, not several.
+	 * Verify that exactly one job matches.
 	 * @return assertions about that job
 	 */
 	public EnqueuedJobsAssert once() {
@@ -133,7 +133,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 	}
 
 	/**
-	 * There are so many such jobs.
+	 * Verify the number of matching jobs.
 	 * @param number how many
 	 * @return this assertion
 	 */

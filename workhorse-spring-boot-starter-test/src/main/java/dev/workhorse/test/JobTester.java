@@ -58,7 +58,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * Go on when a handler fails, as a worker does: to test retries and dead letters.
+	 * Continue when a handler fails, as a worker does. Use this to test retries and dead
+	 * letters.
 	 * @return a tester whose methods throw no {@link JobFailedException}
 	 */
 	public JobTester ignoringFailures() {
@@ -111,8 +112,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * Run a recurring job once, and what is due after it. Recurring jobs run only when
-	 * they are asked to, also if the clock passes their planned times.
+	 * Run a recurring job once, then any jobs that are due. Advancing the clock never
+	 * starts a recurring job.
 	 * @param name the name of the recurring job, which is the job type unless its
 	 * annotation says otherwise
 	 * @return how many times a handler was called
@@ -176,7 +177,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 
 	/**
 	 * Wait for worker threads to finish all jobs that are due.
-	 * @param patience how long to wait at the most
+	 * @param patience the maximum time to wait
 	 * @throws AssertionError if some are left then
 	 */
 	public void awaitDone(Duration patience) {
@@ -208,7 +209,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * The jobs of the test, one a line.
+	 * The jobs of the test, one on each line.
 	 */
 	@Override
 	public String toString() {

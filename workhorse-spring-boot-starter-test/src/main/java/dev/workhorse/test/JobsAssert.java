@@ -31,7 +31,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is a job with a payload of this class.
+	 * Verify that a job with this payload class exists.
 	 * @param payloadType a class with a {@link dev.workhorse.JobType}
 	 * @return assertions about the jobs of that type
 	 */
@@ -40,7 +40,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is a job of this type.
+	 * Verify that a job of this type exists.
 	 * @param type the job type
 	 * @return assertions about the jobs of that type
 	 */
@@ -49,7 +49,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is a job of this type that has failed for good, as a dead letter.
+	 * Verify that a job of this type is a dead letter.
 	 * @param payloadType a class with a {@link dev.workhorse.JobType}
 	 * @return assertions about the failed jobs of that type
 	 */
@@ -58,7 +58,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is a job of this type that has failed for good, as a dead letter.
+	 * Verify that a job of this type is a dead letter.
 	 * @param type the job type
 	 * @return assertions about the failed jobs of that type
 	 */
@@ -77,7 +77,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is no job with a payload of this class.
+	 * Verify that no job with this payload class exists.
 	 * @param payloadType a class with a {@link dev.workhorse.JobType}
 	 * @return this assertion
 	 */
@@ -86,7 +86,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is no job of this type.
+	 * Verify that no job of this type exists.
 	 * @param type the job type
 	 * @return this assertion
 	 */
@@ -95,7 +95,7 @@ public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 	}
 
 	/**
-	 * There is no job at all.
+	 * Verify that no job exists.
 	 * @return this assertion
 	 */
 	public JobsAssert hasEnqueuedNothing() {
