@@ -23,7 +23,7 @@ public class NotADeadLetterException extends WorkhorseException {
 	 */
 	public NotADeadLetterException(UUID jobId) {
 		super(("Job %s is not a dead letter: it has not failed, or retention has removed it; "
-				+ "look at its state with Jobs.find")
+				+ "check its state with Jobs.find")
 			.formatted(jobId));
 		this.newerJob = null;
 		this.obstacle = null;

@@ -173,7 +173,7 @@ public abstract class StepContext implements JobContext {
 		for (String name : names) {
 			if (this.record.reach(name, StepKind.CHILD) == null) {
 				throw new IllegalArgumentException(
-						"No child was started by the name '%s'; call invokeChild first".formatted(name));
+						"No child named '%s' was started; call invokeChild first".formatted(name));
 			}
 		}
 		List<AwaitedChild> children = this.durable.findChildren(this.lease.jobId(), names);
@@ -256,7 +256,7 @@ public abstract class StepContext implements JobContext {
 		}
 		if (this.working) {
 			throw new IllegalStateException(
-					"Step '%s' is inside the work of a checkpoint; take it out, steps cannot be nested"
+					("Step '%s' is inside the work of a checkpoint; move it out, because steps cannot be " + "nested")
 						.formatted(name));
 		}
 		this.record.load();
