@@ -51,7 +51,8 @@ final class ActionMembers {
 			else if (DRY_RUN.matcher(member).matches()) {
 				throw refusal(member, "is not supported: only actions on /dead-letters have a dry run");
 			}
-			else if ("queues".equals(request.get("collection")) && !member.equals("name") && !QUEUE.contains(member)) {
+			else if ("queues".equals(request.get("collection")) && !member.equals("name") && !QUEUE.contains(member)
+					&& !member.equals("requestId")) {
 				throw unsupported(member, QUEUE);
 			}
 			else if (!isUsed(member, request)) {

@@ -19,6 +19,8 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 import org.springframework.boot.actuate.endpoint.invoke.ParameterMappingException;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * Reads every request to the endpoint before its operation runs. The actuator silently
@@ -91,8 +93,13 @@ final class EndpointRequestReader implements OperationInvokerAdvisor {
 				return invoker.invoke(context);
 			}
 			catch (InvalidEndpointRequestException ex) {
+				if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes servlet)) {
+					// in WebFlux, only ReactiveBodyFilter knows the request
+					throw ex;
+				}
 				Refusal refusal = Refusal.badRequest(ex);
-				return new WebEndpointResponse<>(refusal.body(), refusal.status());
+				return new WebEndpointResponse<>(refusal.body(Map.of("path", servlet.getRequest().getRequestURI())),
+						refusal.status());
 			}
 		};
 	}

@@ -1,19 +1,23 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.PathContainer.PathSegment;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
@@ -45,12 +49,22 @@ final class ReactiveBodyFilter implements WebFilter {
 			.map(ReactiveBodyFilter::bytes)
 			.defaultIfEmpty(new byte[0])
 			.onErrorResume(DataBufferLimitException.class,
-					(ex) -> refuse(exchange.getResponse(), RequestBodies.TOO_LARGE).then(Mono.empty()))
+					(ex) -> refuse(exchange, RequestBodies.TOO_LARGE).then(Mono.empty()))
 			.flatMap((body) -> {
 				Refusal refusal = this.bodies.check(path, request.getQueryParams()::getFirst, body);
-				return (refusal != null) ? refuse(exchange.getResponse(), refusal)
-						: chain.filter(withBody(exchange, body));
-			});
+				return (refusal != null) ? refuse(exchange, refusal) : chain.filter(withBody(exchange, body));
+			})
+			.onErrorResume(ResponseStatusException.class, (ex) -> explain(exchange, ex));
+	}
+
+	private static Mono<Void> explain(ServerWebExchange exchange, ResponseStatusException ex) {
+		String reason = ex.getReason();
+		if (reason == null || !ex.getStatusCode().isSameCodeAs(HttpStatus.BAD_REQUEST)) {
+			return Mono.error(ex);
+		}
+		// the thread of a failed operation may be interrupted, which would abort the
+		// write
+		return refuse(exchange, Refusal.badRequest(reason)).subscribeOn(Schedulers.parallel());
 	}
 
 	static byte[] bytes(DataBuffer buffer) {
@@ -70,10 +84,13 @@ final class ReactiveBodyFilter implements WebFilter {
 		}).build();
 	}
 
-	private static Mono<Void> refuse(ServerHttpResponse response, Refusal refusal) {
+	private static Mono<Void> refuse(ServerWebExchange exchange, Refusal refusal) {
+		ServerHttpRequest request = exchange.getRequest();
+		byte[] json = refusal.json(Map.of("path", request.getPath().value(), "requestId", request.getId()));
+		ServerHttpResponse response = exchange.getResponse();
 		response.setStatusCode(HttpStatusCode.valueOf(refusal.status()));
 		response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-		return response.writeWith(Mono.just(response.bufferFactory().wrap(refusal.json())));
+		return response.writeWith(Mono.just(response.bufferFactory().wrap(json)));
 	}
 
 }

@@ -2,6 +2,8 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -35,13 +37,22 @@ record Refusal(int status, String error, String message) {
 		return new InvalidEndpointRequestException(message, message);
 	}
 
-	Map<String, Object> body() {
-		return Map.of("timestamp", Instant.now().toString(), "status", this.status, "error", this.error, "message",
-				this.message);
+	/**
+	 * Create the body.
+	 * @param request the members that describe the request, such as its path
+	 */
+	Map<String, Object> body(Map<String, String> request) {
+		Map<String, Object> body = new LinkedHashMap<>();
+		body.put("timestamp", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
+		body.put("status", this.status);
+		body.put("error", this.error);
+		body.put("message", this.message);
+		body.putAll(request);
+		return body;
 	}
 
-	byte[] json() {
-		return mapper.valueToTree(body()).toString().getBytes(StandardCharsets.UTF_8);
+	byte[] json(Map<String, String> request) {
+		return mapper.valueToTree(body(request)).toString().getBytes(StandardCharsets.UTF_8);
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
 
 import jakarta.servlet.FilterChain;
@@ -40,7 +41,7 @@ final class ServletBodyFilter extends OncePerRequestFilter {
 		if (refusal != null) {
 			response.setStatus(refusal.status());
 			response.setContentType(MediaType.APPLICATION_JSON_VALUE);
-			response.getOutputStream().write(refusal.json());
+			response.getOutputStream().write(refusal.json(Map.of("path", request.getRequestURI())));
 			return;
 		}
 		ServletInputStream buffered = new BufferedBody(body);

@@ -244,8 +244,10 @@ public final class WorkhorseEndpoint {
 			return operation.get();
 		}
 		catch (InvalidRequestException ex) {
+			// the Java API has another name for the page size
+			String parameter = (ex.field().equals("most")) ? "size" : ex.field();
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()),
-					"'%s' must be %s".formatted(ex.field(), ex.bound()), ex);
+					"'%s' must be %s".formatted(parameter, ex.bound()), ex);
 		}
 	}
 

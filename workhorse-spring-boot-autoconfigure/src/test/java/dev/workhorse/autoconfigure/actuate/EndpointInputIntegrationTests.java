@@ -81,6 +81,7 @@ class EndpointInputIntegrationTests {
 			/jobs?from=2026-02-30 | | 'from' must be a date
 			/jobs?queue=a&queue=b | | 'queue' must be given only once
 			/jobs?size=x | | 'size' must be of type Integer
+			/jobs?size=0 | | 'size' must be 1 to
 			/jobs?state=tired | | 'state' must be
 			/queues/Default | {"action":"pause"} | Did you mean 'default'?
 			/queues/default | {} | action
@@ -96,7 +97,9 @@ class EndpointInputIntegrationTests {
 	void refusalNamesItsCauseAndChangesNothing(String path, String body, String cause) throws Exception {
 		HttpResponse<String> response = send(path, body);
 		assertThat(response.statusCode()).isEqualTo(400);
-		assertThat(response.body()).contains(cause);
+		assertThat(response.body()).contains(cause,
+				"\"path\":\"/shop/actuator/workhorse" + URI.create(path).getPath() + "\"");
+		assertThat(response.body().contains("\"requestId\":")).isEqualTo(this.stack == WebApplicationType.REACTIVE);
 		assertThat(TestJobStore.find(application, job)).isPresent();
 		assertThat(application.getBean(Jobs.class).pausedQueues()).isEmpty();
 	}
@@ -121,6 +124,8 @@ class EndpointInputIntegrationTests {
 				"no nodes for queue 'future'");
 		assertThat(send("/queues/future", "{\"action\":\"resume\"}").body()).contains("resumed")
 			.doesNotContain("warnings");
+		assertThat(send("/queues/default", "{\"action\":\"resume\",\"requestId\":\"r\"}").body()).contains("outcome",
+				"'requestId' is not supported");
 		assertThat(send("/jobs/" + job, "{\"action\":\"run-now\",\"force\":true}").body()).contains("outcome",
 				"'force' is not supported");
 	}
