@@ -24,6 +24,9 @@ final class HeaderKeyOrigin implements KeyOrigin {
 
 	private static final Duration KEY_WAIT = Duration.ofSeconds(5);
 
+	private static final IssuedKeys issued = new IssuedKeys();
+
+	/** Not the issued key, which could then never be collected. */
 	private final EnqueueKey key;
 
 	private final @Nullable String resource;
@@ -33,15 +36,25 @@ final class HeaderKeyOrigin implements KeyOrigin {
 		this.resource = resource;
 	}
 
-	static void register(EnqueueKey key, HttpServletRequest request) {
-		request.setAttribute(ATTRIBUTE, new HeaderKeyOrigin(key, pathValues(request)));
+	/**
+	 * Remember the request of a key.
+	 * @return the key to give to the controller
+	 */
+	static EnqueueKey register(EnqueueKey key, HttpServletRequest request) {
+		HeaderKeyOrigin origin = new HeaderKeyOrigin(key, pathValues(request));
+		request.setAttribute(ATTRIBUTE, origin);
+		return issued.issue(key, origin);
 	}
 
 	/**
-	 * Find the origin of a key in the current request. The controller may have changed
-	 * the key's scope or owner.
+	 * Find the origin of a key. The controller may have changed the key's scope or owner.
 	 */
 	static @Nullable KeyOrigin find(EnqueueKey key) {
+		KeyOrigin origin = issued.find(key);
+		return (origin != null) ? origin : findInCurrentRequest(key);
+	}
+
+	private static @Nullable KeyOrigin findInCurrentRequest(EnqueueKey key) {
 		RequestAttributes request = RequestContextHolder.getRequestAttributes();
 		try {
 			Object found = (request != null) ? request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST) : null;

@@ -49,8 +49,7 @@ final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver
 			key = key.owner(user.getName());
 		}
 		request.setAttribute(KEY, key);
-		HeaderKeyOrigin.register(key.key(), request);
-		return key;
+		return new Idempotency(HeaderKeyOrigin.register(key.key(), request), key.ttl());
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.web;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +30,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -105,7 +107,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/shops/%s/orders", "/stalls/%s" })
+	@ValueSource(strings = { "/shops/%s/orders", "/stalls/%s", "/kiosks/%s" })
 	void sameKeyForAnotherResourceIsRefused(String path) {
 		application().run((context) -> {
 			String job = job(post(context, path.formatted("north"), this.key, "tea", null));
@@ -277,6 +279,13 @@ class IdempotencyIntegrationTests {
 		@PostMapping("/wishes")
 		String wish(@Nullable Idempotency key) {
 			return (key != null) ? key.key().value() : "none";
+		}
+
+		@PostMapping("/kiosks/{kiosk}")
+		EnqueueResult placeOnAnotherThread(Idempotency key, @RequestBody String article) {
+			return CompletableFuture
+				.supplyAsync(() -> place(key.ttl(Duration.ofDays(2)), article), new SimpleAsyncTaskExecutor())
+				.join();
 		}
 
 		@PostMapping("/hints")

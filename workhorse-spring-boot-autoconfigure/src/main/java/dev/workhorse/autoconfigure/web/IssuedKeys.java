@@ -1,0 +1,63 @@
+package dev.workhorse.autoconfigure.web;
+
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.KeyOrigin;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the origin of a key for as long as the application holds the key, on any
+ * thread. A key is recognized by the identity of its text: copies with another scope or
+ * owner share that, and equal keys of other requests do not.
+ */
+final class IssuedKeys {
+
+	private final Map<Reference<?>, KeyOrigin> origins = new ConcurrentHashMap<>();
+
+	private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+
+	/**
+	 * Return an equal key whose origin can be found.
+	 */
+	EnqueueKey issue(EnqueueKey key, KeyOrigin origin) {
+		for (Reference<?> gone = this.collected.poll(); gone != null; gone = this.collected.poll()) {
+			this.origins.remove(gone);
+		}
+		// servers reuse the strings of repeated headers
+		String text = String.valueOf(key.value().toCharArray());
+		this.origins.put(new Identity(text, this.collected), origin);
+		return new EnqueueKey(key.scope(), text, key.owner());
+	}
+
+	@Nullable KeyOrigin find(EnqueueKey key) {
+		return this.origins.get(new Identity(key.value(), null));
+	}
+
+	private static final class Identity extends WeakReference<Object> {
+
+		private final int hash;
+
+		Identity(Object text, @Nullable ReferenceQueue<Object> queue) {
+			super(text, queue);
+			this.hash = System.identityHashCode(text);
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			Object text = get();
+			return this == other || (text != null && other instanceof Identity identity && identity.refersTo(text));
+		}
+
+		@Override
+		public int hashCode() {
+			return this.hash;
+		}
+
+	}
+
+}
