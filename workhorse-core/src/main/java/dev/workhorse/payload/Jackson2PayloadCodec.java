@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -30,6 +32,8 @@ import org.springframework.core.ResolvableType;
 public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	private final ObjectMapper mapper;
+
+	private final ObjectMapper orderKeeping;
 
 	/**
 	 * Create a codec with the default settings.
@@ -70,6 +74,8 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes()));
 		copy.addHandler(new Jackson2Spellings());
 		this.mapper = copy;
+		this.orderKeeping = copy.copy()
+			.registerModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
 	}
 
 	@Override
@@ -122,8 +128,17 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
+		return read(this.mapper, json, type);
+	}
+
+	@Override
+	public @Nullable Object readInOrder(String json, Type type) {
+		return read(this.orderKeeping, json, type);
+	}
+
+	private static @Nullable Object read(ObjectMapper mapper, String json, Type type) {
 		try {
-			return this.mapper.readValue(json, this.mapper.constructType(type));
+			return mapper.readValue(json, mapper.constructType(type));
 		}
 		catch (JsonProcessingException ex) {
 			throw new PayloadException("Cannot read the payload as %s: %s; make the type tolerant of what is stored"

@@ -52,6 +52,18 @@ public interface PayloadCodec {
 	@Nullable Object read(String json, Type type);
 
 	/**
+	 * Read JSON like {@link #read}, but keep the order of each set's elements. Workhorse
+	 * reads checkpoints this way, because a handler may take a step for each element.
+	 * @param json the JSON text
+	 * @param type the declared type, possibly generic
+	 * @return the value, by default that of {@link #read}
+	 * @throws PayloadException if the JSON does not fit the type
+	 */
+	default @Nullable Object readInOrder(String json, Type type) {
+		return read(json, type);
+	}
+
+	/**
 	 * Write the other forms in which an equal value may have been stored, by another JVM
 	 * or an earlier version of the codec. Workhorse calls this only before it refuses a
 	 * request as a conflict, and treats the request as a repeat if one form matches. An

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.Jackson2PayloadCodec;
@@ -47,6 +49,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private final JsonMapper mapper;
 
+	private final JsonMapper orderKeeping;
+
 	private final PayloadCodec jackson2 = new Jackson2PayloadCodec();
 
 	/**
@@ -71,6 +75,9 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					adjustsToOwnZone(mapper.deserializationConfig()))
 			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes()))
 			.addHandler(new Jackson3Spellings())
+			.build();
+		this.orderKeeping = this.mapper.rebuild()
+			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
 			.build();
 	}
 
@@ -137,11 +144,20 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
+		return read(this.mapper, json, type);
+	}
+
+	@Override
+	public @Nullable Object readInOrder(String json, Type type) {
+		return read(this.orderKeeping, json, type);
+	}
+
+	private @Nullable Object read(JsonMapper mapper, String json, Type type) {
 		if (type instanceof Class<?> declared && JsonNode.class.isAssignableFrom(declared)) {
 			return this.jackson2.read(json, type);
 		}
 		try {
-			return readStored(json, this.mapper.constructType(type));
+			return readStored(mapper, json, mapper.constructType(type));
 		}
 		catch (JacksonException ex) {
 			throw new PayloadException("Cannot read the payload as %s: %s; make the type tolerant of what is stored"
@@ -149,9 +165,9 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		}
 	}
 
-	private @Nullable Object readStored(String json, JavaType type) {
+	private static @Nullable Object readStored(JsonMapper mapper, String json, JavaType type) {
 		try {
-			return this.mapper.readValue(json, type);
+			return mapper.readValue(json, type);
 		}
 		catch (JacksonException ex) {
 			if (!(NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException)) {
@@ -162,7 +178,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					TokenBuffer tokens = TokenBuffer.forBuffering(parser, ObjectReadContext.empty())) {
 				parser.nextToken();
 				tokens.copyCurrentStructure(parser);
-				return this.mapper.readValue(tokens, type);
+				return mapper.readValue(tokens, type);
 			}
 		}
 	}

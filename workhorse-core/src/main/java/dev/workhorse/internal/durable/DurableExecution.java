@@ -169,7 +169,7 @@ public final class DurableExecution {
 					.addValue("event", event.name())
 					.addValue("filter", event.filter()),
 				(row, index) -> new Step(StepKind.EVENT, name, seq, row.getString("value"), null,
-						row.getObject("event_id", UUID.class), null, row.getBoolean("decided")));
+						row.getObject("event_id", UUID.class), null, row.getBoolean("decided"), false));
 	}
 
 	/** The first column of the answer tells whether the attempt still has its lease. */
@@ -253,6 +253,20 @@ public final class DurableExecution {
 	<T extends @Nullable Object> T read(String what, @Nullable String json, Type type) {
 		try {
 			return (json != null) ? (T) this.codec.read(json, type) : null;
+		}
+		catch (PayloadException ex) {
+			throw new CheckpointReadException(what, type.getTypeName(), ex);
+		}
+	}
+
+	@SuppressWarnings({ "unchecked", "NullAway", "TypeParameterUnusedInFormals" })
+	<T extends @Nullable Object> T readCheckpoint(String what, UUID jobId, Step checkpoint, Type type) {
+		String json = value(jobId, checkpoint);
+		if (json == null || !checkpoint.inOrder()) {
+			return read(what, json, type);
+		}
+		try {
+			return (T) this.codec.readInOrder(json, type);
 		}
 		catch (PayloadException ex) {
 			throw new CheckpointReadException(what, type.getTypeName(), ex);

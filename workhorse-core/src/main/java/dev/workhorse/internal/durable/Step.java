@@ -20,26 +20,29 @@ import org.jspecify.annotations.Nullable;
  * @param event the event that ended a wait, {@code null} if time ran out
  * @param until when a wait is over at the latest, {@code null} for no limit
  * @param ended whether it is decided how a wait ended
+ * @param inOrder whether its sets are read in the stored order. Earlier releases read
+ * them in hash order, and their jobs may have taken steps in that order.
  */
 record Step(StepKind kind, String name, int seq, @Nullable String value, @Nullable UUID child, @Nullable UUID event,
-		@Nullable Instant until, boolean ended) {
+		@Nullable Instant until, boolean ended, boolean inOrder) {
 
 	static Step of(ResultSet row) throws SQLException {
 		return new Step(Labeled.of(StepKind.class, row.getString("kind")), row.getString("name"), row.getInt("seq"),
 				row.getString("value"), row.getObject("child_id", UUID.class), row.getObject("event_id", UUID.class),
-				SqlValues.instantOrNull(row, "until"), row.getBoolean("ended"));
+				SqlValues.instantOrNull(row, "until"), row.getBoolean("ended"), row.getBoolean("in_order"));
 	}
 
 	static Step checkpoint(String name, int seq, String value) {
-		return new Step(StepKind.CHECKPOINT, name, seq, value, null, null, null, true);
+		return new Step(StepKind.CHECKPOINT, name, seq, value, null, null, null, true, true);
 	}
 
 	static Step child(String name, UUID child) {
-		return new Step(StepKind.CHILD, name, 0, null, child, null, null, true);
+		return new Step(StepKind.CHILD, name, 0, null, child, null, null, true, false);
 	}
 
 	Step withoutValue() {
-		return new Step(this.kind, this.name, this.seq, null, this.child, this.event, this.until, this.ended);
+		return new Step(this.kind, this.name, this.seq, null, this.child, this.event, this.until, this.ended,
+				this.inOrder);
 	}
 
 }

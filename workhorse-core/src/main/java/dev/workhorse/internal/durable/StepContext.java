@@ -87,7 +87,7 @@ public abstract class StepContext implements JobContext {
 		String what = "checkpoint '%s'".formatted(name);
 		Step known = this.record.reach(name, StepKind.CHECKPOINT);
 		if (known != null) {
-			return this.durable.read(what, this.durable.value(this.lease.jobId(), known), type);
+			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
 		T value = run(work);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));

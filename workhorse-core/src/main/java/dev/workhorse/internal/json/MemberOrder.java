@@ -12,8 +12,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
- * Decides whether a handler can see the order of JSON members in a value. It can in a map
- * or a tree, but not in a class with fixed properties.
+ * Decides whether a handler can see the order of JSON members in a value. It can in a
+ * map, a set or a tree, but not in a class with fixed properties.
  */
 public final class MemberOrder {
 
@@ -23,19 +23,19 @@ public final class MemberOrder {
 	}
 
 	public static boolean isVisibleIn(Type type) {
-		return VISIBLE.computeIfAbsent(type, (key) -> mayHoldMap(ResolvableType.forType(key), new HashSet<>()));
+		return VISIBLE.computeIfAbsent(type, (key) -> showsOrder(ResolvableType.forType(key), new HashSet<>()));
 	}
 
-	private static boolean mayHoldMap(ResolvableType type, Set<Type> visited) {
+	private static boolean showsOrder(ResolvableType type, Set<Type> visited) {
 		Class<?> raw = type.toClass();
 		if (raw.isPrimitive() || raw.isEnum()) {
 			return false;
 		}
 		if (raw.isArray()) {
-			return mayHoldMap(type.getComponentType(), visited);
+			return showsOrder(type.getComponentType(), visited);
 		}
-		if (raw == List.class || raw == Set.class || raw == Optional.class) {
-			return mayHoldMap(type.getGeneric(), visited);
+		if (raw == List.class || raw == Optional.class) {
+			return showsOrder(type.getGeneric(), visited);
 		}
 		if (raw == Object.class || Map.class.isAssignableFrom(raw) || Iterable.class.isAssignableFrom(raw)
 				|| type.hasGenerics() || Modifier.isAbstract(raw.getModifiers())) {
@@ -43,7 +43,7 @@ public final class MemberOrder {
 		}
 		return visited.add(raw) && StateField.of(raw)
 			.stream()
-			.anyMatch((state) -> mayHoldMap(ResolvableType.forField(state.field()), visited));
+			.anyMatch((state) -> showsOrder(ResolvableType.forField(state.field()), visited));
 	}
 
 }

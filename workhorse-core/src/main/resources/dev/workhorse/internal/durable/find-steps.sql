@@ -1,7 +1,7 @@
 -- Reads what the handler of a job has done before: its checkpoints, waits and children, in the order they were first
 -- reached. Leaves out long values beyond the given bytes. Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
 select
-  kind, name, seq, child_id, until, ended, event_id,
+  kind, name, seq, child_id, until, ended, event_id, in_order,
   case
     when octet_length(value) <= :short_bytes then value
     when sum(octet_length(value)) over (rows unbounded preceding) <= :max_bytes then value
@@ -10,11 +10,12 @@ from (
   select
     case when child_id is null then 'checkpoint' else 'child' end as kind,
     name, seq, coalesce(value_text, cast(value as text)) as value, child_id,
-    cast(null as timestamptz) as until, true as ended, cast(null as uuid) as event_id
+    cast(null as timestamptz) as until, true as ended, cast(null as uuid) as event_id,
+    value_text is not null as in_order
   from workhorse.checkpoint
   where job_id = :job_id
   union all
-  select kind, name, seq, cast(value as text), child_id, until, ended_at is not null, event_id
+  select kind, name, seq, cast(value as text), child_id, until, ended_at is not null, event_id, false
   from workhorse.job_wait
   where job_id = :job_id
     and kind <> 'child'
