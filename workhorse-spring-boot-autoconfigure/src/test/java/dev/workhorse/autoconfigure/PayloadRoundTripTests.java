@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.EnumSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeSet;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -164,6 +166,45 @@ class PayloadRoundTripTests {
 		assertThat(output).doesNotContain("read back");
 	}
 
+	@Test
+	void setIsReadInOrderOnlyOnRequest() {
+		assertThat(this.codec.readInOrder("[3,1,2]", Set.class)).hasToString("[3, 1, 2]");
+		assertThat(this.codec.read("[3,1,2]", Set.class)).hasToString("[1, 2, 3]");
+	}
+
+	@Test
+	void timeThatWasPassedOnInUtcMatchesItsRepeat() {
+		OffsetDateTime time = OffsetDateTime.parse("2027-01-01T00:30:00.5+01:00");
+		OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
+		OffsetDateTime elsewhere = time.withOffsetSameInstant(ZoneOffset.ofHours(2));
+		String stored = this.codec.write(List.of(utc, time));
+		assertThat(matches(List.of(time, time), stored)).isTrue();
+		assertThat(matches(List.of(time.plusNanos(1), time), stored)).isFalse();
+		assertThat(matches(List.of(utc, elsewhere), stored)).isFalse();
+		assertThat(matches(utc, this.codec.write(time))).isFalse();
+		assertThat(matches("2027-13-01T00:30+01:00", this.codec.write(utc))).isFalse();
+	}
+
+	@Test
+	void lostZoneIsReportedWithACureThatWorks(CapturedOutput output) {
+		ZonedDateTime time = ZonedDateTime.parse("2027-01-01T00:30+01:00[Europe/Berlin]");
+		Meeting meeting = new Meeting(time, time.plusHours(1));
+		check(meeting);
+		check(time);
+		assertThat(output).contains("zone of [Meeting.start]", "zone of [ZonedDateTime]", "WRITE_DATES_WITH_ZONE_ID");
+		assertThat(this.codec.read(this.codec.write(meeting), Meeting.class))
+			.isEqualTo(new Meeting(time.withFixedOffsetZone(), meeting.end()));
+	}
+
+	@Test
+	void missingWrapperIsReportedOnce(CapturedOutput output) {
+		check(new Wrapped(List.of(new Wrapped(List.of()))));
+		assertThat(output).doesNotContain("read back");
+		assertThat(this.codec.write(List.of(new Wrapped(List.of())))).isEqualTo("[{\"parts\":[]}]");
+		check(new Envelope<>(new Wrapped(List.of()), List.of()));
+		assertThat(output).containsOnlyOnce("Wrapped is stored without its type id");
+	}
+
 	private void check(Object payload) {
 		this.check.checkPayload(payload, this.codec.write(payload));
 	}
@@ -197,6 +238,14 @@ class PayloadRoundTripTests {
 	}
 
 	record Envelope<T>(T first, List<T> others) {
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
+	record Wrapped(List<Wrapped> parts) {
+	}
+
+	record Meeting(ZonedDateTime start, @JsonFormat(with = JsonFormat.Feature.WRITE_DATES_WITH_ZONE_ID,
+			without = JsonFormat.Feature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE) ZonedDateTime end) {
 	}
 
 	record Untyped(Object value) {

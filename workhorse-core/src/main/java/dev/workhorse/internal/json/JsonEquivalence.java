@@ -36,7 +36,7 @@ public final class JsonEquivalence {
 			return payload != null && this.codec.writeEquivalents(payload)
 				.stream()
 				.distinct()
-				.anyMatch((form) -> matches(form, stored))
+				.anyMatch((form) -> matches(form, stored) || matchesInUtc(form, stored))
 			// an iterator is empty after its first use
 					&& this.codec.write(payload).equals(written);
 		}
@@ -56,6 +56,11 @@ public final class JsonEquivalence {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private static boolean matchesInUtc(String marked, String stored) {
+		return OffsetTimes.mayHaveLostOffsets(stored, marked)
+				&& matches(OffsetTimes.inUtc(marked), OffsetTimes.inUtc(stored));
 	}
 
 	private static boolean isMarked(JsonNode array) {

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.json;
 
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -48,7 +49,12 @@ final class LostProperties {
 				|| !this.visited.add(given)) {
 			return;
 		}
-		if (given instanceof List<?> elements && copy instanceof List<?> copies) {
+		if (given instanceof ZonedDateTime time && copy instanceof ZonedDateTime copied) {
+			if (!time.getZone().getRules().isFixedOffset() && copied.getZone().getRules().isFixedOffset()) {
+				this.losses.add(new Loss(path, Kind.ZONE));
+			}
+		}
+		else if (given instanceof List<?> elements && copy instanceof List<?> copies) {
 			for (int i = 0; i < Math.min(MAX_OBJECTS, Math.min(elements.size(), copies.size())); i++) {
 				compare(path + "[]", elements.get(i), copies.get(i));
 			}
@@ -74,7 +80,7 @@ final class LostProperties {
 			// a subclass may have been read as its declared superclass
 			Object copied = (state.field().getDeclaringClass().isInstance(copy)) ? state.read(copy) : null;
 			if (state.writeOnly() || (isUnset(copied) && !isUnset(value))) {
-				this.losses.add(new Loss(place, state.fluent()));
+				this.losses.add(new Loss(place, (state.fluent()) ? Kind.FLUENT_VALUE : Kind.VALUE));
 			}
 			else {
 				compare(place, value, copied);
@@ -95,9 +101,25 @@ final class LostProperties {
 	 * A lost property.
 	 *
 	 * @param path the names of the fields that lead to it
-	 * @param fluent whether it has an accessor that Jackson overlooks
+	 * @param kind what is lost
 	 */
-	record Loss(String path, boolean fluent) {
+	record Loss(String path, Kind kind) {
+	}
+
+	/**
+	 * What a property has lost.
+	 */
+	enum Kind {
+
+		/** The value. */
+		VALUE,
+
+		/** The value, because Jackson overlooks its accessor. */
+		FLUENT_VALUE,
+
+		/** The name of the time zone, and with it the rules for daylight saving time. */
+		ZONE
+
 	}
 
 }

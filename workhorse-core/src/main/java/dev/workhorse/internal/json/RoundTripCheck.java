@@ -1,5 +1,6 @@
 package dev.workhorse.internal.json;
 
+import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.workhorse.internal.json.LostProperties.Kind;
 import dev.workhorse.internal.json.LostProperties.Loss;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
@@ -66,7 +68,7 @@ public final class RoundTripCheck {
 		}
 		List<String> lost = LostProperties.between(payload, copy, this::warnOnce)
 			.stream()
-			.filter(Loss::fluent)
+			.filter((loss) -> loss.kind() == Kind.FLUENT_VALUE)
 			.map(Loss::path)
 			.toList();
 		if (!lost.isEmpty()) {
@@ -86,7 +88,7 @@ public final class RoundTripCheck {
 			sample = (iterator.hasNext()) ? iterator.next() : null;
 		}
 		if (sample != null && !this.checked.contains(sample.getClass()) && this.checked.add(sample.getClass())
-				&& !StateField.of(sample.getClass()).isEmpty()) {
+				&& (sample instanceof ZonedDateTime || !StateField.of(sample.getClass()).isEmpty())) {
 			warn(sample);
 		}
 	}
@@ -95,7 +97,15 @@ public final class RoundTripCheck {
 		String name = value.getClass().getName();
 		try {
 			Object copy = this.codec.read(this.codec.write(value), value.getClass());
-			List<String> lost = LostProperties.between(value, copy, this::warnOnce).stream().map(Loss::path).toList();
+			Set<Loss> losses = LostProperties.between(value, copy, this::warnOnce);
+			List<String> zones = losses.stream().filter((loss) -> loss.kind() == Kind.ZONE).map(Loss::path).toList();
+			if (!zones.isEmpty()) {
+				logger
+					.warn("{} loses the time zone of {} when it is stored as JSON and read back. To keep it, use a property "
+							+ "with @JsonFormat(with = WRITE_DATES_WITH_ZONE_ID, without = ADJUST_DATES_TO_CONTEXT_TIME_ZONE)",
+							name, zones);
+			}
+			List<String> lost = losses.stream().filter((loss) -> loss.kind() != Kind.ZONE).map(Loss::path).toList();
 			if (!lost.isEmpty()) {
 				logger.warn("{} loses {} when it is stored as JSON and read back. {}", name, lost, CURE);
 			}
@@ -103,8 +113,9 @@ public final class RoundTripCheck {
 		catch (RuntimeException ex) {
 			logger
 				.warn("{} cannot be read back from its JSON ({}), so a handler or step that reads this class will fail. "
-						+ "Give it and the classes of its properties a @JsonCreator (with Lombok's @Builder, @Jacksonized), "
-						+ "and annotate abstract types with @JsonTypeInfo", name, reason(ex));
+						+ "Give it and the classes of its properties a @JsonCreator, and annotate abstract types with "
+						+ "@JsonTypeInfo. Lombok's @Builder needs @Jacksonized, and for Jackson 3 the line "
+						+ "'lombok.jacksonized.jacksonVersion += 3' in lombok.config", name, reason(ex));
 		}
 	}
 

@@ -1,0 +1,50 @@
+package dev.workhorse.internal.json;
+
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds ISO-8601 times in JSON. Earlier releases gave handlers their times in UTC, so a
+ * handler that passes one on now repeats its request with another offset.
+ */
+final class OffsetTimes {
+
+	private static final Pattern TIME = Pattern
+		.compile("(?<!\\\\)\"(\\d{4}-\\d\\d-\\d\\dT[\\d:.]++(Z|[+-][\\d:]++)(?:\\[[\\w/+:-]++])?)\"(?!\\s*:)");
+
+	private OffsetTimes() {
+	}
+
+	/**
+	 * Whether the stored JSON has a time in UTC, and its other times are all in the
+	 * request.
+	 */
+	static boolean mayHaveLostOffsets(String stored, String request) {
+		return !find(stored, true).isEmpty() && find(request, false).containsAll(find(stored, false));
+	}
+
+	private static Set<String> find(String json, boolean utc) {
+		return TIME.matcher(json)
+			.results()
+			.filter((time) -> time.group(2).equals("Z") == utc)
+			.map(MatchResult::group)
+			.collect(Collectors.toSet());
+	}
+
+	static String inUtc(String json) {
+		return TIME.matcher(json).replaceAll((time) -> {
+			try {
+				return "\"" + ZonedDateTime.parse(time.group(1)).toInstant() + "\"";
+			}
+			catch (DateTimeParseException ex) {
+				// the text only looks like a time
+				return time.group();
+			}
+		});
+	}
+
+}
