@@ -298,6 +298,8 @@
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>
+						<!-- Many tests wait for leases and polls; each JVM has its own PostgreSQL -->
+						<forkCount>2</forkCount>
 						<redirectTestOutputToFile>true</redirectTestOutputToFile>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
