@@ -27,9 +27,12 @@ import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.testsupport.WalMeter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -94,6 +97,12 @@ class CostDocsIntegrationTests {
 		counter = StatementCounter.on(database.dataSource());
 		meter = WalMeter.on(database.dataSource());
 		workhorse = Workhorse.builder(counter.dataSource()).build();
+	}
+
+	// an update in a page that an earlier operation has filled also logs its pruning
+	@BeforeEach
+	void emptyTables() {
+		new JdbcTemplate(database.dataSource()).execute("truncate workhorse.job, workhorse.job_run");
 		queue().enqueue("cost", 1, EnqueueOptions.idempotencyKey("held"));
 	}
 
