@@ -63,6 +63,22 @@ as $$
   select line.id, line.distance from line
 $$;
 
+-- Returns the parent that a job works for. A redrive has none of its own, but works for that of its dead letter.
+create function ${schema}.served_parent(parent_id uuid, redrive_of uuid) returns uuid
+language plpgsql stable
+set enable_seqscan = off
+as $$
+declare
+  parent uuid := parent_id;
+  letter uuid := redrive_of;
+begin
+  while letter is not null loop
+    select job.parent_id, job.redrive_of into parent, letter from ${schema}.job where job.id = letter;
+  end loop;
+  return parent;
+end
+$$;
+
 -- Returns the job that took over the work of a failed job or of a failed ancestor: a newer request or a redrive.
 create function ${schema}.successor(of_job uuid) returns uuid
 language plpgsql stable strict
@@ -82,6 +98,12 @@ begin
             and job_event.kind in ('redriven', 'superseded')
           order by job_event.id desc
           limit 1
+        ),
+        (
+          select ${schema}.successor(${schema}.served_parent(job.parent_id, job.redrive_of))
+          from ${schema}.job
+          where job.id = line.id
+            and job.redrive_of is not null
         )
       ) as id
       from ${schema}.job_outcome

@@ -28,7 +28,10 @@ select
   job_outcome.result,
   job.redrive_of, job.parent_id, job_outcome.dismissed,
   coalesce(
-    job.newer_id, case when job_outcome.state = 'failed' then workhorse.successor(job.parent_id) end
+    job.newer_id,
+    case job_outcome.state
+      when 'failed' then workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of))
+    end
   ) as newer_id,
   array(
     select cast(job_event.details ->> 'as' as uuid)

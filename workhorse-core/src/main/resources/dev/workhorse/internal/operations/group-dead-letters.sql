@@ -20,7 +20,9 @@ grouped as (
     (array_agg(looked.job_id order by looked.finished_at desc))[1] as latest_id
   from looked
   cross join lateral (
-    select job.queue, job.type, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as newer_id
+    select
+      job.queue, job.type,
+      coalesce(job.newer_id, workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of))) as newer_id
     from workhorse.job
     where job.id = looked.job_id
     limit 1

@@ -29,7 +29,10 @@ judged as (
   join workhorse.job on job.id = looked.job_id
 )
 select
-  judged.*, coalesce(judged.newer_id, workhorse.successor(judged.parent_id)) as successor_id,
+  judged.*,
+  coalesce(
+    judged.newer_id, workhorse.successor(workhorse.served_parent(judged.parent_id, judged.redrive_of))
+  ) as successor_id,
   array(
     select cast(job_event.details ->> 'as' as uuid)
     from workhorse.job_event

@@ -8,7 +8,8 @@ with moment as materialized (
 ),
 dead as materialized (
   select
-    job.*, job_outcome.dismissed, coalesce(job.newer_id, workhorse.successor(job.parent_id)) as successor_id,
+    job.*, job_outcome.dismissed,
+    coalesce(job.newer_id, workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of))) as successor_id,
     workhorse.recovery_obstacle(job.id, false) as obstacle
   from workhorse.job
   join workhorse.job_outcome on job_outcome.job_id = job.id

@@ -84,6 +84,20 @@ class RecoverChildrenIntegrationTests extends AbstractRecoveryTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void refusesTheRedriveOfAChildWhoseParentHasStartedOver(Recovery recovery) {
+		handleImport();
+		UUID parent = enqueueAndRun("import");
+		UUID copy = this.jobs.redrive(letter("call"), "child", ADA).jobId();
+		runDue();
+		UUID newer = this.jobs.redrive(parent, "parent", ADA).jobId();
+		assertThatExceptionOfType(NotADeadLetterException.class).isThrownBy(() -> recovery.one(this.jobs, copy))
+			.returns(newer, NotADeadLetterException::newerJob);
+		assertThat(recovery.all(this.jobs)).isZero();
+		assertThat(this.jobs.deadLetterGroups(ALL)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void refusesTheChildOfAReplacedParent(Recovery recovery) {
 		handleImport();
 		this.node.conductor().invoke("import", "old", InvokeOptions.latest("key"));
