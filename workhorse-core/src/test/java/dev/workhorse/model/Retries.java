@@ -32,7 +32,10 @@ final class Retries {
 	}
 
 	private static void checkRefused(World world, Job dead) {
-		if (!lacksChild(dead, (dead.dismissed) ? List.copyOf(dead.children.values()) : List.of())) {
+		// a parent needs its dismissed child even if it failed for another reason
+		boolean needsDismissed = !dead.dismissed
+				&& dead.children.values().stream().anyMatch((child) -> child.dismissed);
+		if (!needsDismissed && !lacksChild(dead, (dead.dismissed) ? List.copyOf(dead.children.values()) : List.of())) {
 			Recovery.checkRefused(world, dead);
 		}
 	}

@@ -80,6 +80,10 @@ begin
       select unnest(array[handler.job_id, recurring_job.last_job_id])
       from ${schema}.recurring_job
       where recurring_job.name = handler.schedule and not recurring_job.overlap
+      union all
+      select handler.job_id
+      where handler.schedule is not null
+        and (select true from ${schema}.recurring_job where recurring_job.name = handler.schedule) is null
       offset 0
     ) as held
     where held.id is not null

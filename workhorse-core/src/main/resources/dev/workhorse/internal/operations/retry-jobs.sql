@@ -49,7 +49,7 @@ from revived
 cross join moment
 -- A job whose deadline cut a sleep short sleeps for the rest of it.
 left join lateral (
-  select case when job_wait.kind = 'sleep' then job_wait.until end as until
+  select case when job_wait.kind = 'sleep' and job_wait.until > moment.at then job_wait.until end as until
   from workhorse.job_wait
   where job_wait.job_id = revived.id
     and revived.error_type = 'deadline-passed'

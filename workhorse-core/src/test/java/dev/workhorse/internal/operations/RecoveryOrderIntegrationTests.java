@@ -80,6 +80,20 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	void retriedJobWhoseSleepIsOverReturnsToItsPlace() {
+		handle("nap", (payload, job) -> {
+			job.sleep("pause", Duration.ofMinutes(2));
+			return effect("nap");
+		});
+		UUID id = this.node.queue()
+			.enqueue("nap", "1", EnqueueOptions.defaults().concurrencyKey("account").deadline(START.plusSeconds(60)));
+		runDue();
+		advanceAndRun(Duration.ofMinutes(3));
+		this.jobs.retry(id, "ticket", ADA);
+		assertThat(job(id).runAt()).isEqualTo(START);
+	}
+
+	@Test
 	void bulkActionsKeepTheOrderAcrossPages() {
 		List<UUID> dead = List.of(enqueueAndRun("call"), enqueueAndRun("call"), enqueueAndRun("call"));
 		List<UUID> visited = new ArrayList<>();
