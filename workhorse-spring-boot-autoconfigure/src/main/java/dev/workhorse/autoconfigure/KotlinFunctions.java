@@ -1,11 +1,17 @@
 package dev.workhorse.autoconfigure;
 
 import java.lang.reflect.Method;
+import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 import kotlin.Result;
 import kotlin.ResultKt;
+import kotlin.UByte;
+import kotlin.UInt;
+import kotlin.ULong;
+import kotlin.UShort;
 import kotlin.Unit;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlin.jvm.JvmClassMappingKt;
@@ -35,8 +41,7 @@ final class KotlinFunctions {
 	 * {@code suspend} and {@code Result}. {@code Unit} is {@code void}.
 	 */
 	static Class<?> valueType(Method method) {
-		boolean erased = method.getReturnType() == Object.class && KotlinDetector.isKotlinReflectPresent()
-				&& KotlinDetector.isKotlinType(method.getDeclaringClass());
+		boolean erased = method.getReturnType() == Object.class && isReflectable(method);
 		return (erased) ? Types.valueType(method) : method.getReturnType();
 	}
 
@@ -48,10 +53,28 @@ final class KotlinFunctions {
 			throws ReflectiveOperationException, InterruptedException {
 		boolean suspending = method.getParameterCount() > arguments.length;
 		Object returned = (suspending) ? Coroutines.call(method, bean, arguments) : method.invoke(bean, arguments);
+		if (returned instanceof Number number && number.longValue() < 0 && isReflectable(method)) {
+			return Types.restoreUnsigned(method, number);
+		}
 		return (KotlinDetector.isKotlinPresent()) ? Results.unwrap(returned) : returned;
 	}
 
+	private static boolean isReflectable(Method method) {
+		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(method.getDeclaringClass());
+	}
+
 	private static final class Types {
+
+		private static final Map<Class<?>, Integer> UNSIGNED_BITS = Map.of(UByte.class, Byte.SIZE, UShort.class,
+				Short.SIZE, UInt.class, Integer.SIZE, ULong.class, Long.SIZE);
+
+		/**
+		 * The JVM returns the upper half of an unsigned type's range as negative numbers.
+		 */
+		static Number restoreUnsigned(Method method, Number negative) {
+			Integer bits = UNSIGNED_BITS.get(valueType(method));
+			return (bits != null) ? BigInteger.TWO.pow(bits).add(BigInteger.valueOf(negative.longValue())) : negative;
+		}
 
 		static Class<?> valueType(Method method) {
 			KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);

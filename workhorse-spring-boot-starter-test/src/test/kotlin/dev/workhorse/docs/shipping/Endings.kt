@@ -32,6 +32,21 @@ class PlainEndings(private val jdbc: JdbcTemplate) {
 	@JobHandler("plain.result")
 	suspend fun result(how: String): Result<String> = runCatching { end(how) }
 
+	@JobHandler("plain.ubyte")
+	fun parseUByte(text: String): UByte = text.toUByte()
+
+	@JobHandler("plain.ushort")
+	fun parseUShort(text: String): UShort = text.toUShort()
+
+	@JobHandler("plain.uint")
+	fun parseUInt(text: String): UInt = text.toUInt()
+
+	@JobHandler("plain.ulong")
+	fun parseULong(text: String): ULong = text.toULong()
+
+	@JobHandler("plain.long")
+	fun parseLong(text: String): Long = text.toLong()
+
 	@JobHandler("plain.nap")
 	suspend fun nap(job: JobContext): Result<Unit> = runCatching {
 		withContext(Dispatchers.IO) { delay(1) }

@@ -17,6 +17,7 @@ import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
+import org.junit.jupiter.params.provider.CsvSource
 import org.junit.jupiter.params.provider.ValueSource
 import org.springframework.beans.factory.annotation.Autowired
 import org.springframework.beans.factory.getBean
@@ -74,6 +75,12 @@ class KotlinIntegrationTests @Autowired constructor(
 			assertThat(resultOf(type, time)).isEqualTo("\"$time\"")
 			assertThatThrownBy { resultOf(type, "fail $time") }.hasCause(IOException("fail $time"))
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource("ubyte,128", "ushort,65535", "uint,7", "uint,4000000000", "ulong,18446744073709551615", "long,-1")
+	fun `returned number keeps its sign`(type: String, number: String) {
+		assertThat(resultOf("plain.$type", number)).isEqualTo(number)
 	}
 
 	@Test
