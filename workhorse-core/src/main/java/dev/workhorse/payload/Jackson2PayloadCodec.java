@@ -141,7 +141,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			return mapper.readValue(json, mapper.constructType(type));
 		}
 		catch (JsonProcessingException ex) {
-			throw new PayloadException("Cannot read the payload as %s: %s; make the type tolerant of what is stored"
+			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
 				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
 		}
 	}

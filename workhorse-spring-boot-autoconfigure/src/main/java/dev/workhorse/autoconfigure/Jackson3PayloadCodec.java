@@ -160,7 +160,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			return readStored(mapper, json, mapper.constructType(type));
 		}
 		catch (JacksonException ex) {
-			throw new PayloadException("Cannot read the payload as %s: %s; make the type tolerant of what is stored"
+			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
 				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
 		}
 	}
