@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -122,6 +123,22 @@ class LatestContractIntegrationTests {
 		assertThat(next.outcome()).isEqualTo(InvokeOutcome.CREATED);
 		assertThat(stateOf(next.jobId())).as("never beside the one before it").isEqualTo(JobState.WAITING);
 		assertThat(runOf(running)).containsEntry("next_id", next.jobId());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void releasedKeyStaysFreeWhenTheJobBehindIsRemoved(boolean purge) {
+		Audit audit = new Audit("test", "not needed");
+		running();
+		UUID behind = invoke("2").jobId();
+		this.jobs.releaseKeyOf(behind, audit);
+		if (purge) {
+			this.jobs.purge("default", audit);
+		}
+		else {
+			this.jobs.cancel(behind, audit);
+		}
+		assertThat(stateOf(invoke("3").jobId())).isEqualTo(JobState.READY);
 	}
 
 	@Test

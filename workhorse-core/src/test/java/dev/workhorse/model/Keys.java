@@ -146,6 +146,9 @@ final class Keys {
 				bind(job.after);
 			}
 		}
+		else if (job.request != null && job.isBehind() && this.released.get(job.request.identity()) == job) {
+			release(job.after);
+		}
 	}
 
 	/** Recovery passes a key on, even a released one, unless another job has taken it. */

@@ -8,7 +8,7 @@ with moment as materialized (
   select workhorse.clock() as at
 ),
 locked as materialized (
-  select job.id, job.parent_id, job.key_hash
+  select job.id, job.parent_id, job.key_hash, job.key_mode, job.key_expires_at
   from workhorse.job
   where job.id = :id
   for no key update
@@ -67,6 +67,9 @@ freed as (
 given_back as (
   update workhorse.job
   set key_hash = locked.key_hash,
+      -- a key that was released stays released
+      key_mode = locked.key_mode,
+      key_expires_at = case when locked.key_mode = job.key_mode then job.key_expires_at else locked.key_expires_at end,
       newer_id = null
   from before
   cross join freed

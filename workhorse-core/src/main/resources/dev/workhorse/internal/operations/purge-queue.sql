@@ -40,11 +40,14 @@ gone as (
   delete from workhorse.job
   using removed
   where job.id = removed.job_id
-  returning job.id, job.key_hash
+  returning job.id, job.key_hash, job.key_mode, job.key_expires_at
 ),
 given_back as (
   update workhorse.job
   set key_hash = gone.key_hash,
+      -- a key that was released stays released
+      key_mode = gone.key_mode,
+      key_expires_at = case when gone.key_mode = job.key_mode then job.key_expires_at else gone.key_expires_at end,
       newer_id = null
   from before
   join gone on gone.id = before.behind_id
