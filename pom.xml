@@ -406,6 +406,19 @@
 							<includeTestResources>false</includeTestResources>
 						</configuration>
 					</execution>
+					<execution>
+						<id>checkstyle-compatibility</id>
+						<inherited>false</inherited>
+						<phase>verify</phase>
+						<goals>
+							<goal>check</goal>
+						</goals>
+						<configuration>
+							<configLocation>${project.basedir}/src/checkstyle/checkstyle.xml</configLocation>
+							<suppressionsLocation>${project.basedir}/src/checkstyle/suppressions.xml</suppressionsLocation>
+							<sourceDirectories>${project.basedir}/.ci/compatibility</sourceDirectories>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 			<plugin>

@@ -6,6 +6,8 @@
 	<!-- A test's name and its methods' names say what it is about -->
 	<suppress files="[\\/]src[\\/]test[\\/]" checks="JavadocPackage|JavadocVariable|JavadocType|JavadocMethod|SpringHideUtilityClassConstructor"/>
 	<suppress files="[\\/]src[\\/]test[\\/]" id="typeJavadoc"/>
+	<!-- Test programs that are compiled against old releases -->
+	<suppress files="[\\/]\.ci[\\/]" checks="JavadocPackage|JavadocType"/>
 	<!-- Written by annotation processors -->
 	<suppress files="[\\/]target[\\/]generated" checks=".*"/>
 	<!-- The examples of the pages read as users would write them -->
