@@ -44,7 +44,7 @@ class ExecutionLimitsIntegrationTests {
 			// what the interrupt makes of the handler is no second failure
 			assertThat(logs.containing("Failed, next attempt in")).hasSize(1);
 			Await.until("returned", Nodes.PATIENCE,
-					() -> logs.containing("refused: attempt 1 of job " + job).size() == 1);
+					() -> logs.containing("result discarded: attempt 1 of job " + job).size() == 1);
 		}
 	}
 
