@@ -16,7 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -140,12 +140,12 @@ class AfterTransactionIntegrationTests {
 			node.start();
 			try {
 				// the first look for jobs is over
-				Await.until("polled", () -> node.workerStatus().sincePoll() != null);
+				Polling.await("polled").until(() -> node.workerStatus().sincePoll() != null);
 				setting.transaction(pool)
 					.executeWithoutResult(
 							(status) -> register(new AfterCommit(() -> node.queue().enqueue(this.name, 1))));
 				assertThat(counted).containsExactly(this.name);
-				Await.until("ran", () -> ran.get() == 1);
+				Polling.await("ran").until(() -> ran.get() == 1);
 			}
 			finally {
 				node.stop(Duration.ofSeconds(10));

@@ -16,7 +16,7 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -165,12 +165,12 @@ class BatchLocksIntegrationTests {
 	}
 
 	private static void awaitWaiter(Owner owner) {
-		Await.until("somebody waits for the owner of the key",
-				() -> Boolean.TRUE.equals(database.jdbc().queryForObject("""
-						select count(*) > 0
-						from pg_stat_activity
-						where datname = current_database() and ? = any (pg_blocking_pids(pid))
-						""", Boolean.class, owner.session)));
+		Polling.await("somebody waits for the owner of the key")
+			.until(() -> Boolean.TRUE.equals(database.jdbc().queryForObject("""
+					select count(*) > 0
+					from pg_stat_activity
+					where datname = current_database() and ? = any (pg_blocking_pids(pid))
+					""", Boolean.class, owner.session)));
 	}
 
 	/**

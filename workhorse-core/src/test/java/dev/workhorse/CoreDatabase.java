@@ -14,8 +14,8 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -177,7 +177,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 		// picture
 		try (HikariDataSource observer = this.database.newDataSource((config) -> config.setMaximumPoolSize(1))) {
 			JdbcTemplate jdbc = new JdbcTemplate(observer);
-			Await.value(sessions + " sessions waiting for a lock", () -> jdbc.queryForObject("""
+			Polling.await(sessions + " sessions waiting for a lock").until(() -> jdbc.queryForObject("""
 					select count(*)
 					from pg_stat_activity
 					where datname = current_database() and wait_event_type = 'Lock'

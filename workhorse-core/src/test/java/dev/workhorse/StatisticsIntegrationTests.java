@@ -16,8 +16,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class StatisticsIntegrationTests {
 		try {
 			UUID first = node.queue().enqueue("fails", 1);
 			node.queue().enqueue("fails", 2);
-			Await.until("both failed", () -> this.jobs.countFinished().getOrDefault(JobState.FAILED, 0L) == 2);
+			Polling.await("both failed").until(() -> this.jobs.countFinished().getOrDefault(JobState.FAILED, 0L) == 2);
 			assertThat(this.jobs.statistics(Duration.ZERO).deadLetters())
 				.containsExactly(new DeadLetterCount("default", "fails", 2));
 			assertThat(this.jobs.statistics(Duration.ZERO).nodes()).isOne();

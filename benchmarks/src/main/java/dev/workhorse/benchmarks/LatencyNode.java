@@ -12,7 +12,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 
 /**
  * A worker in a JVM of its own that prints how old jobs are when their handlers begin.
@@ -50,7 +50,7 @@ public final class LatencyNode {
 			}))
 			.build();
 		node.start();
-		Await.until("listening", Duration.ofSeconds(30), () -> node.workerStatus().listening());
+		Polling.await("listening").atMost(Duration.ofSeconds(30)).until(() -> node.workerStatus().listening());
 		System.out.println("working");
 	}
 

@@ -11,8 +11,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 
 /**
  * How long it takes from the call that enqueues a job until its handler has begun.
@@ -145,7 +145,7 @@ final class LatencyWorkload implements Workload {
 		ScheduledExecutorService producers = Producers.start(RATE, enqueue);
 		LockSupport.parkNanos(arguments.each().toNanos() * (ROUNDS_NOT_COUNTED + ROUNDS_COUNTED));
 		producers.shutdown();
-		Await.until("the last request is answered", PATIENCE, producers::isTerminated);
+		Polling.await("the last request is answered").atMost(PATIENCE).until(producers::isTerminated);
 	}
 
 	private static void enqueueWithPauses(Contender contender, int samples) {

@@ -5,7 +5,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -47,10 +47,10 @@ class ModulithIntegrationTests {
 					status.setRollbackOnly();
 				});
 				JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
-				Await.until("completed",
-						() -> SEEN.size() == 2 && jdbc
-							.queryForList("select listener_id from event_publication where completion_date is not null")
-							.size() == 1);
+				Polling.await("completed")
+					.until(() -> SEEN.size() == 2 && jdbc
+						.queryForList("select listener_id from event_publication where completion_date is not null")
+						.size() == 1);
 				assertThat(SEEN).containsExactlyInAnyOrder("module A-1", "durable A-1");
 				assertThat(jdbc.queryForList("select listener_id from event_publication", String.class)).singleElement()
 					.asString()

@@ -5,10 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Callable;
 
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
 
@@ -53,10 +53,10 @@ class CrashIntegrationTests {
 		}
 	}
 
-	private static Set<UUID> killWhen(String description, TestDatabase database, BooleanSupplier moment) {
+	private static Set<UUID> killWhen(String description, TestDatabase database, Callable<Boolean> moment) {
 		try (ChildJvm sample = start(database)) {
 			sample.awaitLine("Sending webhooks", PATIENCE);
-			Await.until(description, PATIENCE, moment);
+			Polling.await(description).atMost(PATIENCE).until(moment);
 			sample.kill9();
 			assertThat(sample.lines()).noneMatch((line) -> line.contains("What became of them"));
 		}

@@ -17,8 +17,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.api.Test;
 
@@ -62,20 +62,21 @@ class AsynchronousStandbyIntegrationTests {
 			UUID running = enqueue(node, "long", "running").jobId();
 			UUID done = enqueue(node, "short", "done").jobId();
 			JdbcTemplate jdbc = new JdbcTemplate(pool);
-			Await.until("standby has it all", () -> jdbc.queryForObject(REPLAYED, Boolean.class));
+			Polling.await("standby has it all").until(() -> jdbc.queryForObject(REPLAYED, Boolean.class));
 			standby.stop();
 
 			UUID forgotten = enqueue(node, "short", "forgotten").jobId();
 			node.start();
 			try {
-				Await.until("all have run", () -> this.runs.size() == 2 && this.longRuns.get() == 1);
+				Polling.await("all have run").until(() -> this.runs.size() == 2 && this.longRuns.get() == 1);
 				await(node, done, JobState.SUCCEEDED);
 				await(node, forgotten, JobState.SUCCEEDED);
 				primary.kill();
 				standby.start();
 				standby.promote();
 
-				EnqueueResult again = Await.value("an answer", () -> enqueueAgain(node), (answer) -> answer != null);
+				EnqueueResult again = Polling.await("an answer")
+					.until(() -> enqueueAgain(node), (answer) -> answer != null);
 				assertThat(again.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
 				assertThat(node.jobs().find(forgotten)).isEmpty();
 				assertThat(enqueue(node, "short", "done")).returns(EnqueueOutcome.REPLAYED, EnqueueResult::outcome)
@@ -84,9 +85,9 @@ class AsynchronousStandbyIntegrationTests {
 				await(node, again.jobId(), JobState.SUCCEEDED);
 				assertThat(this.runs).containsExactlyInAnyOrder("done", "forgotten", "done", "forgotten");
 
-				Await.until("second run beside the first", () -> this.longRuns.get() == 2);
+				Polling.await("second run beside the first").until(() -> this.longRuns.get() == 2);
 				this.longEnds[0].countDown();
-				Await.until("first run is over", () -> node.workerStatus().inFlight().get("default") == 1);
+				Polling.await("first run is over").until(() -> node.workerStatus().inFlight().get("default") == 1);
 				assertThat(node.jobs().find(running).orElseThrow().state()).isEqualTo(JobState.RUNNING);
 				this.longEnds[1].countDown();
 				assertThat(await(node, running, JobState.SUCCEEDED)).returns("1", JobDetails::result);
@@ -112,8 +113,8 @@ class AsynchronousStandbyIntegrationTests {
 	}
 
 	private static JobDetails await(Workhorse node, UUID job, JobState state) {
-		return Await.value(state + " of " + job, () -> node.jobs().find(job).orElseThrow(),
-				(details) -> details.state() == state);
+		return Polling.await(state + " of " + job)
+			.until(() -> node.jobs().find(job).orElseThrow(), (details) -> details.state() == state);
 	}
 
 }

@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import dev.workhorse.testsupport.TestDatabase;
@@ -60,7 +60,7 @@ class ChaosIntegrationTests {
 					callers.start(pool(database, proxy, autoCommit), 4, this.seed);
 				}
 				// races need no faults, but many requests
-				Await.until("many requests", PATIENCE, () -> callers.requests().count() > REQUESTS);
+				Polling.await("many requests").atMost(PATIENCE).until(() -> callers.requests().count() > REQUESTS);
 				faults.inject(DURATION);
 				callers.stop();
 				Evidence.awaitEnd(direct, PATIENCE);

@@ -10,8 +10,8 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -62,8 +62,8 @@ public final class ChaosWorker {
 			application.close();
 			System.out.println("stopped");
 		}));
-		Await.until("started", () -> isStarted(self.get()));
-		Await.until("working", () -> self.get().workerStatus().working());
+		Polling.await("started").until(() -> isStarted(self.get()));
+		Polling.await("working").until(() -> self.get().workerStatus().working());
 		System.out.println("working");
 	}
 

@@ -20,9 +20,9 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.Invariants;
 import dev.workhorse.Queue;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class DaysWorkIntegrationTests {
 			for (Future<?> call : calls) {
 				call.get();
 			}
-			Await.until("end of all jobs", PATIENCE, () -> waiting(jdbc) == 0);
+			Polling.await("end of all jobs").atMost(PATIENCE).until(() -> waiting(jdbc) == 0);
 			assertThat(IntStream.range(0, REQUESTS).filter((request) -> !ledger.hasRun(request))).as("lost").isEmpty();
 			assertThat(ledger.doubled(REQUESTS).filter((request) -> !this.renewed.contains(request))).as("doubled")
 				.isEmpty();
@@ -144,7 +144,7 @@ class DaysWorkIntegrationTests {
 	 */
 	private void call(Queue queue, int together) {
 		for (int first = this.next.getAndAdd(HUNDRED); first < REQUESTS; first = this.next.getAndAdd(HUNDRED)) {
-			Await.until("nodes keep up", PATIENCE, () -> !this.behind);
+			Polling.await("nodes keep up").atMost(PATIENCE).until(() -> !this.behind);
 			long start = System.nanoTime();
 			List<EnqueueResult> results = enqueue(queue, first, HUNDRED, together);
 			assertThat(results).extracting(EnqueueResult::outcome).containsOnly(EnqueueOutcome.ACCEPTED);

@@ -7,7 +7,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -201,8 +201,9 @@ final class Evidence {
 	 * Wait until nothing is left to do.
 	 */
 	static void awaitEnd(JdbcTemplate jdbc, Duration patience) {
-		Await.value("end of all jobs", patience, () -> jdbc.queryForObject(LEFT_OVER, String.class),
-				(left) -> left == null);
+		Polling.await("end of all jobs")
+			.atMost(patience)
+			.until(() -> jdbc.queryForObject(LEFT_OVER, String.class), (left) -> left == null);
 	}
 
 	/**

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,7 +65,7 @@ class FailoverIntegrationTests {
 				callers.start(pool, 6, round);
 				// each round interrupts other traffic
 				int requests = REQUESTS + 50 * round;
-				Await.until("many requests", PATIENCE, () -> callers.requests().count() > requests);
+				Polling.await("many requests").atMost(PATIENCE).until(() -> callers.requests().count() > requests);
 				primary.kill();
 				int before = callers.requests().count();
 				standby.promote();
@@ -81,7 +81,7 @@ class FailoverIntegrationTests {
 
 	private static void awaitWork(JdbcTemplate jdbc, String title) {
 		OffsetDateTime promoted = Instant.now().atOffset(ZoneOffset.UTC);
-		Map<String, Object> done = Await.value("work goes on", PATIENCE, () -> {
+		Map<String, Object> done = Polling.await("work goes on").atMost(PATIENCE).until(() -> {
 			try {
 				return jdbc.queryForMap(DONE_SINCE, promoted, promoted, promoted);
 			}

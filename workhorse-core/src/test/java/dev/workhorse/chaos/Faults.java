@@ -23,9 +23,9 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TcpProxy;
 import org.postgresql.PGConnection;
 
@@ -121,7 +121,7 @@ final class Faults {
 			this.repairs.remove().action().run();
 		}
 		this.proxy.heal();
-		Await.until("database answers", PATIENCE, this::answers);
+		Polling.await("database answers").atMost(PATIENCE).until(this::answers);
 	}
 
 	/**
@@ -243,7 +243,7 @@ final class Faults {
 	}
 
 	private void crash() {
-		Await.until("database answers", PATIENCE, this::answers);
+		Polling.await("database answers").atMost(PATIENCE).until(this::answers);
 		try (Connection connection = DriverManager.getConnection(this.directUrl)) {
 			int pid = connection.unwrap(PGConnection.class).getBackendPID();
 			new ProcessBuilder("kill", "-KILL", Integer.toString(pid)).start().waitFor();

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,7 +48,7 @@ class RollingRestartIntegrationTests {
 				nodes[restart % 2].awaitLine("working", PATIENCE);
 			}
 			callers.stop();
-			Await.until("end of all jobs", PATIENCE, () -> database.count("job_run") == 0);
+			Polling.await("end of all jobs").atMost(PATIENCE).until(() -> database.count("job_run") == 0);
 			System.out.println("Rolling restart: " + callers.requests());
 			callers.requests().store(database.dataSource());
 			callers.check(database.dataSource());

@@ -22,8 +22,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -135,20 +135,21 @@ class UnwritableDatabaseIntegrationTests {
 				List<UUID> running = Stream.generate(() -> node.queue().enqueue("ends meanwhile", LARGE))
 					.limit(4)
 					.toList();
-				Await.until("all run", () -> this.begun.get() == 4);
+				Polling.await("all run").until(() -> this.begun.get() == 4);
 				close.run();
 				this.end.countDown();
-				Await.until("all handlers have ended", () -> this.ended.get() == 4);
+				Polling.await("all handlers have ended").until(() -> this.ended.get() == 4);
 				List<UUID> accepted = new ArrayList<>(running);
-				DataAccessException refusal = Await.value("refusal", () -> refusal(node, accepted), (ex) -> ex != null);
+				DataAccessException refusal = Polling.await("refusal")
+					.until(() -> refusal(node, accepted), (ex) -> ex != null);
 				assertThat(refusal).hasMessageContaining(message);
 				assertThat(running).allSatisfy(
 						(job) -> assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(JobState.RUNNING));
 				open.run();
-				accepted.add(Await.value("an answer", () -> accept(node), (id) -> id != null));
+				accepted.add(Polling.await("an answer").until(() -> accept(node), (id) -> id != null));
 				assertThat(accepted).allSatisfy((job) -> assertThat(await(node, job)).returns(1, JobDetails::attempt));
 				assertThat(this.begun).hasValue(4);
-				Await.until("the node works", () -> node.workerStatus().working());
+				Polling.await("the node works").until(() -> node.workerStatus().working());
 				Invariants.check(pool);
 			}
 			finally {
@@ -175,8 +176,8 @@ class UnwritableDatabaseIntegrationTests {
 	}
 
 	private static JobDetails await(Workhorse node, UUID job) {
-		return Await.value("end of " + job, () -> node.jobs().find(job).orElseThrow(),
-				(details) -> details.state() == JobState.SUCCEEDED);
+		return Polling.await("end of " + job)
+			.until(() -> node.jobs().find(job).orElseThrow(), (details) -> details.state() == JobState.SUCCEEDED);
 	}
 
 }

@@ -12,7 +12,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class DeadLetterDocsIntegrationTests {
 		// end::retry-all[]
 		assertThat(would).isPositive();
 		assertThat(were).isEqualTo(would);
-		Await.until("all have failed again", () -> database.count("job_run") == 0);
+		Polling.await("all have failed again").until(() -> database.count("job_run") == 0);
 	}
 
 	private static UUID deadLetter() {
@@ -75,8 +75,8 @@ class DeadLetterDocsIntegrationTests {
 	}
 
 	private static UUID awaitFailure(UUID job) {
-		Await.value("failure of " + job, () -> workhorse.jobs().find(job).orElseThrow().state(),
-				JobState.FAILED::equals);
+		Polling.await("failure of " + job)
+			.until(() -> workhorse.jobs().find(job).orElseThrow().state(), JobState.FAILED::equals);
 		return job;
 	}
 

@@ -28,7 +28,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,8 +61,8 @@ class DurableDocsIntegrationTests {
 	}
 
 	private JobDetails await(UUID job, JobState state) {
-		return Await.value(state.label(), () -> this.workhorse.jobs().find(job).orElseThrow(),
-				(found) -> found.state() == state);
+		return Polling.await(state.label())
+			.until(() -> this.workhorse.jobs().find(job).orElseThrow(), (found) -> found.state() == state);
 	}
 
 	// tag::order[]

@@ -21,7 +21,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,7 @@ class HandlerDocsIntegrationTests {
 		node.start();
 		UUID job = node.queue()
 			.enqueue("import", new Import(Integer.MAX_VALUE), EnqueueOptions.defaults().queue("imports"));
-		Await.until("a line is imported", () -> imported.get() > 0);
+		Polling.await("a line is imported").until(() -> imported.get() > 0);
 		node.jobs().cancel(job, new Audit("ada", "Wrong file"));
 		assertThat(finished(job).state()).isEqualTo(JobState.CANCELLED);
 		node.stop(Duration.ofSeconds(5));
@@ -164,8 +164,8 @@ class HandlerDocsIntegrationTests {
 	}
 
 	private static JobDetails finished(UUID job) {
-		return Await.value("job %s to finish".formatted(job), () -> workhorse.jobs().find(job).orElseThrow(),
-				(details) -> details.state().isFinished());
+		return Polling.await("job %s to finish".formatted(job))
+			.until(() -> workhorse.jobs().find(job).orElseThrow(), (details) -> details.state().isFinished());
 	}
 
 	record Greeting(String name) {

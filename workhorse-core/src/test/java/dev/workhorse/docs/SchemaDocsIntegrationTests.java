@@ -16,7 +16,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
 
@@ -103,8 +103,8 @@ class SchemaDocsIntegrationTests {
 		workhorse.start();
 		try {
 			UUID job = workhorse.queue().enqueue("hello", "x");
-			return Await.value("the job to finish", () -> workhorse.jobs().find(job).orElseThrow().state(),
-					JobState::isFinished);
+			return Polling.await("the job to finish")
+				.until(() -> workhorse.jobs().find(job).orElseThrow().state(), JobState::isFinished);
 		}
 		finally {
 			workhorse.stop(Duration.ofSeconds(5));

@@ -9,7 +9,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,8 +33,8 @@ class WorkhorseBuilderIntegrationTests {
 			workhorse.start();
 			try {
 				UUID job = workhorse.queue().enqueue("known", "x");
-				Await.until("the job ran",
-						() -> workhorse.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
+				Polling.await("the job ran")
+					.until(() -> workhorse.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
 				assertThat(workhorse.workerStatus().types()).containsExactly("known");
 				assertThat(workhorse.workerStatus().inFlight()).containsOnlyKeys("default");
 				assertThat(told).containsExactly("before");

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.workhorse.JobKey;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +82,7 @@ class DurableEventListenerIntegrationTests {
 				context.publishEvent(new OrderPaid("A-1", 17));
 				assertThat(jobs()).isEmpty();
 			});
-			Await.until("handled", () -> SEEN.size() == 2);
+			Polling.await("handled").until(() -> SEEN.size() == 2);
 			assertThat(SEEN).containsExactlyInAnyOrder("receipt A-1 17 1", "stock A-1");
 			assertThat(jobs()).containsExactlyInAnyOrder("receipts.send",
 					Stock.class.getName() + ".reserve(OrderPaid)");
@@ -120,7 +120,7 @@ class DurableEventListenerIntegrationTests {
 			List<String> matched = context.getBean(Matching.class).matched;
 			assertThat(matched).containsExactlyInAnyOrder("created text order", "created number 17", "shipped A-1",
 					"progress A-1", "map {a=1}");
-			Await.until("handled", () -> SEEN.size() == matched.size());
+			Polling.await("handled").until(() -> SEEN.size() == matched.size());
 			assertThat(SEEN).containsExactlyInAnyOrderElementsOf(matched);
 		});
 	}
@@ -131,7 +131,7 @@ class DurableEventListenerIntegrationTests {
 			assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();
 			assertThat(AopUtils.isJdkDynamicProxy(context.getBean(Posting.class))).isTrue();
 			context.publishEvent(new OrderPaid("A-1", 17));
-			Await.until("handled", () -> SEEN.size() == 2);
+			Polling.await("handled").until(() -> SEEN.size() == 2);
 			assertThat(SEEN).containsExactlyInAnyOrder("class", "interface");
 		});
 	}
@@ -140,7 +140,7 @@ class DurableEventListenerIntegrationTests {
 	void listenerThatFailsHarmsNeitherThePublisherNorOthers() {
 		application(Failing.class, Receipts.class).run((context) -> {
 			context.publishEvent(new OrderPaid("A-1", 17));
-			Await.until("retried", () -> SEEN.size() == 3);
+			Polling.await("retried").until(() -> SEEN.size() == 3);
 			assertThat(SEEN).containsExactlyInAnyOrder("failing", "failing", "receipt A-1 17 1");
 		});
 	}
@@ -149,7 +149,7 @@ class DurableEventListenerIntegrationTests {
 	void listenerThatTakesTooLongIsInterruptedAndTriedAgain() {
 		application(Slow.class).run((context) -> {
 			context.publishEvent(new OrderPaid("A-1", 17));
-			Await.until("retried", () -> SEEN.size() == 2);
+			Polling.await("retried").until(() -> SEEN.size() == 2);
 			assertThat(SEEN).containsExactly("interrupted", "in time");
 		});
 	}
@@ -209,7 +209,7 @@ class DurableEventListenerIntegrationTests {
 	@Test
 	void listenerThatIsRenamedKeepsItsJobsByItsId() {
 		publisher(Receipts.class).run((context) -> context.publishEvent(new OrderPaid("A-1", 17)));
-		application(RenamedReceipts.class).run((context) -> Await.until("handled", () -> !SEEN.isEmpty()));
+		application(RenamedReceipts.class).run((context) -> Polling.await("handled").until(() -> !SEEN.isEmpty()));
 		assertThat(SEEN).containsExactly("renamed A-1");
 	}
 

@@ -16,7 +16,7 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,12 +68,12 @@ class DurableEventRecoveryIntegrationTests {
 	void impatientOperatorCausesNoSecondDelivery() {
 		application().run((context) -> {
 			IntStream.range(0, 10).forEach((number) -> context.publishEvent(new Paid("order-" + number)));
-			Await.until("all run", () -> SEEN.size() == 10);
+			Polling.await("all run").until(() -> SEEN.size() == 10);
 			Jobs jobs = context.getBean(Jobs.class);
 			jobs(context, JobState.RUNNING).forEach((job) -> assertThat(jobs.runNow(job.id(), IMPATIENT)).isFalse());
 			assertThat(jobs.redriveAll(DeadLetterFilter.all(), "impatient", IMPATIENT, false)).isZero();
 			goOn.countDown();
-			Await.until("all done", () -> jobs(context, JobState.SUCCEEDED).size() == 10);
+			Polling.await("all done").until(() -> jobs(context, JobState.SUCCEEDED).size() == 10);
 			assertThat(SEEN).hasSize(10).doesNotHaveDuplicates();
 		});
 	}
@@ -82,12 +82,12 @@ class DurableEventRecoveryIntegrationTests {
 	void secondNodeThatStartsTakesNoEventOfTheFirst() {
 		application().run((first) -> {
 			first.publishEvent(new Paid("order-1"));
-			Await.until("running", () -> SEEN.size() == 1);
+			Polling.await("running").until(() -> SEEN.size() == 1);
 			application().run((second) -> {
 				second.publishEvent(new Paid("order-2"));
-				Await.until("running", () -> SEEN.size() == 2);
+				Polling.await("running").until(() -> SEEN.size() == 2);
 				goOn.countDown();
-				Await.until("all done", () -> jobs(second, JobState.SUCCEEDED).size() == 2);
+				Polling.await("all done").until(() -> jobs(second, JobState.SUCCEEDED).size() == 2);
 			});
 			assertThat(SEEN).containsExactly("order-1", "order-2");
 		});
@@ -99,8 +99,8 @@ class DurableEventRecoveryIntegrationTests {
 		BROKEN.add("receipt");
 		application().run((context) -> {
 			context.publishEvent(new Shipped("order-1"));
-			Await.until("one failed", () -> jobs(context, JobState.FAILED).size() == 1);
-			Await.until("the other done", () -> jobs(context, JobState.SUCCEEDED).size() == 1);
+			Polling.await("one failed").until(() -> jobs(context, JobState.FAILED).size() == 1);
+			Polling.await("the other done").until(() -> jobs(context, JobState.SUCCEEDED).size() == 1);
 			Jobs jobs = context.getBean(Jobs.class);
 			assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).singleElement()
 				.satisfies((letter) -> assertThat(jobs.find(letter.id()).orElseThrow().errors()).singleElement()
@@ -108,7 +108,7 @@ class DurableEventRecoveryIntegrationTests {
 			BROKEN.clear();
 			jobs.redriveAll(DeadLetterFilter.all(), "repaired", IMPATIENT, false);
 			jobs.redriveAll(DeadLetterFilter.all(), "repaired", IMPATIENT, false);
-			Await.until("done", () -> jobs(context, JobState.SUCCEEDED).size() == 2);
+			Polling.await("done").until(() -> jobs(context, JobState.SUCCEEDED).size() == 2);
 			assertThat(SEEN).containsExactlyInAnyOrder("receipt order-1 1", "label order-1 1", "receipt order-1 1");
 		});
 	}

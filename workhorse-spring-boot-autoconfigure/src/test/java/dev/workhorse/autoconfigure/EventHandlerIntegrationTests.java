@@ -14,7 +14,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,11 +54,11 @@ class EventHandlerIntegrationTests {
 			Conductor conductor = context.getBean(Conductor.class);
 			UUID id = conductor.emit("order.paid", Map.of("orderId", 17, "currency", "EUR", "card", "4711"));
 			conductor.emit("order.paid", Map.of("orderId", 18, "currency", "USD"));
-			Await.until("handled", () -> SEEN.size() == 3);
+			Polling.await("handled").until(() -> SEEN.size() == 3);
 			assertThat(SEEN).containsExactlyInAnyOrder("receipt {orderId=17} order.paid " + id,
 					"stock order.paid default", "stock order.paid default");
 			UUID refunded = conductor.emit("order.refunded", 1);
-			Await.until("handled", () -> SEEN.size() == 4);
+			Polling.await("handled").until(() -> SEEN.size() == 4);
 			assertThat(refunded).isNotNull();
 			assertThat(SEEN).last().isEqualTo("stock order.refunded default");
 			UUID enqueued = context.getBean(Queue.class).enqueue("stock", 1);
@@ -79,7 +79,7 @@ class EventHandlerIntegrationTests {
 			.queryForObject("select count(*) from workhorse.event where dispatched_at is null", Integer.class)).isOne();
 		assertThat(SEEN).isEmpty();
 		application().withUserConfiguration(Shop.class)
-			.run((context) -> Await.until("handled", () -> SEEN.contains("stock order.refunded default")));
+			.run((context) -> Polling.await("handled").until(() -> SEEN.contains("stock order.refunded default")));
 	}
 
 	@Test

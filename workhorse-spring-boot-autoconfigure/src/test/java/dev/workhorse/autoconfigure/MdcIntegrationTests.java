@@ -8,7 +8,7 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -50,12 +50,12 @@ class MdcIntegrationTests {
 				context.getBean(Queue.class).enqueue("parent");
 				context.getBean(Conductor.class).emit("told", 1);
 				context.publishEvent(new Published(1));
-				Await.until("handled", () -> SEEN.size() == 4);
+				Polling.await("handled").until(() -> SEEN.size() == 4);
 				assertThat(SEEN).containsExactlyInAnyOrder("parent acme ada null", "child acme ada null",
 						"subscriber acme ada null", "listener acme ada null");
 				MDC.remove("user");
 				context.publishEvent(new Published(2));
-				Await.until("handled", () -> SEEN.size() == 5);
+				Polling.await("handled").until(() -> SEEN.size() == 5);
 				assertThat(SEEN).last().isEqualTo("listener acme null null");
 			});
 	}
@@ -64,7 +64,7 @@ class MdcIntegrationTests {
 	void nothingIsStoredUnlessItIsAskedFor() {
 		TestJobStore.application(database).withUserConfiguration(Handlers.class).run((context) -> {
 			context.publishEvent(new Published(1));
-			Await.until("handled", () -> SEEN.size() == 1);
+			Polling.await("handled").until(() -> SEEN.size() == 1);
 			assertThat(SEEN).containsExactly("listener null null null");
 		});
 	}

@@ -12,7 +12,7 @@ import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -44,7 +44,7 @@ class RecurringHandlerIntegrationTests {
 	void methodRunsAgainAndAgainAndGetsTheOccurrence() {
 		application().withUserConfiguration(Shop.class).run((context) -> {
 			List<Occurrence> seen = context.getBean(Shop.class).seen;
-			Await.until("three runs", () -> seen.size() >= 3);
+			Polling.await("three runs").until(() -> seen.size() >= 3);
 			assertThat(seen.get(1).previous()).isEqualTo(seen.get(0).planned());
 			assertThat(seen).extracting(Occurrence::name).containsOnly("tick");
 		});

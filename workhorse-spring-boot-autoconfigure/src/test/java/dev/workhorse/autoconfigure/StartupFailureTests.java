@@ -9,8 +9,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import dev.workhorse.handler.JobHandler;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,8 +103,8 @@ class StartupFailureTests {
 	@Test
 	void missingLiquibaseIsExplained() {
 		try (ChildJvm application = ChildJvm.of(Application.class).without("liquibase-core").start()) {
-			application.awaitLine(FAILED, Await.DEFAULT_TIMEOUT);
-			application.exitCode(Await.DEFAULT_TIMEOUT);
+			application.awaitLine(FAILED, Polling.TIMEOUT);
+			application.exitCode(Polling.TIMEOUT);
 			assertThat(application.lines()).contains(
 					"Schema 'workhorse' cannot be created or updated without Liquibase, which is not on the class path.")
 				.anyMatch((line) -> line.startsWith("Add org.liquibase:liquibase-core, or apply the SQL that"));

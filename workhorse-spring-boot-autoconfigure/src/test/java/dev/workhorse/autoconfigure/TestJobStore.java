@@ -12,7 +12,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.NullMarked;
 
@@ -73,12 +73,14 @@ public final class TestJobStore {
 
 	public static WorkerNode awaitNode(BeanFactory context) {
 		Jobs jobs = context.getBean(Jobs.class);
-		return Await.value("a node", jobs::workers, (nodes) -> nodes.stream().anyMatch(WorkerNode::alive)).get(0);
+		return Polling.await("a node")
+			.until(jobs::workers, (nodes) -> nodes.stream().anyMatch(WorkerNode::alive))
+			.get(0);
 	}
 
 	private static JobDetails await(BeanFactory context, UUID jobId, Function<JobDetails, Boolean> accepted) {
 		Jobs jobs = context.getBean(Jobs.class);
-		return Await.value("the state of job " + jobId, () -> jobs.find(jobId).orElseThrow(), accepted::apply);
+		return Polling.await("the state of job " + jobId).until(() -> jobs.find(jobId).orElseThrow(), accepted::apply);
 	}
 
 }

@@ -25,7 +25,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -193,9 +193,9 @@ class WorkhorseAutoConfigurationIntegrationTests {
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
 			.withUserConfiguration(Orders.class)
-			.run((context) -> Await.until("run without anybody asking for a bean",
-					() -> new JdbcTemplate(database.dataSource()).queryForObject(
-							"select count(*) from workhorse.job_outcome where job_id = ?", Long.class, id) == 1));
+			.run((context) -> Polling.await("run without anybody asking for a bean")
+				.until(() -> new JdbcTemplate(database.dataSource()).queryForObject(
+						"select count(*) from workhorse.job_outcome where job_id = ?", Long.class, id) == 1));
 	}
 
 	@Test

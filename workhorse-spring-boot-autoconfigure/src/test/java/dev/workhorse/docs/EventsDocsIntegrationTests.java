@@ -10,7 +10,7 @@ import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -56,7 +56,7 @@ class EventsDocsIntegrationTests {
 		checkout.paid(order("A-2", "DE"));
 		assertThat(checkout.paid(order("A-1", "NL"))).isEqualTo(dutch);
 		List<String> sent = context.getBean(OrderEvents.Mails.class).sent;
-		Await.until("three jobs done", () -> sent.size() == 3);
+		Polling.await("three jobs done").until(() -> sent.size() == 3);
 		assertThat(sent).anyMatch((mail) -> mail.startsWith("Order A-1 was paid at "))
 			.anyMatch((mail) -> mail.startsWith("Order A-2 was paid at "))
 			.contains("Please reserve A-1");

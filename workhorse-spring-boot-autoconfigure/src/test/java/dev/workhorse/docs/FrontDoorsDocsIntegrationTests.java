@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -112,14 +112,14 @@ class FrontDoorsDocsIntegrationTests {
 		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta"));
 		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta Express"));
 		List<String> sent = context.getBean(OrderPayments.Mails.class).sent;
-		Await.until("handled", () -> sent.size() == 2);
+		Polling.await("handled").until(() -> sent.size() == 2);
 		assertThat(sent).containsExactlyInAnyOrder("Thank you for paying 10", "A label of Posta");
 	}
 
 	@Test
 	void handlerRunsAsTheUserOfItsPayload() {
 		context.getBean(Queue.class).enqueue("orders.export", new OrderExports.Export("grace"));
-		Await.until("exported", () -> Application.exporters.equals(List.of("grace")));
+		Polling.await("exported").until(() -> Application.exporters.equals(List.of("grace")));
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)

@@ -26,7 +26,7 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.recurring.Recurring;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -70,16 +70,17 @@ class MetricsDocsIntegrationTests {
 				ConfigurableApplicationContext context = application(database)) {
 			useEverything(context);
 			PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
-			Map<String, Set<String>> scraped = Await.value("all meters", () -> scraped(registry.scrape()),
-					(found) -> found.keySet().containsAll(documented.keySet()));
+			Map<String, Set<String>> scraped = Polling.await("all meters")
+				.until(() -> scraped(registry.scrape()), (found) -> found.keySet().containsAll(documented.keySet()));
 			context.getBean(Shop.class).end.countDown();
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
 			assertThat(alerts).hasSize(5);
-			Await.value("what the alerts ask for", () -> missing(alerts, registry.scrape()), List::isEmpty);
+			Polling.await("what the alerts ask for").until(() -> missing(alerts, registry.scrape()), List::isEmpty);
 			List<String> queries = dashboard();
 			assertThat(queries).hasSizeGreaterThan(10);
-			Await.value("what the dashboard asks for", () -> missing(queries, registry.scrape()), List::isEmpty);
+			Polling.await("what the dashboard asks for")
+				.until(() -> missing(queries, registry.scrape()), List::isEmpty);
 			assertThat(registry.scrape()).contains("workhorse_handler_seconds_bucket")
 				.contains("workhorse_jobs{queue=\"elsewhere\",state=\"ready\"}");
 		}
@@ -95,7 +96,7 @@ class MetricsDocsIntegrationTests {
 		context.getBean(Conductor.class).emit("shop.opened", null);
 		TestJobStore.awaitFinished(context, queue.enqueue("bad", 1));
 		UUID slow = queue.enqueue("slow", 1);
-		Await.until("slow", () -> context.getBean(Shop.class).running.contains(slow));
+		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));
 		// as the worker says it when a lease is lost or a handler takes too long
 		context.getBeansOfType(WorkhorseListener.class).values().forEach((listener) -> {
 			listener.onLeaseLost(UUID.randomUUID(), "default", "good");

@@ -6,7 +6,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +52,7 @@ class RecurringDocsIntegrationTests {
 		recurringJobs.runNow("invoices.remind", new Audit("ada", "try a single run"));
 		recurringJobs.resume("invoices.remind");
 		// end::operate[]
-		Await.until("a reminder", () -> !context.getBean(Reminders.Mails.class).sent.isEmpty());
+		Polling.await("a reminder").until(() -> !context.getBean(Reminders.Mails.class).sent.isEmpty());
 		assertThat(recurringJobs.find("carts.clean-up").orElseThrow().nextTimes()).hasSize(3);
 	}
 

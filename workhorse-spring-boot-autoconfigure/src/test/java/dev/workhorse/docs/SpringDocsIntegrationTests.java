@@ -15,7 +15,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -65,7 +65,7 @@ class SpringDocsIntegrationTests {
 		assertThat(customers.register("ada")).isEqualTo(welcome);
 		assertThat(finished(welcome).state()).isEqualTo(JobState.SUCCEEDED);
 		UUID failing = customers.register("nobody");
-		Await.until("the first failure", () -> !job(failing).errors().isEmpty());
+		Polling.await("the first failure").until(() -> !job(failing).errors().isEmpty());
 		assertThat(job(failing).state()).isEqualTo(JobState.SCHEDULED);
 	}
 
@@ -110,8 +110,9 @@ class SpringDocsIntegrationTests {
 			.run((service) -> {
 				InvoiceService invoices = service.getBean(InvoiceService.class);
 				assertThat(invoices.approve(1)).isEqualTo(invoices.approve(1));
-				Await.until("the capture", () -> "captured"
-					.equals(jdbc.queryForObject("select state from invoice where id = 1", String.class)));
+				Polling.await("the capture")
+					.until(() -> "captured"
+						.equals(jdbc.queryForObject("select state from invoice where id = 1", String.class)));
 			});
 	}
 
@@ -144,7 +145,7 @@ class SpringDocsIntegrationTests {
 			.enqueue("payment.book", new PaymentBookings.Payment("A-1", BigDecimal.TEN));
 		assertThat(finished(job).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(jdbc.queryForObject("select balance from account", Integer.class)).isEqualTo(15);
-		Await.until("the mail", () -> RecordedPayments.calls.contains("mail A-1"));
+		Polling.await("the mail").until(() -> RecordedPayments.calls.contains("mail A-1"));
 	}
 
 	@Test
@@ -167,7 +168,8 @@ class SpringDocsIntegrationTests {
 	}
 
 	private static JobDetails finished(UUID id) {
-		return Await.value("job %s to finish".formatted(id), () -> job(id), (details) -> details.state().isFinished());
+		return Polling.await("job %s to finish".formatted(id))
+			.until(() -> job(id), (details) -> details.state().isFinished());
 	}
 
 	private static JobDetails job(UUID id) {

@@ -74,7 +74,7 @@ public final class ChildJvm implements AutoCloseable {
 	 * @return the first such line
 	 */
 	public String awaitLine(String contains, Duration timeout) {
-		List<String> output = Await.value("a line with '" + contains + "'", timeout, () -> {
+		List<String> output = Polling.await("a line with '" + contains + "'").atMost(timeout).until(() -> {
 			boolean ended = !this.reader.isAlive();
 			List<String> printed = lines();
 			if (ended && printed.stream().noneMatch((line) -> line.contains(contains))) {
@@ -90,7 +90,7 @@ public final class ChildJvm implements AutoCloseable {
 	 */
 	public void kill9() {
 		destroy();
-		exitCode(Await.DEFAULT_TIMEOUT);
+		exitCode(Polling.TIMEOUT);
 	}
 
 	/**

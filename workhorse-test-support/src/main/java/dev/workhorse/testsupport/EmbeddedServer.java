@@ -164,7 +164,7 @@ final class EmbeddedServer implements AutoCloseable {
 		catch (IOException ex) {
 			// it has ended meanwhile
 		}
-		Await.until("end of PostgreSQL", STOP_TIMEOUT, () -> !Files.exists(pidFile));
+		Polling.await("end of PostgreSQL").atMost(STOP_TIMEOUT).until(() -> !Files.exists(pidFile));
 	}
 
 	private static void run(String... command) throws IOException {

@@ -15,7 +15,7 @@ public final class WalMeter {
 
 	private static final Duration QUIET = Duration.ofMillis(300);
 
-	private static final Duration SETTLE_TIMEOUT = Await.DEFAULT_TIMEOUT;
+	private static final Duration SETTLE_TIMEOUT = Polling.TIMEOUT;
 
 	private final JdbcTemplate jdbc;
 
@@ -60,7 +60,9 @@ public final class WalMeter {
 	 */
 	public void settle() {
 		Rest rest = new Rest();
-		Await.value("WAL position at rest", SETTLE_TIMEOUT, rest::observe, (quiet) -> quiet.compareTo(QUIET) >= 0);
+		Polling.await("WAL position at rest")
+			.atMost(SETTLE_TIMEOUT)
+			.until(rest::observe, (quiet) -> quiet.compareTo(QUIET) >= 0);
 	}
 
 	private long position() {

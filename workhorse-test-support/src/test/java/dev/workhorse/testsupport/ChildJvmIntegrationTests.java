@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ChildJvmIntegrationTests {
 
-	private static final Duration TIMEOUT = Await.DEFAULT_TIMEOUT;
+	private static final Duration TIMEOUT = Polling.TIMEOUT;
 
 	@Test
 	void killedJvmRunsNoShutdownHook() {

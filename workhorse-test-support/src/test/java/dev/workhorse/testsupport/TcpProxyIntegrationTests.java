@@ -67,10 +67,10 @@ class TcpProxyIntegrationTests {
 			closing.mute();
 			CompletableFuture<Void> statement = CompletableFuture
 				.runAsync(() -> execute(connection, "insert into note values ('muted')"));
-			Await.until("the insert", () -> notes("muted") == 1);
+			Polling.await("the insert").until(() -> notes("muted") == 1);
 			assertThat(statement).isNotDone();
 			closing.heal();
-			assertThat(statement).failsWithin(Await.DEFAULT_TIMEOUT);
+			assertThat(statement).failsWithin(Polling.TIMEOUT);
 		}
 	}
 

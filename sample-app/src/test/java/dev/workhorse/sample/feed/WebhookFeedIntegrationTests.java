@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.workhorse.sample.RunningSample;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
@@ -64,8 +64,9 @@ class WebhookFeedIntegrationTests {
 	}
 
 	private static String awaitReport(CapturedOutput output, int number) {
-		String[] parts = Await.value("report " + number, Duration.ofMinutes(3),
-				() -> output.getOut().split("Still serving", -1), (reports) -> reports.length > number);
+		String[] parts = Polling.await("report " + number)
+			.atMost(Duration.ofMinutes(3))
+			.until(() -> output.getOut().split("Still serving", -1), (reports) -> reports.length > number);
 		return parts[number - 1];
 	}
 

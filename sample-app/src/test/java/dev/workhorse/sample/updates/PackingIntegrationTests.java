@@ -9,7 +9,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.sample.updates.UpdateService.OrderStatus;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobTester;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,7 +40,7 @@ class PackingIntegrationTests {
 	@Test
 	void orderThatMovesOnWhileItIsPackedIsShippedAfterwards() {
 		var packing = this.updates.status(new OrderStatus("A-2", "packing"), Duration.ZERO).jobId();
-		Await.value("packing", () -> this.store.find(packing).orElseThrow().state(), JobState.RUNNING::equals);
+		Polling.await("packing").until(() -> this.store.find(packing).orElseThrow().state(), JobState.RUNNING::equals);
 		var shipped = this.updates.status(new OrderStatus("A-2", "shipped"), Duration.ZERO);
 		assertThat(shipped.outcome()).isEqualTo(InvokeOutcome.CREATED);
 		assertThat(shipped.jobId()).isNotEqualTo(packing);

@@ -9,8 +9,8 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,10 +77,11 @@ class DispatchFaultsIntegrationTests {
 				status.setRollbackOnly();
 			});
 		}
-		Await.until("no session of the killed node", () -> Integer.valueOf(0)
-			.equals(database.jdbc()
-				.queryForObject("select count(*) from pg_stat_activity where application_name = 'dispatching-jvm'",
-						Integer.class)));
+		Polling.await("no session of the killed node")
+			.until(() -> Integer.valueOf(0)
+				.equals(database.jdbc()
+					.queryForObject("select count(*) from pg_stat_activity where application_name = 'dispatching-jvm'",
+							Integer.class)));
 		assertThat(jobs(id)).isBetween(40, 60);
 		this.emitters.dispatchAll();
 		assertThat(types(id))
@@ -118,10 +119,10 @@ class DispatchFaultsIntegrationTests {
 				.values()
 				.get(0);
 			this.emitters.start((node) -> node.workOn("nothing", 1));
-			Await.until("dispatched", Emitters.PATIENCE, () -> dispatched(free[0]));
+			Polling.await("dispatched").until(() -> dispatched(free[0]));
 			assertThat(jobs(locked)).isZero();
 		});
-		Await.until("dispatched later", Emitters.PATIENCE, () -> dispatched(locked));
+		Polling.await("dispatched later").until(() -> dispatched(locked));
 		assertThat(jobs(locked)).isEqualTo(50);
 	}
 

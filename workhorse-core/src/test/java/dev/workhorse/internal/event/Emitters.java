@@ -21,7 +21,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Emitters implements AutoCloseable {
 
 	/** How long is waited for what should take no time. */
-	static final Duration PATIENCE = Await.DEFAULT_TIMEOUT;
+	static final Duration PATIENCE = Polling.TIMEOUT;
 
 	private final CoreDatabase database;
 
@@ -89,10 +89,11 @@ final class Emitters implements AutoCloseable {
 	}
 
 	void awaitDispatch() {
-		Await.until("all dispatched", PATIENCE,
-				() -> Boolean.TRUE.equals(this.database.jdbc()
-					.queryForObject("select not exists (select from workhorse.event where dispatched_at is null)",
-							Boolean.class)));
+		Polling.await("all dispatched")
+			.atMost(PATIENCE)
+			.until(() -> Boolean.TRUE.equals(this.database.jdbc()
+				.queryForObject("select not exists (select from workhorse.event where dispatched_at is null)",
+						Boolean.class)));
 	}
 
 	/**

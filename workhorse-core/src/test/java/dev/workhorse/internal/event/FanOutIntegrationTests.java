@@ -16,7 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class FanOutIntegrationTests {
 			return null;
 		}).subscribedTo(Subscription.to("order.handled"))));
 		UUID id = this.events.emit("order.handled", Map.of("orderId", 17), EmitOptions.defaults());
-		Await.until("handled", Emitters.PATIENCE, () -> !seen.isEmpty());
+		Polling.await("handled").until(() -> !seen.isEmpty());
 		assertThat(payloads).containsExactly(Map.of("orderId", 17));
 		Instant emittedAt = database.jdbc()
 			.queryForObject("select emitted_at from workhorse.event where id = ?", OffsetDateTime.class, id)
@@ -63,11 +63,11 @@ class FanOutIntegrationTests {
 			.handler(Emitters.subscriber("woken", Subscription.to("woken"))));
 		Workhorse emitting = this.emitters
 			.start((node) -> node.pollInterval(Duration.ofSeconds(60)).workerEnabled(false));
-		Await.until("listening", () -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> worker.workerStatus().listening());
 		for (int i = 0; i < 3; i++) {
 			for (Workhorse node : List.of(worker, emitting)) {
 				UUID id = database.transaction().execute((status) -> node.conductor().emit("woken", 1));
-				Await.until("made and run", Emitters.PATIENCE, () -> states(id).equals(List.of("succeeded")));
+				Polling.await("made and run").until(() -> states(id).equals(List.of("succeeded")));
 			}
 		}
 	}
@@ -78,11 +78,11 @@ class FanOutIntegrationTests {
 		UUID id = database.transaction().execute((status) -> {
 			UUID open = this.events.emit("open", 1, EmitOptions.defaults());
 			UUID other = Race.of(1).run(() -> this.events.emit("open", 2, EmitOptions.defaults())).values().get(0);
-			Await.until("the other one is dispatched", Emitters.PATIENCE, () -> !outside(other).isEmpty());
+			Polling.await("the other one is dispatched").until(() -> !outside(other).isEmpty());
 			assertThat(outside(open)).isEmpty();
 			return open;
 		});
-		Await.until("dispatched", Emitters.PATIENCE, () -> !states(id).isEmpty());
+		Polling.await("dispatched").until(() -> !states(id).isEmpty());
 	}
 
 	private static List<String> outside(UUID id) {
@@ -111,10 +111,10 @@ class FanOutIntegrationTests {
 				return null;
 			}).maxAttempts(1).subscribedTo(Subscription.to("redriven"))));
 		UUID id = node.conductor().emit("redriven", 1);
-		Await.until("failed", Emitters.PATIENCE, () -> states(id).equals(List.of("failed")));
+		Polling.await("failed").until(() -> states(id).equals(List.of("failed")));
 		UUID job = database.jdbc().queryForObject("select id from workhorse.job where type = 'redriven'", UUID.class);
 		node.jobs().redrive(job, "again", new Audit("ann", "fixed"));
-		Await.until("run again", Emitters.PATIENCE, () -> seen.size() == 2);
+		Polling.await("run again").until(() -> seen.size() == 2);
 		assertThat(seen.get(1)).isEqualTo(seen.get(0)).returns(id, EventMetadata::id);
 	}
 
@@ -126,7 +126,7 @@ class FanOutIntegrationTests {
 			return null;
 		})));
 		database.queue().enqueue("plain", 1);
-		Await.until("run", Emitters.PATIENCE, () -> !seen.isEmpty());
+		Polling.await("run").until(() -> !seen.isEmpty());
 		assertThat(seen).containsExactly("null");
 	}
 

@@ -3,8 +3,8 @@ package dev.workhorse.internal.maintenance;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +46,7 @@ class MaintenanceIntegrationTests {
 		this.database.jdbc()
 			.execute("create trigger slow after delete on workhorse.job for each statement execute function slow()");
 		try (ChildJvm child = ChildJvm.of(MaintainingJvm.class).args(this.database.database().jdbcUrl()).start()) {
-			Await.until("the first batch is removed", () -> this.database.count("job") < 5_000);
+			Polling.await("the first batch is removed").until(() -> this.database.count("job") < 5_000);
 			child.kill9();
 		}
 		long left = this.database.count("job");
@@ -54,7 +54,7 @@ class MaintenanceIntegrationTests {
 		assertThat(left % 1_000).as("left over from half a batch").isZero();
 		this.database.checkInvariants();
 		this.database.jdbc().execute("drop trigger slow on workhorse.job");
-		Await.until("another node has removed the rest", () -> {
+		Polling.await("another node has removed the rest").until(() -> {
 			maintenance().run();
 			return this.database.count("job") == 0;
 		});

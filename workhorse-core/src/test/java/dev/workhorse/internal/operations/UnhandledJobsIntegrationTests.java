@@ -12,7 +12,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class UnhandledJobsIntegrationTests {
 	@Test
 	void eachIsWarnedOfOnceWithTheNearestName() {
 		this.node.start();
-		Await.until("the node is known", () -> !this.node.jobs().workers().isEmpty());
+		Polling.await("the node is known").until(() -> !this.node.jobs().workers().isEmpty());
 		this.queue.enqueue("invoice.captrue", 1);
 		this.queue.enqueue("invoice.captrue", 2);
 		this.queue.enqueue("invoice.capture", 1, EnqueueOptions.defaults().queue("emial"));
@@ -74,7 +74,7 @@ class UnhandledJobsIntegrationTests {
 	}
 
 	private void awaitWarnings(int count) {
-		Await.until(count + " warnings", () -> warnings().size() >= count);
+		Polling.await(count + " warnings").until(() -> warnings().size() >= count);
 	}
 
 	private List<String> warnings() {

@@ -7,8 +7,8 @@ import java.util.Map;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,13 +36,13 @@ class KilledNodesIntegrationTests {
 			try (ChildJvm child = ChildJvm.of(RecurringJvm.class).args(database.database().jdbcUrl()).start()) {
 				child.awaitLine("working", Duration.ofMinutes(1));
 				long before = database.count("job");
-				Await.until("more jobs", () -> database.count("job") > before + JOBS);
+				Polling.await("more jobs").until(() -> database.count("job") > before + JOBS);
 				child.kill9();
 			}
 		}
 		survivor.start();
 		long before = database.count("job");
-		Await.until("more jobs", () -> database.count("job") > before + 3 * JOBS);
+		Polling.await("more jobs").until(() -> database.count("job") > before + 3 * JOBS);
 		survivor.stop(Duration.ofSeconds(10));
 		List<Map<String, Object>> gaps = database.jdbc().queryForList("""
 				select name, planned, previous, before

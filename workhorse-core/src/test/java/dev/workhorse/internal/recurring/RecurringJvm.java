@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -30,7 +30,7 @@ public final class RecurringJvm {
 		dataSource.setUrl(args[0]);
 		Workhorse node = node(dataSource);
 		node.start();
-		Await.until("working", Duration.ofMinutes(1), () -> node.workerStatus().working());
+		Polling.await("working").atMost(Duration.ofMinutes(1)).until(() -> node.workerStatus().working());
 		System.out.println("working");
 	}
 

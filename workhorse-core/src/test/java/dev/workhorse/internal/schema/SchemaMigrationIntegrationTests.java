@@ -13,8 +13,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -86,14 +86,14 @@ class SchemaMigrationIntegrationTests {
 			try (ChildJvm node = ChildJvm.of(MigratingJvm.class)
 				.args(this.database.jdbcUrl(), "" + JobSchema.VERSION)
 				.start()) {
-				Await.until("the migration waiting for the table",
-						() -> Boolean.TRUE.equals(this.jdbc.queryForObject("""
-								select exists (
-								  select from pg_stat_activity
-								  where datname = current_database() and wait_event_type = 'Lock'
-								    and query like '%workhorse.worker%'
-								)
-								""", Boolean.class)));
+				Polling.await("the migration waiting for the table")
+					.until(() -> Boolean.TRUE.equals(this.jdbc.queryForObject("""
+							select exists (
+							  select from pg_stat_activity
+							  where datname = current_database() and wait_event_type = 'Lock'
+							    and query like '%workhorse.worker%'
+							)
+							""", Boolean.class)));
 				node.kill9();
 			}
 			blocker.rollback();

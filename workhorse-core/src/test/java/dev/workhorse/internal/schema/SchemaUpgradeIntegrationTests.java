@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -57,7 +57,7 @@ class SchemaUpgradeIntegrationTests {
 			Workhorse back = start(SchemaMode.MIGRATE);
 			load.awaitMore();
 			load.stop();
-			Await.until("every job having run", () -> this.runs.keySet().containsAll(load.accepted()));
+			Polling.await("every job having run").until(() -> this.runs.keySet().containsAll(load.accepted()));
 			back.stop(Duration.ofSeconds(10));
 			assertThat(this.runs.keySet()).containsExactlyInAnyOrderElementsOf(load.accepted());
 			assertThat(this.runs.values()).containsOnly(1);
@@ -74,9 +74,9 @@ class SchemaUpgradeIntegrationTests {
 			reader.setAutoCommit(false);
 			statement.execute("select from workhorse.job limit 1");
 			upgrade = CompletableFuture.runAsync(this::upgrade);
-			Await.until("the upgrade waiting for the table", () -> isWaiting("alter table"));
-			Await.until("the upgrade letting others pass", () -> !isWaiting("alter table"));
-			Await.until("the upgrade trying again", () -> isWaiting("alter table"));
+			Polling.await("the upgrade waiting for the table").until(() -> isWaiting("alter table"));
+			Polling.await("the upgrade letting others pass").until(() -> !isWaiting("alter table"));
+			Polling.await("the upgrade trying again").until(() -> isWaiting("alter table"));
 			reader.rollback();
 		}
 		Duration held = Duration.ofNanos(System.nanoTime() - start);
@@ -93,13 +93,13 @@ class SchemaUpgradeIntegrationTests {
 			// an index is not finished before everybody who might miss it has gone
 			statement.execute("select 1");
 			try (ChildJvm node = ChildJvm.of(MigratingJvm.class).args(this.database.jdbcUrl(), "" + NEXT).start()) {
-				Await.until("the index being built", () -> isWaiting("create index concurrently"));
+				Polling.await("the index being built").until(() -> isWaiting("create index concurrently"));
 				node.kill9();
 			}
 			assertThat(isIndexValid()).isFalse();
 			assertThat(isLocked()).isTrue();
 			upgrade = CompletableFuture.runAsync(this::upgrade);
-			Await.until("the next node waiting for the index", () -> isWaiting("lock table"));
+			Polling.await("the next node waiting for the index").until(() -> isWaiting("lock table"));
 			reader.rollback();
 		}
 		upgrade.join();
@@ -192,7 +192,7 @@ class SchemaUpgradeIntegrationTests {
 
 		void awaitMore() {
 			int before = this.accepted.size();
-			Await.until("more jobs being accepted", () -> this.accepted.size() > before + 500);
+			Polling.await("more jobs being accepted").until(() -> this.accepted.size() > before + 500);
 		}
 
 		Queue<UUID> accepted() {

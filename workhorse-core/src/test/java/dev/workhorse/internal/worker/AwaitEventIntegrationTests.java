@@ -27,7 +27,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -157,7 +157,7 @@ class AwaitEventIntegrationTests {
 			}
 			Nodes.pass(Duration.ofMillis(20));
 		}
-		Await.until("all", Nodes.PATIENCE, () -> database.count("job_run where type = 'race'") == 0);
+		Polling.await("all").until(() -> database.count("job_run where type = 'race'") == 0);
 		jobs.forEach((job) -> assertThat(this.nodes.job(job).result()).isEqualTo("\"same\""));
 		assertThat(firstEnd.values()).contains("timed out").anyMatch((end) -> end.contains("cents"));
 		assertThat(database.count(

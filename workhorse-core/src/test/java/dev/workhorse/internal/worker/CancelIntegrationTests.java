@@ -14,7 +14,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -106,7 +106,7 @@ class CancelIntegrationTests {
 			status.setRollbackOnly();
 		});
 		goOn.countDown();
-		Await.until("the attempt has ended", Nodes.PATIENCE, () -> this.nodes.job(job).state() != JobState.RUNNING);
+		Polling.await("the attempt has ended").until(() -> this.nodes.job(job).state() != JobState.RUNNING);
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.SCHEDULED);
 	}
 
@@ -138,7 +138,7 @@ class CancelIntegrationTests {
 	}
 
 	private static void awaitCancellation(JobContext context) {
-		Await.until("cancellation is known", Nodes.PATIENCE, context::isCancelled);
+		Polling.await("cancellation is known").until(context::isCancelled);
 	}
 
 	private static String outcomeError(UUID job) {

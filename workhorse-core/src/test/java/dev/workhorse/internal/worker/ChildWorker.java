@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -32,7 +32,7 @@ public final class ChildWorker {
 			}))
 			.build();
 		node.start();
-		Await.until("working", Nodes.PATIENCE, () -> node.workerStatus().working());
+		Polling.await("working").until(() -> node.workerStatus().working());
 		System.out.println("working");
 	}
 

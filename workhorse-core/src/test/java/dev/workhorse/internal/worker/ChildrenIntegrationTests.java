@@ -24,7 +24,7 @@ import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -94,7 +94,7 @@ class ChildrenIntegrationTests {
 		for (int i = 0; i < 300; i++) {
 			parents.add(database.queue().enqueue("pair", i));
 		}
-		Await.until("all parents", Nodes.PATIENCE, () -> database.count("job_run where type = 'pair'") == 0);
+		Polling.await("all parents").until(() -> database.count("job_run where type = 'pair'") == 0);
 		for (int i = 0; i < parents.size(); i++) {
 			assertThat(this.nodes.job(parents.get(i)).result()).isEqualTo(Integer.toString(i * i));
 		}
@@ -143,7 +143,7 @@ class ChildrenIntegrationTests {
 			if (job.attempt() == 1) {
 				this.nodes.await(child, JobState.WAITING);
 				this.jobs.runNow(child, new Audit("test", "slept enough"));
-				Await.until("the child", Nodes.PATIENCE, () -> this.nodes.job(child).state() == JobState.SUCCEEDED);
+				Polling.await("the child").until(() -> this.nodes.job(child).state() == JobState.SUCCEEDED);
 				throw new IllegalStateException("again");
 			}
 			return "timed out";
@@ -180,7 +180,7 @@ class ChildrenIntegrationTests {
 		UUID runs = child(parent, "runs");
 		this.nodes.await(waits, JobState.WAITING);
 		this.nodes.await(runs, JobState.RUNNING);
-		Await.until("a grandchild", Nodes.PATIENCE, () -> database.count("job where parent_id = '" + runs + "'") == 1);
+		Polling.await("a grandchild").until(() -> database.count("job where parent_id = '" + runs + "'") == 1);
 		assertThat(this.jobs.cancel(parent, new Audit("test", "enough"))).isEqualTo(CancelOutcome.CANCELLED);
 		for (UUID gone : List.of(waits, child(parent, "delayed"), child(waits, "grandchild"))) {
 			assertThat(this.nodes.job(gone).state()).isEqualTo(JobState.CANCELLED);
@@ -269,7 +269,7 @@ class ChildrenIntegrationTests {
 				return ex.child().end();
 			}
 		})).handler(HandlerDefinition.of("gives-up", String.class, (payload, job) -> {
-			Await.until("asked to give up", Nodes.PATIENCE, job::isCancelled);
+			Polling.await("asked to give up").until(job::isCancelled);
 			throw new IllegalStateException("gave up");
 		})));
 		UUID parent = database.queue().enqueue("asks", "x");
@@ -287,7 +287,7 @@ class ChildrenIntegrationTests {
 			return null;
 		})));
 		database.queue().enqueue("endless", 0);
-		Await.until("the last generation", Nodes.PATIENCE, () -> database.count("job_run where type = 'endless'") == 0);
+		Polling.await("the last generation").until(() -> database.count("job_run where type = 'endless'") == 0);
 		assertThat(database.count("job where type = 'endless'")).isEqualTo(33);
 		JobDetails last = this.nodes.job(database.jdbc()
 			.queryForObject("select id from workhorse.job where type = 'endless' and depth = 32", UUID.class));

@@ -27,7 +27,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -58,7 +58,7 @@ class ClaimIntegrationTests {
 		this.nodes.start((node) -> node.workOn("order", 1)
 			.handler(HandlerDefinition.of("order", String.class,
 					(payload, context) -> ran.add(String.valueOf(payload)))));
-		Await.until("five jobs", () -> ran.size() == 5);
+		Polling.await("five jobs").until(() -> ran.size() == 5);
 		assertThat(ran).containsExactly("first", "second", "third", "fourth", "fifth");
 	}
 
@@ -85,7 +85,7 @@ class ClaimIntegrationTests {
 		assertThat(both.workerStatus().inFlight()).containsOnlyKeys("default", "mail");
 		assertThat(one.workerStatus().inFlight()).containsOnlyKeys("mail");
 		assertThat(none.workerStatus().inFlight()).isEmpty();
-		Await.until("all alive", () -> database.count("worker") == 3);
+		Polling.await("all alive").until(() -> database.count("worker") == 3);
 		assertThat(both.jobs().workers()).extracting(WorkerNode::slots).containsExactlyInAnyOrder(12, 2, 0);
 	}
 
@@ -108,7 +108,7 @@ class ClaimIntegrationTests {
 				queue.enqueue("race", i, EnqueueOptions.defaults().queue("race"));
 			}
 		});
-		Await.until("no live job", Nodes.PATIENCE, () -> live("race") == 0);
+		Polling.await("no live job").until(() -> live("race") == 0);
 		assertThat(runs).hasSize(jobs);
 		assertThat(runs.values()).extracting(AtomicInteger::get).containsOnly(1);
 		assertThat(database.jdbc()
@@ -136,7 +136,7 @@ class ClaimIntegrationTests {
 		assertThat(ids(third)).containsExactly(urgent, older);
 		this.nodes.start((node) -> node.workOn("place", 2)
 			.handler(HandlerDefinition.of("place", Integer.class, (payload, context) -> null)));
-		Await.until("no live job", Nodes.PATIENCE, () -> live("place") == 0);
+		Polling.await("no live job").until(() -> live("place") == 0);
 	}
 
 	private static Claim claim(ClaimRequest request) {
@@ -170,10 +170,10 @@ class ClaimIntegrationTests {
 				LockSupport.parkNanos(100_000);
 				return ran.incrementAndGet();
 			})));
-		Await.until("some have run", Nodes.PATIENCE, () -> ran.get() > 1_000);
+		Polling.await("some have run").until(() -> ran.get() > 1_000);
 		int before = ran.get();
 		database.queue().enqueue("much", "urgent", EnqueueOptions.defaults().queue("much").priority(9));
-		Await.until("no live job", Nodes.PATIENCE, () -> live("much") == 0);
+		Polling.await("no live job").until(() -> live("much") == 0);
 		assertThat(ran).hasValue(jobs + 1);
 		assertThat(ranBeforeUrgent.get()).isBetween(before, jobs - 2_000);
 	}

@@ -18,7 +18,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -66,7 +66,7 @@ class ClaimedAheadIntegrationTests {
 			Workhorse caller = (sameNode) ? node : database.builder().build();
 			UUID current = caller.conductor().invoke("work", "new", InvokeOptions.dedupeKey("k").queue(queue));
 			if (!sameNode) {
-				Await.until("a heartbeat", Nodes.PATIENCE, () -> !logs.containing("Superseded").isEmpty());
+				Polling.await("a heartbeat").until(() -> !logs.containing("Superseded").isEmpty());
 			}
 			this.end.countDown();
 			this.nodes.await(Objects.requireNonNull(current), JobState.SUCCEEDED);
@@ -85,7 +85,7 @@ class ClaimedAheadIntegrationTests {
 		jobs.cancel(job, new Audit("ada", "a mistake"));
 		assertThat(this.nodes.await(job, JobState.CANCELLED)).returns(0, JobDetails::attempt);
 		this.end.countDown();
-		Await.until("all ended", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all ended").until(() -> database.count("job_run") == 0);
 		assertThat(this.ran).doesNotContain("old");
 	}
 
@@ -98,7 +98,7 @@ class ClaimedAheadIntegrationTests {
 		assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
 		assertThat(heartbeats()).isLessThanOrEqualTo(beats + 1);
 		this.end.countDown();
-		Await.until("the running one ended", Nodes.PATIENCE, () -> this.ran.contains("block"));
+		Polling.await("the running one ended").until(() -> this.ran.contains("block"));
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.READY);
 		node.jobs().resume("paused");
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);

@@ -11,8 +11,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,7 +74,7 @@ class CrashRecoveryIntegrationTests {
 			ahead.forEach(
 					(job) -> assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt));
 			once.forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
-			Await.until("all ended", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+			Polling.await("all ended").until(() -> database.count("job_run") == 0);
 		}
 	}
 

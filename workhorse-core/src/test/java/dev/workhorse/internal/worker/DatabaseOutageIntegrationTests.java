@@ -18,8 +18,8 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,25 +71,24 @@ class DatabaseOutageIntegrationTests {
 			for (int i = 0; i < 6; i++) {
 				jobs.add(node.queue().enqueue("outage", (i % 2 == 0) ? "during" : "after"));
 			}
-			Await.until("all run", Nodes.PATIENCE, () -> runs.size() == jobs.size());
+			Polling.await("all run").until(() -> runs.size() == jobs.size());
 			own.stop();
 			during.countDown();
 			Nodes.pass(Nodes.LEASE.multipliedBy(2));
 			own.start();
-			Await.until("both work again", Nodes.PATIENCE,
-					() -> nodes.stream().allMatch((each) -> each.workerStatus().working()));
+			Polling.await("both work again")
+				.until(() -> nodes.stream().allMatch((each) -> each.workerStatus().working()));
 			Nodes.pass(Nodes.LEASE.multipliedBy(2));
 			after.countDown();
 			for (UUID job : jobs) {
-				JobDetails done = Await.value("end of " + job, Nodes.PATIENCE,
-						() -> node.jobs().find(job).orElseThrow(), (found) -> found.state().isFinished());
+				JobDetails done = Polling.await("end of " + job)
+					.until(() -> node.jobs().find(job).orElseThrow(), (found) -> found.state().isFinished());
 				assertThat(done).returns(JobState.SUCCEEDED, JobDetails::state).returns(1, JobDetails::attempt);
 			}
 			assertThat(runs.values()).extracting(AtomicInteger::get).containsOnly(1);
 			assertThat(lost).isEmpty();
 			UUID next = node.queue().enqueue("outage", "after");
-			Await.until("next job", Nodes.PATIENCE,
-					() -> node.jobs().find(next).orElseThrow().state() == JobState.SUCCEEDED);
+			Polling.await("next job").until(() -> node.jobs().find(next).orElseThrow().state() == JobState.SUCCEEDED);
 			nodes.forEach((each) -> each.stop(Duration.ofSeconds(5)));
 			Invariants.check(dataSource);
 		}

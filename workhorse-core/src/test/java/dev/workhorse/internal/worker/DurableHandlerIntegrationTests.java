@@ -27,7 +27,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -270,7 +270,7 @@ class DurableHandlerIntegrationTests {
 		});
 		UUID job = database.queue().enqueue("zombie", "x", QUICK);
 		this.nodes.await(job, JobState.RUNNING);
-		Await.until("progress", () -> this.nodes.job(job).progress() != null);
+		Polling.await("progress").until(() -> this.nodes.job(job).progress() != null);
 		database.jdbc()
 			.update("update workhorse.job_run set state = 'ready', fence = fence + 1, worker = null, started_at = null,"
 					+ " lease_until = null where job_id = ?", job);
@@ -292,7 +292,8 @@ class DurableHandlerIntegrationTests {
 			return null;
 		});
 		UUID job = database.queue().enqueue("progress", "x");
-		Await.until("the value before the pause", () -> "{\"done\": 10000}".equals(this.nodes.job(job).progress()));
+		Polling.await("the value before the pause")
+			.until(() -> "{\"done\": 10000}".equals(this.nodes.job(job).progress()));
 		end.countDown();
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED).progress()).isEqualTo("\"last\"");
 	}

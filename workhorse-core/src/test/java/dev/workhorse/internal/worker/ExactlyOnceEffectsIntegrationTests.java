@@ -12,8 +12,8 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,16 +64,18 @@ class ExactlyOnceEffectsIntegrationTests {
 		int cutOff = 0;
 		for (int blow = 1; blow <= BLOWS; blow++) {
 			long reached = (long) JOBS * blow / (BLOWS + 1) + random.nextInt(JOBS / BLOWS / 2);
-			Await.until(reached + " executions", PATIENCE,
-					() -> database.count("job_outcome where state = 'succeeded'") >= reached);
-			int victim = Await.value("a node at work", PATIENCE, () -> nodeAtWork(random),
-					(found) -> found >= 0 || database.count("job_run") == 0);
+			Polling.await(reached + " executions")
+				.atMost(PATIENCE)
+				.until(() -> database.count("job_outcome where state = 'succeeded'") >= reached);
+			int victim = Polling.await("a node at work")
+				.atMost(PATIENCE)
+				.until(() -> nodeAtWork(random), (found) -> found >= 0 || database.count("job_run") == 0);
 			if (victim >= 0) {
 				cutOff++;
 				strike(victim, random);
 			}
 		}
-		Await.until("all executions", PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all executions").atMost(PATIENCE).until(() -> database.count("job_run") == 0);
 		int superseded = superseding.join();
 		assertThat(superseded).as("superseded executions").isGreaterThan(MOST_SUPERSEDED / 4);
 		assertThat(database.count("job_outcome where state = 'superseded'")).isEqualTo(superseded);

@@ -17,7 +17,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,8 +43,8 @@ class ExecutionLimitsIntegrationTests {
 			UUID job = runTooLong();
 			// what the interrupt makes of the handler is no second failure
 			assertThat(logs.containing("Failed, next attempt in")).hasSize(1);
-			Await.until("returned", Nodes.PATIENCE,
-					() -> logs.containing("result discarded: attempt 1 of job " + job).size() == 1);
+			Polling.await("returned")
+				.until(() -> logs.containing("result discarded: attempt 1 of job " + job).size() == 1);
 		}
 	}
 
@@ -94,10 +94,9 @@ class ExecutionLimitsIntegrationTests {
 			assertThat(done.result()).isEqualTo("\"attempt 2\"");
 			assertThat(node.workerStatus().inFlight()).containsEntry("default", 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
-			Await.until("said so", Nodes.PATIENCE,
-					() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
+			Polling.await("said so").until(() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
 			goOn.countDown();
-			Await.until("the thread is free", Nodes.PATIENCE, () -> node.workerStatus().inFlight().get("default") == 0);
+			Polling.await("the thread is free").until(() -> node.workerStatus().inFlight().get("default") == 0);
 			assertThat(this.nodes.job(job).result()).isEqualTo("\"attempt 2\"");
 			assertThat(told).containsExactly("timeout of stubborn in default", "late return of stubborn in default");
 			assertThat(logs.containing("freed its slot; result discarded: attempt 1 of job " + job)).hasSize(1);

@@ -12,7 +12,7 @@ import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,7 +55,7 @@ class ExhaustedAttemptsIntegrationTests {
 							+ " could not reach the database",
 					JobDetails.AttemptError::message);
 		assertThat(runs).hasValue(0);
-		Await.until("told", () -> ends.size() == 1);
+		Polling.await("told").until(() -> ends.size() == 1);
 		assertThat(ends.get(0)).returns(2, WorkhorseListener.AttemptEnded::attempt)
 			.returns(AttemptOutcome.FAILED, WorkhorseListener.AttemptEnded::outcome);
 	}

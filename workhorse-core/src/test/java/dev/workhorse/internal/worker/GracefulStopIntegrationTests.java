@@ -20,7 +20,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,10 +74,10 @@ class GracefulStopIntegrationTests {
 
 			}));
 		EnqueueRequest shortJob = new EnqueueRequest(queue, "x", EnqueueOptions.defaults().queue(queue));
-		Await.until("short jobs are claimed ahead", () -> {
+		Polling.await("short jobs are claimed ahead").until(() -> {
 			largestClaim.set(0);
 			node.queue().enqueueAll(Collections.nCopies(30, shortJob));
-			Await.until("they have run", () -> database.count("job_run where queue = '" + queue + "'") == 0);
+			Polling.await("they have run").until(() -> database.count("job_run where queue = '" + queue + "'") == 0);
 			return largestClaim.get() > 10;
 		});
 		return node;
@@ -97,7 +97,8 @@ class GracefulStopIntegrationTests {
 			}
 		});
 		UUID blocked = jobs.remove(0);
-		Await.until("jobs are claimed ahead", () -> node.workerStatus().inFlight().getOrDefault("grace", 0) > 5);
+		Polling.await("jobs are claimed ahead")
+			.until(() -> node.workerStatus().inFlight().getOrDefault("grace", 0) > 5);
 		CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ofSeconds(60)));
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
@@ -133,7 +134,7 @@ class GracefulStopIntegrationTests {
 			jobs.add(node.queue().enqueue("left", "block", EnqueueOptions.defaults().queue("left")));
 		}
 		// claimed is not begun yet
-		Await.until("both handlers wait", Nodes.PATIENCE, () -> this.waiting.get() == 2);
+		Polling.await("both handlers wait").until(() -> this.waiting.get() == 2);
 		node.stop(Duration.ofMillis(graceMillis));
 		assertThat(interrupted).hasValue(2);
 		for (UUID job : jobs) {
@@ -190,7 +191,7 @@ class GracefulStopIntegrationTests {
 			this.nodes
 				.start((builder) -> builder.workOn("closed", 4).handler(handler("closed", end, new AtomicInteger())));
 			this.nodes.await(blocked, JobState.SUCCEEDED);
-			Await.until("the rest", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+			Polling.await("the rest").until(() -> database.count("job_run") == 0);
 		}
 	}
 
@@ -223,7 +224,7 @@ class GracefulStopIntegrationTests {
 		this.nodes.await(job, JobState.RUNNING);
 		try (Logs logs = new Logs()) {
 			outage.begin();
-			Await.until("noticed", Nodes.PATIENCE, () -> !node.workerStatus().working());
+			Polling.await("noticed").until(() -> !node.workerStatus().working());
 			node.stop(Duration.ZERO);
 			assertThat(logs.traces()).isEmpty();
 			assertThat(logs.containing("Maintenance failed")).hasSize(1);
@@ -247,7 +248,7 @@ class GracefulStopIntegrationTests {
 				jobs.add(node.queue().enqueue("wait", (i == 0) ? "block" : "x", options.priority((i == 0) ? 9 : 0)));
 			}
 		});
-		Await.until("jobs are claimed ahead", () -> node.workerStatus().inFlight().getOrDefault("wait", 0) > 5);
+		Polling.await("jobs are claimed ahead").until(() -> node.workerStatus().inFlight().getOrDefault("wait", 0) > 5);
 		this.nodes.start((builder) -> builder.workOn("wait", 1).handler(handler("wait", end, new AtomicInteger())));
 		UUID blocked = jobs.remove(0);
 		for (UUID job : jobs) {

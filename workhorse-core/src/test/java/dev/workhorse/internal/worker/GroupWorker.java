@@ -5,7 +5,7 @@ import java.time.Duration;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -43,7 +43,7 @@ public final class GroupWorker {
 			}))
 			.build();
 		node.start();
-		Await.until("working", Nodes.PATIENCE, () -> node.workerStatus().working());
+		Polling.await("working").until(() -> node.workerStatus().working());
 		System.out.println("working");
 	}
 

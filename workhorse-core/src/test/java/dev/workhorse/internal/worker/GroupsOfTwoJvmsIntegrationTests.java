@@ -5,8 +5,8 @@ import java.util.List;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,10 +48,10 @@ class GroupsOfTwoJvmsIntegrationTests {
 					queue.enqueue("grouped", group,
 							EnqueueOptions.defaults().queue(GroupWorker.QUEUE).concurrencyKey(group));
 				}
-				Await.until("both run", Nodes.PATIENCE, () -> nodes(database).size() == 2);
+				Polling.await("both run").until(() -> nodes(database).size() == 2);
 				victim.kill9();
 				database.jdbc().update("insert into killed values (clock_timestamp())");
-				Await.until("all have ended", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+				Polling.await("all have ended").until(() -> database.count("job_run") == 0);
 			}
 			assertThat(database.count("job_outcome where state = 'succeeded'")).isEqualTo(JOBS);
 			List<Integer> atOnce = database.jdbc().queryForList(AT_ONCE, Integer.class);

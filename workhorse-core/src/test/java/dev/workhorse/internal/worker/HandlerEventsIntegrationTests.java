@@ -16,7 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,7 +61,8 @@ class HandlerEventsIntegrationTests {
 		assertThat(emitted("each")).containsExactly("1", "2");
 		assertThat(emitted("keyed")).containsExactly("1");
 		assertThat(emitted("checked")).containsExactly("1");
-		Await.until("the subscriber's job", () -> database.count("job_outcome where result = '\"thanks for 1\"'") == 1);
+		Polling.await("the subscriber's job")
+			.until(() -> database.count("job_outcome where result = '\"thanks for 1\"'") == 1);
 	}
 
 	@Test
@@ -100,7 +101,7 @@ class HandlerEventsIntegrationTests {
 		UUID latest = conductor.invoke("sync", "new", InvokeOptions.dedupeKey("key"));
 		superseded.countDown();
 		this.nodes.await(Objects.requireNonNull(latest), JobState.SUCCEEDED);
-		Await.until("the old handler refused", () -> refused.getCount() == 0);
+		Polling.await("the old handler refused").until(() -> refused.getCount() == 0);
 		assertThat(emitted("synced")).containsExactly("new");
 	}
 

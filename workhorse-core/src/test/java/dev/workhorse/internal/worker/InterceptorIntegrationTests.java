@@ -34,7 +34,7 @@ import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -114,7 +114,7 @@ class InterceptorIntegrationTests {
 		node.conductor().emit("traced.event", null, EmitOptions.dedupeKey("told"));
 		this.trace = "00-2";
 		node.conductor().emit("traced.event", null, EmitOptions.dedupeKey("told"));
-		assertThat(Await.value("two jobs", () -> Map.copyOf(this.seen), (seen) -> seen.size() == 2).values())
+		assertThat(Polling.await("two jobs").until(() -> Map.copyOf(this.seen), (seen) -> seen.size() == 2).values())
 			.containsOnly(Map.of("traceparent", "00-1"));
 	}
 
@@ -177,7 +177,8 @@ class InterceptorIntegrationTests {
 
 		}).handler(HandlerDefinition.of("traced", String.class, (payload, job) -> null)));
 		UUID id = node.queue().enqueue("traced", null);
-		assertThat(Await.value("failed", () -> node.jobs().find(id).orElseThrow(), (job) -> job.state().isFinished())
+		assertThat(Polling.await("failed")
+			.until(() -> node.jobs().find(id).orElseThrow(), (job) -> job.state().isFinished())
 			.errors()).singleElement().satisfies((error) -> assertThat(error.message()).isEqualTo("not today"));
 	}
 
@@ -228,8 +229,8 @@ class InterceptorIntegrationTests {
 	}
 
 	private Map<String, String> traceOf(UUID job) {
-		return Await.value("run of job " + job, () -> this.seen.getOrDefault(job, Map.of()),
-				(trace) -> !trace.isEmpty());
+		return Polling.await("run of job " + job)
+			.until(() -> this.seen.getOrDefault(job, Map.of()), (trace) -> !trace.isEmpty());
 	}
 
 	private static String storedTrace(UUID job) {

@@ -22,7 +22,7 @@ import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,7 +54,7 @@ class KeyedStatesIntegrationTests {
 		assertThat(next).returns(EnqueueOutcome.ACCEPTED, EnqueueResult::outcome);
 		assertThat(next.jobId()).isNotEqualTo(failing.jobId());
 		fail.countDown();
-		Await.until("retry", Nodes.PATIENCE, () -> this.nodes.job(failing.jobId()).state() == JobState.SCHEDULED);
+		Polling.await("retry").until(() -> this.nodes.job(failing.jobId()).state() == JobState.SCHEDULED);
 		first.stop(Duration.ofSeconds(5));
 		Queue queue = database.queue();
 		List<UUID> jobs = new ArrayList<>(List.of(failing.jobId(), next.jobId()));

@@ -5,8 +5,8 @@ import java.util.Collections;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,7 +45,9 @@ class LargePayloadsIntegrationTests {
 			.args(database.database().jdbcUrl())
 			.start()) {
 			child.awaitLine("working", Nodes.PATIENCE);
-			Await.until("all ended", Nodes.PATIENCE.multipliedBy(2), () -> database.count("job_run") == 0);
+			Polling.await("all ended")
+				.atMost(Nodes.PATIENCE.multipliedBy(2))
+				.until(() -> database.count("job_run") == 0);
 			assertThat(child.lines()).noneMatch((line) -> line.contains("OutOfMemoryError"));
 		}
 		assertThat(database.count("job_outcome where state = 'succeeded' and attempt = 1")).isEqualTo(4_000 + LARGE);

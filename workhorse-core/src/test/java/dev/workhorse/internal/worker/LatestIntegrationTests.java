@@ -28,7 +28,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
 import org.junit.jupiter.api.AfterEach;
@@ -87,7 +87,7 @@ class LatestIntegrationTests {
 			.pollInterval(Duration.ofMinutes(1))
 			.handler((transactional) ? handler.inTransaction() : handler));
 		UUID first = Objects.requireNonNull(node.conductor().invoke("no-poll", 1, InvokeOptions.latest("k")));
-		Await.until("the last", Nodes.PATIENCE, () -> database.count("job_run where type = 'no-poll'") == 0);
+		Polling.await("the last").until(() -> database.count("job_run where type = 'no-poll'") == 0);
 		assertThat(this.nodes.job(first).state()).isEqualTo(JobState.SUCCEEDED);
 	}
 
@@ -167,10 +167,11 @@ class LatestIntegrationTests {
 											: "last")
 							.inTransaction()));
 		this.elsewhere.invoke("itself", 1, InvokeOptions.latest("k"));
-		Await.until("the last", Nodes.PATIENCE, () -> database.jdbc()
-			.queryForList("select payload::text from workhorse.job join workhorse.job_outcome on job_id = id "
-					+ "where type = 'itself' and state = 'succeeded' order by finished_at", String.class)
-			.equals(List.of("1", "2", "3")));
+		Polling.await("the last")
+			.until(() -> database.jdbc()
+				.queryForList("select payload::text from workhorse.job join workhorse.job_outcome on job_id = id "
+						+ "where type = 'itself' and state = 'succeeded' order by finished_at", String.class)
+				.equals(List.of("1", "2", "3")));
 	}
 
 	@ParameterizedTest
@@ -194,7 +195,9 @@ class LatestIntegrationTests {
 			return thread;
 		});
 		assertThat(callers.failures()).isEmpty();
-		Await.until("all jobs ended", Duration.ofMinutes(2), () -> database.count("job_run where type = 'sync'") == 0);
+		Polling.await("all jobs ended")
+			.atMost(Duration.ofMinutes(2))
+			.until(() -> database.count("job_run where type = 'sync'") == 0);
 		Map<String, String> last = new ConcurrentHashMap<>();
 		RowCallbackHandler collect = (row) -> last.put(row.getString("key"), row.getString("payload"));
 		database.jdbc().query("select distinct on (key) key, payload from request order by key, id desc", collect);
@@ -243,7 +246,7 @@ class LatestIntegrationTests {
 	}
 
 	private void awaitBegun(String payload) {
-		Await.until("begun", Nodes.PATIENCE, () -> this.begun.contains(payload));
+		Polling.await("begun").until(() -> this.begun.contains(payload));
 	}
 
 	private interface TextHandler {

@@ -17,7 +17,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -64,9 +64,9 @@ class LeaseFenceIntegrationTests {
 				.handler(HandlerDefinition.of("cut", String.class, (payload, context) -> "live")));
 			JobDetails taken = this.nodes.await(job, JobState.SUCCEEDED);
 			outage.end();
-			Await.until("lease lost", Nodes.PATIENCE, () -> lost.contains(job));
+			Polling.await("lease lost").until(() -> lost.contains(job));
 			stale.countDown();
-			Await.until("handler returned", () -> known.equals(List.of(true)));
+			Polling.await("handler returned").until(() -> known.equals(List.of(true)));
 			UUID next = cut.queue().enqueue("cut", "y", EnqueueOptions.defaults().queue("cut"));
 			this.nodes.await(next, JobState.SUCCEEDED);
 			assertThat(this.nodes.job(job)).isEqualTo(taken)
@@ -78,7 +78,7 @@ class LeaseFenceIntegrationTests {
 				.asString()
 				.startsWith("INFO")
 				.contains(job.toString());
-			Await.until("healthy again", Nodes.PATIENCE, () -> cut.workerStatus().working());
+			Polling.await("healthy again").until(() -> cut.workerStatus().working());
 		}
 	}
 
@@ -96,9 +96,9 @@ class LeaseFenceIntegrationTests {
 		UUID job = node.queue().enqueue("twice", "x", EnqueueOptions.defaults().queue("twice"));
 		this.nodes.await(job, JobState.RUNNING);
 		requeue(job);
-		Await.until("second attempt", () -> this.nodes.job(job).attempt() == 2);
+		Polling.await("second attempt").until(() -> this.nodes.job(job).attempt() == 2);
 		first.countDown();
-		Await.until("first attempt is out of hand", () -> node.workerStatus().inFlight().get("twice") == 1);
+		Polling.await("first attempt is out of hand").until(() -> node.workerStatus().inFlight().get("twice") == 1);
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.RUNNING);
 		second.countDown();
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns("\"attempt 2\"", JobDetails::result);
@@ -119,9 +119,9 @@ class LeaseFenceIntegrationTests {
 		UUID job = node.queue().enqueue("fail", "x", EnqueueOptions.defaults().queue("fail"));
 		this.nodes.await(job, JobState.RUNNING);
 		requeue(job);
-		Await.until("second attempt", () -> this.nodes.job(job).attempt() == 2);
+		Polling.await("second attempt").until(() -> this.nodes.job(job).attempt() == 2);
 		first.countDown();
-		Await.until("first attempt is out of hand", () -> node.workerStatus().inFlight().get("fail") == 1);
+		Polling.await("first attempt is out of hand").until(() -> node.workerStatus().inFlight().get("fail") == 1);
 		assertThat(this.nodes.job(job)).returns(JobState.RUNNING, JobDetails::state)
 			.returns(List.of(), JobDetails::errors);
 		second.countDown();
@@ -196,7 +196,7 @@ class LeaseFenceIntegrationTests {
 					queue.enqueue("short", i, EnqueueOptions.defaults().queue("short"));
 				}
 			});
-			Await.until("all run", Nodes.PATIENCE, () -> node.jobs().countLive().isEmpty());
+			Polling.await("all run").until(() -> node.jobs().countLive().isEmpty());
 			assertThat(logs.warnings()).isEmpty();
 			assertThat(logs.containing("Lease lost")).hasSameSizeAs(lost);
 			assertThat(lost).allSatisfy((job) -> assertThat(this.nodes.job(job).attempt()).isGreaterThan(1));

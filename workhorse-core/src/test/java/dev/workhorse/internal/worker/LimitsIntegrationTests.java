@@ -22,7 +22,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -79,7 +79,7 @@ class LimitsIntegrationTests {
 				.limitTotal("total", 3)
 				.handler(handler));
 		}
-		Await.until("all have run", Nodes.PATIENCE, () -> database.count("job_run where queue = 'total'") == 0);
+		Polling.await("all have run").until(() -> database.count("job_run where queue = 'total'") == 0);
 		assertThat(most.get("any")).hasValue(3);
 	}
 
@@ -96,7 +96,7 @@ class LimitsIntegrationTests {
 			this.nodes
 				.start((node) -> node.workOn("both", 16).limitTotal("both", 5).limitPerKey("both", 2).handler(handler));
 		}
-		Await.until("all have run", Nodes.PATIENCE, () -> {
+		Polling.await("all have run").until(() -> {
 			long running = database.count("job_run where queue = 'both' and state = 'running'");
 			mostOfAll.accumulateAndGet(Math.toIntExact(running), Math::max);
 			return database.count("job_run where queue = 'both'") == 0;
@@ -122,7 +122,7 @@ class LimitsIntegrationTests {
 				.limitRate("changed", 100 * limit * limit, Duration.ofSeconds(1))
 				.handler(handler));
 		}
-		Await.until("all have run", Nodes.PATIENCE, () -> database.count("job_run where queue = 'changed'") == 0);
+		Polling.await("all have run").until(() -> database.count("job_run where queue = 'changed'") == 0);
 		assertThat(most.values()).extracting(AtomicInteger::get).allSatisfy((n) -> assertThat(n).isBetween(3, 4));
 	}
 
@@ -140,7 +140,7 @@ class LimitsIntegrationTests {
 		for (int i = 0; i < 2; i++) {
 			this.nodes.start((node) -> node.workOn("locked", 60).limitPerKey("locked", 1).handler(handler));
 		}
-		Await.until("all have run", Nodes.PATIENCE, () -> {
+		Polling.await("all have run").until(() -> {
 			database.transaction().executeWithoutResult((status) -> {
 				database.jdbc()
 					.queryForList("select job_id from workhorse.job_run where state = 'ready' limit 5"
@@ -184,7 +184,7 @@ class LimitsIntegrationTests {
 				.enqueueAll(IntStream.range(0, 60)
 					.mapToObj((key) -> new EnqueueRequest("quick", key, options.concurrencyKey("key-" + key)))
 					.toList());
-			Await.until("all have run", Nodes.PATIENCE, () -> database.count("job_run where queue = 'quick'") == 0);
+			Polling.await("all have run").until(() -> database.count("job_run where queue = 'quick'") == 0);
 		}
 		node.stop(Duration.ZERO);
 		return largest.get();
@@ -257,7 +257,7 @@ class LimitsIntegrationTests {
 				.limitPerKey("chains", 1)
 				.handler(handler));
 		}
-		Await.until("all have run", Nodes.PATIENCE, () -> database.count("job_run where queue = 'chains'") == 0);
+		Polling.await("all have run").until(() -> database.count("job_run where queue = 'chains'") == 0);
 		assertThat(violation).hasNullValue();
 	}
 
@@ -275,7 +275,7 @@ class LimitsIntegrationTests {
 			.limitPerKey("turns", 1)
 			.handler(HandlerDefinition.of("turn", String.class,
 					(payload, context) -> ran.add(String.valueOf(payload)))));
-		Await.until("all have run", Nodes.PATIENCE, () -> ran.size() == 13);
+		Polling.await("all have run").until(() -> ran.size() == 13);
 		assertThat(ran.get(0)).isEqualTo("urgent");
 		assertThat(ran.subList(1, 4)).containsExactlyInAnyOrder("many", "late", "later");
 	}
@@ -292,8 +292,8 @@ class LimitsIntegrationTests {
 				.limitRate("rated", 10, Duration.ofSeconds(1))
 				.handler(HandlerDefinition.of("rated", Integer.class, (payload, context) -> starts.incrementAndGet())));
 		}
-		Await.until("a full bucket has started", Nodes.PATIENCE, () -> starts.get() >= 10);
-		Await.until("all have started", Nodes.PATIENCE, () -> starts.get() == 40);
+		Polling.await("a full bucket has started").until(() -> starts.get() >= 10);
+		Polling.await("all have started").until(() -> starts.get() == 40);
 		// ten at once, then ten a second
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(2_800));
 	}
@@ -339,7 +339,7 @@ class LimitsIntegrationTests {
 									.computeIfAbsent(String.valueOf(key), (name) -> new AtomicInteger())
 									.incrementAndGet())));
 		}
-		Await.until("all have started", Nodes.PATIENCE, () -> database.count("job_run where queue = 'keys'") == 0);
+		Polling.await("all have started").until(() -> database.count("job_run where queue = 'keys'") == 0);
 		// ten at once, then ten a second
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(Duration.ofMillis(1_900),
 				Duration.ofSeconds(10));
@@ -363,9 +363,9 @@ class LimitsIntegrationTests {
 				Nodes.pass(work);
 				return null;
 			})));
-		Await.until("all have started", Nodes.PATIENCE, () -> starts.get() == 5);
+		Polling.await("all have started").until(() -> starts.get() == 5);
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(work);
-		Await.until("all have run", Nodes.PATIENCE, () -> database.count("job_run where queue = 'paced'") == 0);
+		Polling.await("all have run").until(() -> database.count("job_run where queue = 'paced'") == 0);
 	}
 
 	@Test
@@ -380,7 +380,7 @@ class LimitsIntegrationTests {
 				.limitRate("rates", rate, Duration.ofSeconds(1))
 				.handler(HandlerDefinition.of("rates", Integer.class, (payload, context) -> starts.incrementAndGet())));
 		}
-		Await.until("all have started", Nodes.PATIENCE, () -> starts.get() == 60);
+		Polling.await("all have started").until(() -> starts.get() == 60);
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(Duration.ofMillis(1_900),
 				Duration.ofSeconds(20));
 	}

@@ -17,7 +17,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,7 +65,7 @@ class ListenerIntegrationTests {
 			.enqueue("told", "x", EnqueueOptions.defaults().retryPolicy(RetryPolicy.fixed(Duration.ofMillis(500))));
 		enqueued.countDown();
 		this.nodes.await(job, JobState.SUCCEEDED);
-		Await.until("told", () -> told.size() == 4);
+		Polling.await("told").until(() -> told.size() == 4);
 		assertThat(told).containsExactly("claim default 1 running 1", "end 1 retried outcomes 0",
 				"claim default 1 running 1", "end 2 succeeded outcomes 1");
 	}
@@ -92,7 +92,7 @@ class ListenerIntegrationTests {
 			}
 
 		}).handler(HandlerDefinition.of("waits", String.class, (payload, context) -> null)));
-		Await.until("stored", () -> stored.stream().mapToInt(Integer::intValue).sum() == 5);
+		Polling.await("stored").until(() -> stored.stream().mapToInt(Integer::intValue).sum() == 5);
 		assertThat(started).extracting(WorkhorseListener.AttemptStarted::jobId)
 			.containsExactlyInAnyOrderElementsOf(jobs);
 		assertThat(started).allSatisfy((attempt) -> {
@@ -133,7 +133,7 @@ class ListenerIntegrationTests {
 
 			}));
 		node.jobs().cancel(cancelled, new Audit("ada", "over"));
-		Await.until("told", () -> told.contains("0 keys, 1 jobs"));
+		Polling.await("told").until(() -> told.contains("0 keys, 1 jobs"));
 	}
 
 	private static long count(String from) {

@@ -17,7 +17,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,20 +75,19 @@ class LockedRowsIntegrationTests {
 			}
 			UUID delayed = queue.enqueue("locked", "short",
 					EnqueueOptions.defaults().queue("locked").runAt(Instant.now().plusMillis(500)));
-			Await.until("neighbours are done", Nodes.PATIENCE, () -> returned.get() == 202);
+			Polling.await("neighbours are done").until(() -> returned.get() == 202);
 			this.nodes.await(delayed, JobState.SUCCEEDED);
-			Await.until("the ends of neighbours are stored", Nodes.PATIENCE,
-					() -> database.count("job_outcome") == 201);
+			Polling.await("the ends of neighbours are stored").until(() -> database.count("job_outcome") == 201);
 			Nodes.pass(Nodes.LEASE.multipliedBy(2).minusNanos(System.nanoTime() - start));
 			assertThat(this.nodes.job(endsDuring)).returns(JobState.RUNNING, JobDetails::state);
 			assertThat(leaseIsOver(endsAfter)).as("the lease of the locked row is over").isTrue();
-			Await.until("the lease of its neighbour is renewed", () -> !leaseIsOver(neighbour));
+			Polling.await("the lease of its neighbour is renewed").until(() -> !leaseIsOver(neighbour));
 			connection.rollback();
 		}
 		for (UUID job : List.of(endsDuring, scheduled)) {
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);
 		}
-		Await.until("renewed", Nodes.PATIENCE, () -> !leaseIsOver(endsAfter));
+		Polling.await("renewed").until(() -> !leaseIsOver(endsAfter));
 		after.countDown();
 		for (UUID job : List.of(endsAfter, neighbour)) {
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt)

@@ -20,7 +20,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,10 +63,10 @@ class LostAnswerIntegrationTests {
 		this.link.lose(1);
 		this.go.countDown();
 		this.nodes.await(job, state);
-		Await.until("told", Nodes.PATIENCE, () -> !this.told.isEmpty());
+		Polling.await("told").until(() -> !this.told.isEmpty());
 		assertThat(this.link.left()).isZero();
 		assertThat(this.told).containsExactly(end);
-		Await.until("out of hand", () -> node.workerStatus().inFlight().get("lost") == 0);
+		Polling.await("out of hand").until(() -> node.workerStatus().inFlight().get("lost") == 0);
 	}
 
 	@Test
@@ -90,7 +90,7 @@ class LostAnswerIntegrationTests {
 		PostgresLeases leases = new PostgresLeases(Attempts.jdbc(database), Nodes.LEASE);
 		long fence = database.jdbc()
 			.queryForObject("select fence from workhorse.job_run where job_id = ?", Long.class, job);
-		Await.until("taken back", Nodes.PATIENCE, () -> {
+		Polling.await("taken back").until(() -> {
 			database.jdbc()
 				.update("update workhorse.job_run set lease_until = workhorse.clock() - interval '1 s',"
 						+ " queue = 'elsewhere' where job_id = ? and state = 'running'", job);
@@ -98,7 +98,7 @@ class LostAnswerIntegrationTests {
 		});
 		this.link.lose(1);
 		this.go.countDown();
-		Await.until("told", Nodes.PATIENCE, () -> !this.told.isEmpty());
+		Polling.await("told").until(() -> !this.told.isEmpty());
 		assertThat(this.told).containsExactly("lost");
 		database.jdbc().update("update workhorse.job set queue = 'elsewhere' where id = ?", job);
 	}
@@ -109,9 +109,9 @@ class LostAnswerIntegrationTests {
 		UUID job = enqueue(node, "succeed");
 		this.go.countDown();
 		this.nodes.await(job, JobState.SUCCEEDED);
-		Await.until("told", Nodes.PATIENCE, () -> !this.told.isEmpty());
+		Polling.await("told").until(() -> !this.told.isEmpty());
 		assertThat(this.told).containsExactly("end 1 succeeded");
-		Await.until("out of hand", () -> node.workerStatus().inFlight().get("lost") == 0);
+		Polling.await("out of hand").until(() -> node.workerStatus().inFlight().get("lost") == 0);
 	}
 
 	@Test
@@ -123,7 +123,7 @@ class LostAnswerIntegrationTests {
 		this.link.lose(1);
 		this.go.countDown();
 		this.nodes.await(job, JobState.SCHEDULED);
-		Await.until("told", Nodes.PATIENCE, () -> !this.told.isEmpty());
+		Polling.await("told").until(() -> !this.told.isEmpty());
 		assertThat(this.link.left()).isZero();
 		assertThat(this.told).containsExactly("end 1 retried");
 		database.jobs().cancel(job, new Audit("test", "done"));

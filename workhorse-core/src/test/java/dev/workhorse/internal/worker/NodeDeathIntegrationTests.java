@@ -26,7 +26,7 @@ import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -59,7 +59,7 @@ class NodeDeathIntegrationTests {
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("work", String.class, (payload, context) -> null))
 			.handler(HandlerDefinition.of("once", String.class, (payload, context) -> null)));
 		database.jdbc().update("update workhorse.job_run set lease_until = workhorse.clock() where state = 'running'");
-		Await.until("all ended", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all ended").until(() -> database.count("job_run") == 0);
 	}
 
 	@Test

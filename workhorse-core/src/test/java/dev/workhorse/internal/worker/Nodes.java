@@ -14,7 +14,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 
 /**
  * The nodes of one test, all in this JVM. Long enough leases for a busy machine, short
@@ -25,7 +25,7 @@ final class Nodes implements AutoCloseable {
 	static final Duration LEASE = Duration.ofSeconds(2);
 
 	/** How long is waited for what should take no time. */
-	static final Duration PATIENCE = Await.DEFAULT_TIMEOUT;
+	static final Duration PATIENCE = Polling.TIMEOUT;
 
 	private final CoreDatabase database;
 
@@ -51,7 +51,7 @@ final class Nodes implements AutoCloseable {
 	}
 
 	JobDetails await(UUID id, JobState state) {
-		Await.value(state + " of job " + id, PATIENCE, () -> job(id), (job) -> job.state() == state);
+		Polling.await(state + " of job " + id).atMost(PATIENCE).until(() -> job(id), (job) -> job.state() == state);
 		// the job and its errors are read one after the other
 		return job(id);
 	}

@@ -16,7 +16,7 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -85,11 +85,11 @@ class OrderedQueueIntegrationTests {
 		for (int i = 0; i < 3; i++) {
 			startNode();
 		}
-		Await.until("half of them have ended", Nodes.PATIENCE.multipliedBy(2), () -> left() < JOBS / 2);
+		Polling.await("half of them have ended").atMost(Nodes.PATIENCE.multipliedBy(2)).until(() -> left() < JOBS / 2);
 		// gives its jobs back
 		leaving.stop(Duration.ZERO);
 		startNode();
-		Await.until("all have ended", Nodes.PATIENCE.multipliedBy(2), () -> {
+		Polling.await("all have ended").atMost(Nodes.PATIENCE.multipliedBy(2)).until(() -> {
 			// as if nodes had died with some of their jobs
 			database.jdbc()
 				.update("update workhorse.job_run set lease_until = workhorse.clock() - interval '1 s'"
@@ -186,7 +186,7 @@ class OrderedQueueIntegrationTests {
 		this.nodes.start((node) -> node.workOn("moves", 4)
 			.ordered("moves")
 			.handler(HandlerDefinition.of("place", String.class, (payload, job) -> ran.add(String.valueOf(payload)))));
-		Await.until("all have run", Nodes.PATIENCE, () -> ran.size() == 3);
+		Polling.await("all have run").until(() -> ran.size() == 3);
 		assertThat(ran).containsExactly("first", "second", "delayed");
 	}
 

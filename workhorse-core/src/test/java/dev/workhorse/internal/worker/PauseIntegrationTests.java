@@ -11,7 +11,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.operations.UnhandledType;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -56,8 +56,8 @@ class PauseIntegrationTests {
 		// left alone, and visible; seen elsewhere: kagkarlsson/db-scheduler#61
 		UUID job = database.queue().enqueue("future-type", 1);
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("known", Integer.class, (payload, context) -> 1)));
-		Await.until("shown as unhandled", Nodes.PATIENCE,
-				() -> this.jobs.unhandledTypes().contains(new UnhandledType("default", "future-type", 1)));
+		Polling.await("shown as unhandled")
+			.until(() -> this.jobs.unhandledTypes().contains(new UnhandledType("default", "future-type", 1)));
 		this.nodes
 			.start((node) -> node.handler(HandlerDefinition.of("future-type", Integer.class, (payload, context) -> 1)));
 		this.nodes.await(job, JobState.SUCCEEDED);

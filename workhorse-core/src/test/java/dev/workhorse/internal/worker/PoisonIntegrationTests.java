@@ -21,7 +21,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -158,7 +158,7 @@ class PoisonIntegrationTests {
 			UUID job = node.queue().enqueue("listened", "x", EnqueueOptions.defaults().queue("listened"));
 			this.nodes.await(job, JobState.SUCCEEDED);
 		}
-		Await.until("nothing in hand", () -> node.workerStatus().inFlight().get("listened") == 0);
+		Polling.await("nothing in hand").until(() -> node.workerStatus().inFlight().get("listened") == 0);
 	}
 
 	@Test
@@ -186,7 +186,7 @@ class PoisonIntegrationTests {
 			recorder.record(AttemptResult.succeeded(attempt, (bad) ? "\"\\u0000\"" : "1", Duration.ZERO));
 		}
 		recorder.start();
-		Await.until("all recorded", () -> ends.size() == 20);
+		Polling.await("all recorded").until(() -> ends.size() == 20);
 		recorder.stop(System.nanoTime() + Duration.ofSeconds(5).toNanos());
 		assertThat(ends).filteredOn("succeeded"::equals).hasSize(19);
 		JobDetails failed = this.nodes.job(Objects.requireNonNull(poison));

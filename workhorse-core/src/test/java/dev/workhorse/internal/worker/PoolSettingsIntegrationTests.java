@@ -21,7 +21,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,10 +93,10 @@ class PoolSettingsIntegrationTests {
 				node.queue().enqueue("parent", "x"));
 		node.conductor().emit("told", "x");
 		for (UUID job : jobs) {
-			Await.value("job " + job, Nodes.PATIENCE, () -> node.jobs().find(job).orElseThrow().state(),
-					JobState.SUCCEEDED::equals);
+			Polling.await("job " + job)
+				.until(() -> node.jobs().find(job).orElseThrow().state(), JobState.SUCCEEDED::equals);
 		}
-		Await.until("all run", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all run").until(() -> database.count("job_run") == 0);
 	}
 
 	private HandlerDefinition handler(String type) {

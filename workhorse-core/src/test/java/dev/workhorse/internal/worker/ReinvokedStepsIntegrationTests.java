@@ -19,7 +19,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,7 +74,7 @@ class ReinvokedStepsIntegrationTests {
 		UUID job = Objects.requireNonNull(invoke("parent", "one").jobId());
 		JobDetails waiting = this.nodes.await(job, JobState.WAITING);
 		assertThat(invoke("parent", "two").outcome()).isEqualTo(InvokeOutcome.UPDATED);
-		Await.until("the second run", Nodes.PATIENCE, () -> seen.getCount() == 0);
+		Polling.await("the second run").until(() -> seen.getCount() == 0);
 		assertThat(this.nodes.await(job, JobState.WAITING).runAt()).as("the same timeout").isEqualTo(waiting.runAt());
 		this.nodes.start((node) -> node.workOn("child", 1).handler(Nodes.handling("child", String.class, (p, c) -> p)));
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED).result()).isEqualTo("\"two one\"");

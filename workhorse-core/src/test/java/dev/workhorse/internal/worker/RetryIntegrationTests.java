@@ -16,7 +16,7 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -169,7 +169,7 @@ class RetryIntegrationTests {
 			HandlerDefinition handler = HandlerDefinition.of("changed", String.class, (payload, context) -> null);
 			this.nodes.start((node) -> node.handler((declared != null) ? handler.maxAttempts(declared) : handler));
 			int shown = (declared != null) ? declared : 25;
-			Await.until(shown + " attempts", () -> this.nodes.job(job).maxAttempts() == shown);
+			Polling.await(shown + " attempts").until(() -> this.nodes.job(job).maxAttempts() == shown);
 		}
 	}
 

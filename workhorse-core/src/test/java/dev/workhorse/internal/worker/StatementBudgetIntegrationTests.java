@@ -11,7 +11,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class StatementBudgetIntegrationTests {
 				ran.incrementAndGet();
 				return null;
 			})));
-		Await.until("all run", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all run").until(() -> database.count("job_run") == 0);
 		assertThat(ran).hasValue(jobs);
 		assertThat(counter.statements()).as("statements for %d jobs", jobs).isLessThan(jobs / 10);
 		assertThat(mostInHand.get()).as("the largest claim").isBetween(11, 510);
@@ -78,7 +78,7 @@ class StatementBudgetIntegrationTests {
 			Nodes.pass(Duration.ofMillis(20));
 		}
 		end.countDown();
-		Await.until("all run", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all run").until(() -> database.count("job_run") == 0);
 	}
 
 	@Test
@@ -91,7 +91,7 @@ class StatementBudgetIntegrationTests {
 			.handler(HandlerDefinition.of("single", Integer.class, (payload, context) -> null)));
 		for (int i = 0; i < jobs; i++) {
 			node.queue().enqueue("single", i, EnqueueOptions.defaults().queue("calm"));
-			Await.until("ended", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+			Polling.await("ended").until(() -> database.count("job_run") == 0);
 		}
 		assertThat(claims(counter)).as("claims for %d jobs, and some of the start", jobs).isBetween(jobs, jobs + 5);
 	}
@@ -109,7 +109,7 @@ class StatementBudgetIntegrationTests {
 				Nodes.pass(Duration.ofMillis(20));
 				return null;
 			})));
-		Await.until("all run", Nodes.PATIENCE, () -> database.count("job_run") == 0);
+		Polling.await("all run").until(() -> database.count("job_run") == 0);
 	}
 
 	private static int claims(StatementCounter counter) {
@@ -126,8 +126,9 @@ class StatementBudgetIntegrationTests {
 			.workOn("one", 5)
 			.workOn("two", 5)
 			.handler(HandlerDefinition.of("idle", Integer.class, (payload, context) -> null)));
-		Await.until("the statements of the start are over", () -> Collections
-			.frequency(counter.sql().stream().map(StatementBudgetIntegrationTests::kind).toList(), "promotion") >= 2);
+		Polling.await("the statements of the start are over")
+			.until(() -> Collections.frequency(
+					counter.sql().stream().map(StatementBudgetIntegrationTests::kind).toList(), "promotion") >= 2);
 		long start = System.nanoTime();
 		counter.reset();
 		Nodes.pass(Duration.ofSeconds(3));

@@ -18,8 +18,8 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -47,8 +47,9 @@ class StepsUnderKillIntegrationTests {
 		for (int kills = 1; kills <= PLACES; kills++) {
 			try (ChildJvm worker = start()) {
 				if (kills == PLACES - 1) {
-					Await.until("the wait for the event", PATIENCE,
-							() -> database.count("job_wait where kind = 'event'") == 1);
+					Polling.await("the wait for the event")
+						.atMost(PATIENCE)
+						.until(() -> database.count("job_wait where kind = 'event'") == 1);
 					emit();
 				}
 				assertThat(worker.exitCode(PATIENCE)).isEqualTo(137);
@@ -56,8 +57,9 @@ class StepsUnderKillIntegrationTests {
 			}
 		}
 		try (ChildJvm worker = start()) {
-			JobDetails done = Await.value("the end", PATIENCE, () -> jobs.find(job).orElseThrow(),
-					(found) -> found.state() == JobState.SUCCEEDED);
+			JobDetails done = Polling.await("the end")
+				.atMost(PATIENCE)
+				.until(() -> jobs.find(job).orElseThrow(), (found) -> found.state() == JobState.SUCCEEDED);
 			assertThat(done.result()).isEqualTo("\"charged grown yes\"");
 			assertThat(done.attempt()).isEqualTo(PLACES + 1);
 			assertThat(worker.isAlive()).isTrue();

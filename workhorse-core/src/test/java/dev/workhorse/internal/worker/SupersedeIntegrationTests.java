@@ -26,7 +26,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -110,7 +110,7 @@ class SupersedeIntegrationTests {
 		UUID current = running(this.elsewhere, "steps", "new");
 		Map<String, Object> end = database.snapshot(old);
 		release(old);
-		Await.until("all steps tried", Nodes.PATIENCE, () -> refused.size() == 3);
+		Polling.await("all steps tried").until(() -> refused.size() == 3);
 		assertThat(refused.get("checkpoint")).isInstanceOf(LeaseLostException.class);
 		assertThat(refused.get("child")).isInstanceOf(LeaseLostException.class);
 		release(current);
@@ -152,7 +152,7 @@ class SupersedeIntegrationTests {
 		start("elsewhere", (payload, context) -> null);
 		UUID old = running(this.elsewhere, "elsewhere", "old");
 		this.elsewhere.invoke("elsewhere", "new", InvokeOptions.dedupeKey("k"));
-		Await.until("superseded", this.begun.get(old)::isSuperseded);
+		Polling.await("superseded").until(this.begun.get(old)::isSuperseded);
 	}
 
 	@Test
@@ -249,11 +249,11 @@ class SupersedeIntegrationTests {
 			.handler(HandlerDefinition.of("again", Integer.class, (payload, context) -> (payload < 3)
 					? this.elsewhere.invoke("again", payload + 1, InvokeOptions.dedupeKey("k")) : "last")));
 		this.elsewhere.invoke("again", 1, InvokeOptions.dedupeKey("k"));
-		Await.until("the last", Nodes.PATIENCE,
-				() -> database.jdbc()
-					.queryForList("select result #>> '{}' from workhorse.job_outcome join workhorse.job on id = job_id "
-							+ "where type = 'again' and job_outcome.state = 'succeeded'", String.class)
-					.equals(List.of("last")));
+		Polling.await("the last")
+			.until(() -> database.jdbc()
+				.queryForList("select result #>> '{}' from workhorse.job_outcome join workhorse.job on id = job_id "
+						+ "where type = 'again' and job_outcome.state = 'succeeded'", String.class)
+				.equals(List.of("last")));
 		assertThat(database.count("job where type = 'again'")).isEqualTo(3);
 	}
 
@@ -306,7 +306,7 @@ class SupersedeIntegrationTests {
 	}
 
 	private void awaitBegun(UUID job) {
-		Await.until("begun", Nodes.PATIENCE, () -> this.begun.containsKey(job));
+		Polling.await("begun").until(() -> this.begun.containsKey(job));
 	}
 
 	private static void inANewThread(Runnable action) {

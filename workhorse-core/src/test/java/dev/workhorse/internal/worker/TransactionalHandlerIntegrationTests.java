@@ -21,7 +21,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class TransactionalHandlerIntegrationTests {
 				join workhorse.job_outcome using (job_id)
 				where job_id = ?
 				""", Boolean.class, job)).isTrue();
-		Await.until("told", () -> !told.isEmpty());
+		Polling.await("told").until(() -> !told.isEmpty());
 		assertThat(told).containsExactly("succeeded 1 " + (before + 1));
 		assertThat(names).containsExactly("workhorse.together");
 	}
@@ -148,7 +148,7 @@ class TransactionalHandlerIntegrationTests {
 			awaitIdle(node);
 			assertThat(effects(job)).containsExactly("attempt 2");
 			assertThat(this.nodes.job(job)).isEqualTo(done).returns("\"attempt 2\"", JobDetails::result);
-			Await.until("told", () -> lost.get() > 0);
+			Polling.await("told").until(() -> lost.get() > 0);
 			assertThat(lost).hasValue(1);
 			assertThat(logs.containing("Lease lost")).singleElement().asString().startsWith("INFO");
 		}
@@ -224,7 +224,7 @@ class TransactionalHandlerIntegrationTests {
 		assertThat(done.errors()).singleElement()
 			.satisfies((error) -> assertThat(error.message()).contains("checked_what_key"));
 		assertThat(effects(job)).containsExactly("attempt 2");
-		Await.until("told", () -> ends.told.size() == 2);
+		Polling.await("told").until(() -> ends.told.size() == 2);
 		assertThat(ends.told).containsExactly("retried", "succeeded");
 	}
 
@@ -244,7 +244,7 @@ class TransactionalHandlerIntegrationTests {
 			return null;
 		})));
 		UUID job = enqueue("after");
-		Await.until("told", Nodes.PATIENCE, () -> !ends.told.isEmpty());
+		Polling.await("told").until(() -> !ends.told.isEmpty());
 		assertThat(ends.told).containsExactly("succeeded");
 		assertThat(this.nodes.job(job)).returns(1, JobDetails::attempt).returns(List.of(), JobDetails::errors);
 		assertThat(effects(job)).containsExactly("attempt 1");
@@ -287,7 +287,7 @@ class TransactionalHandlerIntegrationTests {
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 			assertThat(effects(job)).as(done.toString()).containsExactly("attempt " + done.attempt());
 		}
-		Await.until("told", () -> Collections.frequency(ends.told, "succeeded") == jobs.size());
+		Polling.await("told").until(() -> Collections.frequency(ends.told, "succeeded") == jobs.size());
 		assertThat(ends.told).as("some were too late, or nothing raced").contains("retried").doesNotContain("lost");
 	}
 
@@ -319,7 +319,7 @@ class TransactionalHandlerIntegrationTests {
 			return null;
 		})));
 		UUID job = enqueue("grace");
-		Await.until("begun", Nodes.PATIENCE, () -> begun.getCount() == 0);
+		Polling.await("begun").until(() -> begun.getCount() == 0);
 		node.stop(Duration.ofSeconds(20));
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(effects(job)).containsExactly("kept");
@@ -341,9 +341,9 @@ class TransactionalHandlerIntegrationTests {
 			return "as if nothing had happened";
 		})));
 		UUID job = enqueue("stopped");
-		Await.until("begun", Nodes.PATIENCE, () -> begun.getCount() == 0);
+		Polling.await("begun").until(() -> begun.getCount() == 0);
 		node.stop(Duration.ZERO);
-		Await.until("interrupted", () -> ended.getCount() == 0);
+		Polling.await("interrupted").until(() -> ended.getCount() == 0);
 		assertThat(this.nodes.job(job)).returns(JobState.READY, JobDetails::state).returns(0, JobDetails::attempt);
 		assertThat(effects(job)).isEmpty();
 	}
@@ -462,8 +462,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	private static void awaitIdle(Workhorse node) {
-		Await.until("no handler runs", Nodes.PATIENCE,
-				() -> node.workerStatus().inFlight().equals(Map.of("default", 0)));
+		Polling.await("no handler runs").until(() -> node.workerStatus().inFlight().equals(Map.of("default", 0)));
 	}
 
 	/**

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueRequest;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,12 +45,13 @@ class UnstoredEndsIntegrationTests {
 			this.nodes.start((node) -> node.lease(Duration.ofSeconds(30))
 				.workOn("default", 4)
 				.handler(Nodes.handling("fast", Integer.class, (number, job) -> ran.incrementAndGet())));
-			Await.until("many unstored ends", () -> ran.get() >= 2_000);
+			Polling.await("many unstored ends").until(() -> ran.get() >= 2_000);
 			Nodes.pass(Duration.ofSeconds(1));
 			assertThat(ran).hasValueLessThanOrEqualTo(MOST);
 		});
-		Await.until("all stored", Nodes.PATIENCE, () -> database.jdbc()
-			.queryForObject("select count(*) from workhorse.job_outcome", Integer.class) == JOBS);
+		Polling.await("all stored")
+			.until(() -> database.jdbc()
+				.queryForObject("select count(*) from workhorse.job_outcome", Integer.class) == JOBS);
 		assertThat(ran).hasValue(JOBS);
 	}
 

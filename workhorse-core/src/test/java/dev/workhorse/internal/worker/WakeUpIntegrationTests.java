@@ -20,7 +20,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -60,11 +60,13 @@ class WakeUpIntegrationTests {
 	void otherNodeStartsAtOnce() {
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(SLOW).workOn("hint", 2).handler(handler("hint")));
-		Await.until("listening", () -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> worker.workerStatus().listening());
 		Workhorse accepting = accepting(database.dataSource());
 		for (int i = 0; i < 5; i++) {
 			UUID job = accepting.queue().enqueue("hint", "x", EnqueueOptions.defaults().queue("hint"));
-			Await.until("job ran", SOON, () -> accepting.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
+			Polling.await("job ran")
+				.atMost(SOON)
+				.until(() -> accepting.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
 		}
 	}
 
@@ -84,7 +86,7 @@ class WakeUpIntegrationTests {
 				jobs.add(accepting.queue().enqueue("many", "x", EnqueueOptions.defaults().queue("many")));
 			}
 		});
-		Await.until("a hint", () -> counter.statements() > 0);
+		Polling.await("a hint").until(() -> counter.statements() > 0);
 		Nodes.pass(Duration.ofMillis(200));
 		assertThat(counter.statements()).isBetween(1, 3);
 		this.nodes.start((node) -> node.workOn("many", 2).handler(handler("many")));
@@ -96,18 +98,20 @@ class WakeUpIntegrationTests {
 		// seen elsewhere: zoolutions/pgbus#176
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(Duration.ofMillis(200)).workOn("cut", 2).handler(handler("cut")));
-		Await.until("listening", () -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> worker.workerStatus().listening());
 		// Other pools of this database have no listener.
-		Await.until("cut", () -> Boolean.TRUE.equals(database.jdbc().queryForObject("""
+		Polling.await("cut").until(() -> Boolean.TRUE.equals(database.jdbc().queryForObject("""
 				select count(*) = 1 from (
 				  select pg_terminate_backend(pid) from pg_stat_activity
 				  where datname = current_database() and query like 'listen %'
 				) as terminated
 				""", Boolean.class)));
-		Await.until("noticed", () -> !worker.workerStatus().listening());
+		Polling.await("noticed").until(() -> !worker.workerStatus().listening());
 		UUID polled = database.queue().enqueue("cut", "x", EnqueueOptions.defaults().queue("cut"));
-		Await.until("found by polling", SOON, () -> this.nodes.job(polled).state() == JobState.SUCCEEDED);
-		Await.until("listening again", SOON, () -> worker.workerStatus().listening());
+		Polling.await("found by polling")
+			.atMost(SOON)
+			.until(() -> this.nodes.job(polled).state() == JobState.SUCCEEDED);
+		Polling.await("listening again").atMost(SOON).until(() -> worker.workerStatus().listening());
 	}
 
 	@Test
@@ -116,12 +120,12 @@ class WakeUpIntegrationTests {
 			Pooler pooler = new Pooler(database.dataSource(), other);
 			Workhorse worker = this.nodes
 				.start((node) -> node.workerDataSource(pooler).workOn("pooled", 2).handler(handler("pooled")));
-			Await.until("found out", () -> !logs.containing("notifications do not arrive").isEmpty());
+			Polling.await("found out").until(() -> !logs.containing("notifications do not arrive").isEmpty());
 			assertThat(worker.workerStatus().listening()).isFalse();
 			UUID polled = database.queue().enqueue("pooled", "x", EnqueueOptions.defaults().queue("pooled"));
 			this.nodes.await(polled, JobState.SUCCEEDED);
 			pooler.pooling = false;
-			Await.until("listening", () -> worker.workerStatus().listening());
+			Polling.await("listening").until(() -> worker.workerStatus().listening());
 		}
 	}
 
@@ -155,7 +159,7 @@ class WakeUpIntegrationTests {
 						.runAt(due)
 						.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))));
 		for (UUID job : List.of(fixed, random, later)) {
-			Await.until("job ran", SOON, () -> this.nodes.job(job).state() == JobState.SUCCEEDED);
+			Polling.await("job ran").atMost(SOON).until(() -> this.nodes.job(job).state() == JobState.SUCCEEDED);
 		}
 		assertThat(attempts).hasValue(9);
 		assertThat(this.nodes.job(later).errors().get(0).at()).isAfterOrEqualTo(due.truncatedTo(ChronoUnit.MICROS));
@@ -173,18 +177,18 @@ class WakeUpIntegrationTests {
 				    started_at = workhorse.clock(), lease_until = workhorse.clock() + interval '1 s'
 				where job_id = ?
 				""", job);
-		Await.until("job ran", SOON, () -> this.nodes.job(job).state() == JobState.SUCCEEDED);
+		Polling.await("job ran").atMost(SOON).until(() -> this.nodes.job(job).state() == JobState.SUCCEEDED);
 	}
 
 	@Test
 	void nodeThatPromotesAJobOfAnotherNodesQueueTellsThatNode() {
 		Workhorse worker = this.nodes
 			.start((node) -> node.pollInterval(SLOW).workOn("theirs", 2).handler(handler("theirs")));
-		Await.until("listening", () -> worker.workerStatus().listening());
+		Polling.await("listening").until(() -> worker.workerStatus().listening());
 		this.nodes.start((node) -> node.workOn("ours", 2).handler(handler("ours")));
 		UUID job = database.queue()
 			.enqueue("theirs", "x", EnqueueOptions.defaults().queue("theirs").runAt(Instant.now().plusSeconds(1)));
-		Await.until("job ran", SOON, () -> this.nodes.job(job).state() == JobState.SUCCEEDED);
+		Polling.await("job ran").atMost(SOON).until(() -> this.nodes.job(job).state() == JobState.SUCCEEDED);
 	}
 
 	/**

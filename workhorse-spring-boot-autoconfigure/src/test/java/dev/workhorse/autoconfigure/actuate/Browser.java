@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
@@ -121,7 +121,7 @@ final class Browser implements AutoCloseable {
 	 * Wait until the text of the page contains something.
 	 */
 	String awaitText(String text) {
-		return Await.value("the page to say '" + text + "'", this::text, (shown) -> shown.contains(text));
+		return Polling.await("the page to say '" + text + "'").until(this::text, (shown) -> shown.contains(text));
 	}
 
 	String text() {
@@ -138,7 +138,7 @@ final class Browser implements AutoCloseable {
 	 * Click the first link or button whose text begins so.
 	 */
 	void click(String text) throws Exception {
-		Await.value("a button '" + text + "'", () -> {
+		Polling.await("a button '" + text + "'").until(() -> {
 			try {
 				return run("""
 						(() => {
@@ -186,7 +186,8 @@ final class Browser implements AutoCloseable {
 		this.process.destroy();
 		this.process.onExit().join();
 		// its helpers live a little longer and still write there
-		Await.until("the profile being removed", () -> FileSystemUtils.deleteRecursively(this.profile.toFile()));
+		Polling.await("the profile being removed")
+			.until(() -> FileSystemUtils.deleteRecursively(this.profile.toFile()));
 	}
 
 	private final class Answers implements WebSocket.Listener {

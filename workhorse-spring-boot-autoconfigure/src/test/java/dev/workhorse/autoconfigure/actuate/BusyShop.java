@@ -16,7 +16,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 
 import org.springframework.boot.SpringBootConfiguration;
@@ -69,9 +69,10 @@ class BusyShop {
 		queue.enqueue("report.send", "monthly", EnqueueOptions.defaults().delay(Duration.ofHours(5)));
 		Jobs jobs = shop.getBean(Jobs.class);
 		// and the label of the order
-		Await.value("the failures", () -> jobs.deadLetters(DeadLetterFilter.all(), null, 100).items(),
-				(letters) -> letters.size() == DECLINED + 1);
-		Await.value("the order", () -> jobs.steps(order), (steps) -> steps.size() == 3);
+		Polling.await("the failures")
+			.until(() -> jobs.deadLetters(DeadLetterFilter.all(), null, 100).items(),
+					(letters) -> letters.size() == DECLINED + 1);
+		Polling.await("the order").until(() -> jobs.steps(order), (steps) -> steps.size() == 3);
 		shop.getBean(JdbcTemplate.class)
 			.execute(
 					"""

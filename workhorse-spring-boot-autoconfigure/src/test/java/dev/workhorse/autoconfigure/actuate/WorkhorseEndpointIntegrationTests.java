@@ -17,7 +17,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -53,8 +53,9 @@ class WorkhorseEndpointIntegrationTests {
 			TestJobStore.awaitFinished(context, shipped);
 			TestJobStore.awaitNode(context);
 
-			String body = Await.value("both jobs shown", () -> get(context, "/actuator/workhorse").body(),
-					(text) -> text.contains("\"succeeded\":{\"count\":1,") && text.contains("listening"));
+			String body = Polling.await("both jobs shown")
+				.until(() -> get(context, "/actuator/workhorse").body(),
+						(text) -> text.contains("\"succeeded\":{\"count\":1,") && text.contains("listening"));
 
 			assertThat(body).doesNotContain(KEY);
 			JsonNode json = new ObjectMapper().readTree(body);

@@ -17,7 +17,7 @@ import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -104,7 +104,7 @@ class WorkhorsePageIntegrationTests {
 	private static void awaitUpdate() throws Exception {
 		String time = "document.querySelector('.live').innerText";
 		String before = browser.run(time).asText();
-		Await.until("an update of the page", () -> !browser.text().contains(before));
+		Polling.await("an update of the page").until(() -> !browser.text().contains(before));
 	}
 
 	@Test

@@ -13,8 +13,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Await;
 import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import dev.workhorse.testsupport.TestDatabase;
@@ -39,9 +39,9 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			workhorse.prepareSchema();
 			assertThat(indicator.health()).isEqualTo(Health.outOfService().withDetail("worker", "stopped").build());
 			workhorse.start();
-			Await.until("listening", () -> workhorse.workerStatus().listening());
+			Polling.await("listening").until(() -> workhorse.workerStatus().listening());
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
-			Await.until("looked for jobs", () -> workhorse.workerStatus().sincePoll() != null);
+			Polling.await("looked for jobs").until(() -> workhorse.workerStatus().sincePoll() != null);
 			Map<String, Object> details = indicator.health().getDetails();
 			assertThat(details).containsEntry("worker", "working")
 				.containsEntry("wakeUp", "listening")
@@ -52,7 +52,8 @@ class WorkhorseHealthIndicatorIntegrationTests {
 				.containsEntry("types", workhorse.workerStatus().types());
 			assertThat(Duration.parse((String) details.get("sinceLastPoll"))).isLessThan(Duration.ofMinutes(1));
 			server.stop();
-			Health down = Await.value("down", indicator::health, (health) -> health.getStatus().equals(Status.DOWN));
+			Health down = Polling.await("down")
+				.until(indicator::health, (health) -> health.getStatus().equals(Status.DOWN));
 			assertThat(down.getDetails()).containsEntry("worker", "heartbeat does not reach the database");
 			workhorse.stop(Duration.ZERO);
 		}
@@ -63,7 +64,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 		try (TestDatabase database = TestJobStore.migratedDatabase()) {
 			Workhorse workhorse = workhorse(database.dataSource(), true);
 			workhorse.start();
-			Await.until("working", () -> !workhorse.jobs().workers().isEmpty());
+			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
 			workhorse.queue().enqueue("of the next version", 1);
 			WorkhorseHealthIndicator indicator = new WorkhorseHealthIndicator(workhorse);
 			List<UnhandledType> one = List.of(new UnhandledType("default", "of the next version", 1));
@@ -87,7 +88,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			}
 			new JdbcTemplate(database.dataSource()).update(
 					"update workhorse.recurring_job set unsuccessful_since = '2026-01-01T06:00Z' where name = 'failing'");
-			Await.until("working", () -> workhorse.workerStatus().working());
+			Polling.await("working").until(() -> workhorse.workerStatus().working());
 			assertThat(new WorkhorseHealthIndicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
 					List.of("failing has not succeeded since 2026-01-01T06:00:00Z"));
 			workhorse.stop(Duration.ZERO);
@@ -103,7 +104,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			assertThat(dataSource.getConnectionTimeout()).isGreaterThan(PATIENCE.toMillis());
 			Workhorse workhorse = workhorse(dataSource, true);
 			workhorse.start();
-			Await.until("working", () -> !workhorse.jobs().workers().isEmpty());
+			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
 			proxy.refuse();
 			long start = System.nanoTime();
 			new WorkhorseHealthIndicator(workhorse).health();

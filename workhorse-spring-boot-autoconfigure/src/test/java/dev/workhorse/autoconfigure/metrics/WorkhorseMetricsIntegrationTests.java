@@ -17,7 +17,7 @@ import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener.EmitDecided;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -129,7 +129,8 @@ class WorkhorseMetricsIntegrationTests {
 			UUID bad = context.getBean(Queue.class).enqueue("bad", null);
 			assertThat(TestJobStore.awaitFinished(context, good).state()).isEqualTo(JobState.SUCCEEDED);
 			assertThat(TestJobStore.awaitFinished(context, bad).state()).isEqualTo(JobState.FAILED);
-			Await.until("two attempts are timed", () -> registry.find("workhorse.handler").timers().size() == 2);
+			Polling.await("two attempts are timed")
+				.until(() -> registry.find("workhorse.handler").timers().size() == 2);
 			assertThat(registry.get("workhorse.handler")
 				.tags("type", "good", "queue", "default", "outcome", "succeeded")
 				.timer()
@@ -149,8 +150,8 @@ class WorkhorseMetricsIntegrationTests {
 				assertThat(registry.get(counter).tags("queue", "default", "type", "bad").counter().count()).isZero();
 			}
 			TestJobStore.awaitFinished(context, context.getBean(Queue.class).enqueue("bad", null));
-			Await.until("it is counted",
-					() -> registry.get("workhorse.dead.letters").tag("type", "bad").counter().count() == 1);
+			Polling.await("it is counted")
+				.until(() -> registry.get("workhorse.dead.letters").tag("type", "bad").counter().count() == 1);
 		});
 	}
 

@@ -17,7 +17,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.tracing.Span;
@@ -92,7 +92,8 @@ class TracingIntegrationTests {
 		}
 		caller.end();
 		TestJobStore.awaitFinished(context, id);
-		List<SpanData> spans = Await.value("four spans", exporter::getFinishedSpanItems, (found) -> found.size() == 4);
+		List<SpanData> spans = Polling.await("four spans")
+			.until(exporter::getFinishedSpanItems, (found) -> found.size() == 4);
 		assertThat(spans).extracting(SpanData::getTraceId).containsOnly(caller.context().traceId());
 		SpanData request = span(spans, "enqueue again");
 		assertThat(request.getKind()).isEqualTo(SpanKind.PRODUCER);
@@ -120,7 +121,8 @@ class TracingIntegrationTests {
 	void attemptThatCannotBeCommittedIsAnErrorInItsSpanAndItsTimer() {
 		UUID id = this.queue.enqueue("refused", null);
 		assertThat(TestJobStore.awaitFinished(context, id).state()).isEqualTo(JobState.FAILED);
-		List<SpanData> spans = Await.value("two spans", exporter::getFinishedSpanItems, (found) -> found.size() == 2);
+		List<SpanData> spans = Polling.await("two spans")
+			.until(exporter::getFinishedSpanItems, (found) -> found.size() == 2);
 		assertThat(span(spans, "handle refused").getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
 		assertThat(context.getBean(MeterRegistry.class).get("workhorse.attempt").tag("type", "refused").timer().getId())
 			.extracting((meter) -> meter.getTag("error"))
@@ -131,7 +133,8 @@ class TracingIntegrationTests {
 	void attemptsGoOnInTheTraceOfTheInvoke() {
 		UUID id = context.getBean(Conductor.class).invoke("child", null, InvokeOptions.dedupeKey("once"));
 		TestJobStore.awaitFinished(context, Objects.requireNonNull(id));
-		List<SpanData> spans = Await.value("two spans", exporter::getFinishedSpanItems, (found) -> found.size() == 2);
+		List<SpanData> spans = Polling.await("two spans")
+			.until(exporter::getFinishedSpanItems, (found) -> found.size() == 2);
 		SpanData request = span(spans, "enqueue child");
 		assertThat(request.getKind()).isEqualTo(SpanKind.PRODUCER);
 		assertThat(request.getAttributes().asMap()).containsEntry(AttributeKey.stringKey("outcome"), "created")
@@ -143,7 +146,8 @@ class TracingIntegrationTests {
 	@Test
 	void subscribersGoOnInTheTraceOfTheEvent() {
 		context.getBean(Conductor.class).emit("told", null);
-		List<SpanData> spans = Await.value("two spans", exporter::getFinishedSpanItems, (found) -> found.size() == 2);
+		List<SpanData> spans = Polling.await("two spans")
+			.until(exporter::getFinishedSpanItems, (found) -> found.size() == 2);
 		SpanData emit = span(spans, "emit told");
 		assertThat(emit.getAttributes().asMap()).containsEntry(AttributeKey.stringKey("outcome"), "emitted")
 			.containsEntry(AttributeKey.stringKey("type"), "told");
@@ -183,7 +187,8 @@ class TracingIntegrationTests {
 		String child = TestJobStore.awaitFinished(context, parent).result();
 		assertThat(child).isNotNull();
 		TestJobStore.awaitFinished(context, UUID.fromString(child.substring(1, 37)));
-		List<SpanData> spans = Await.value("all spans", exporter::getFinishedSpanItems, (found) -> found.size() >= 4);
+		List<SpanData> spans = Polling.await("all spans")
+			.until(exporter::getFinishedSpanItems, (found) -> found.size() >= 4);
 		assertThat(spans).extracting(SpanData::getTraceId).containsOnly(spans.get(0).getTraceId());
 		assertThat(child).contains(spans.get(0).getTraceId()).contains(parent.toString());
 	}

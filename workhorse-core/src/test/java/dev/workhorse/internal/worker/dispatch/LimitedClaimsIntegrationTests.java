@@ -13,7 +13,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.LimitedClaim;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
-import dev.workhorse.testsupport.Await;
+import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,9 @@ class LimitedClaimsIntegrationTests {
 		CompletableFuture<LimitedClaim> claim = database.transaction().execute((status) -> {
 			database.jdbc().queryForList("select workhorse.lock_queue('default', 1, null, null)");
 			CompletableFuture<LimitedClaim> waiting = CompletableFuture.supplyAsync(() -> claim(settings, null, 2));
-			Await.until("it waits", Duration.ofSeconds(10), () -> !database.jdbc().queryForList(WAITING).isEmpty());
+			Polling.await("it waits")
+				.atMost(Duration.ofSeconds(10))
+				.until(() -> !database.jdbc().queryForList(WAITING).isEmpty());
 			enqueue("work", OPTIONS.concurrencyKey("late"));
 			return waiting;
 		});
