@@ -22,7 +22,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 class ArchitectureTests {
 
 	private static final String[] API = { "dev.workhorse", "dev.workhorse.conductor..", "dev.workhorse.handler..",
-			"dev.workhorse.operations..", "dev.workhorse.payload..", "dev.workhorse.observation.." };
+			"dev.workhorse.operations..", "dev.workhorse.payload..", "dev.workhorse.observation..",
+			"dev.workhorse.workflow.." };
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.(**)")

@@ -1,0 +1,213 @@
+package dev.workhorse.internal.workflow;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.observation.WorkhorseListener;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessException;
+
+/**
+ * The jobs that callers on this node wait for. One statement polls them all, and a job
+ * that ends on this node is read at once. The loop exists only while it is needed.
+ */
+public final class AwaitedJobs implements WorkhorseListener {
+
+	private static final int MAX_WAITERS = 10_000;
+
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+	private static final int MAX_IDLE_POLLS = 100;
+
+	private final SchemaJdbc jdbc;
+
+	/** Changed under this object's monitor, which also guards the fields below. */
+	private final Map<UUID, Set<Waiter>> waiters = new ConcurrentHashMap<>();
+
+	private final Set<UUID> urgent = new HashSet<>();
+
+	private int count;
+
+	private @Nullable Poller poller;
+
+	public AwaitedJobs(SchemaJdbc jdbc) {
+		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Wait for a job until the returned future completes, by whatever means.
+	 */
+	synchronized CompletableFuture<EndedJob> register(UUID jobId) {
+		if (this.count >= MAX_WAITERS) {
+			throw new RejectedExecutionException(
+					"At most 10,000 calls can wait for results on one node; use shorter timeouts, or look the job up later");
+		}
+		if (this.poller == null) {
+			Poller started = new Poller();
+			started.start();
+			this.poller = started;
+		}
+		Waiter waiter = new Waiter(jobId);
+		add(waiter);
+		CompletableFuture<EndedJob> unused = waiter.ended.whenComplete((job, failure) -> remove(waiter));
+		return waiter.ended;
+	}
+
+	private void add(Waiter waiter) {
+		this.waiters.computeIfAbsent(waiter.jobId, (id) -> new HashSet<>()).add(waiter);
+		this.count++;
+	}
+
+	private synchronized void remove(Waiter waiter) {
+		Set<Waiter> ofJob = this.waiters.get(waiter.jobId);
+		if (ofJob != null && ofJob.remove(waiter)) {
+			this.count--;
+			if (ofJob.isEmpty()) {
+				this.waiters.remove(waiter.jobId);
+			}
+		}
+	}
+
+	@Override
+	public void onAttemptEnd(AttemptEnded ended) {
+		if (this.waiters.containsKey(ended.jobId())) {
+			readSoon(ended.jobId());
+		}
+	}
+
+	synchronized void readSoon(UUID jobId) {
+		if (this.poller != null) {
+			this.urgent.add(jobId);
+			this.poller.wake();
+		}
+	}
+
+	private void read(Collection<UUID> jobIds) {
+		// Only callers who came before the statement get its answer. A later one may have
+		// retried the job in the meantime.
+		Map<UUID, List<Waiter>> asking = waitersOf(jobIds);
+		if (asking.isEmpty()) {
+			return;
+		}
+		for (EndedJob job : EndedJob.find(this.jdbc, asking.keySet())) {
+			for (Waiter waiter : asking.getOrDefault(job.jobId(), List.of())) {
+				if (job.newerId() != null) {
+					follow(waiter, job.newerId());
+				}
+				else {
+					waiter.ended.complete(job);
+				}
+			}
+		}
+	}
+
+	private synchronized Map<UUID, List<Waiter>> waitersOf(Collection<UUID> jobIds) {
+		Map<UUID, List<Waiter>> found = new HashMap<>();
+		for (UUID jobId : jobIds) {
+			Set<Waiter> ofJob = this.waiters.get(jobId);
+			if (ofJob != null) {
+				found.put(jobId, List.copyOf(ofJob));
+			}
+		}
+		return found;
+	}
+
+	private synchronized void follow(Waiter waiter, UUID newerId) {
+		if (!waiter.ended.isDone()) {
+			remove(waiter);
+			waiter.jobId = newerId;
+			add(waiter);
+			readSoon(newerId);
+		}
+	}
+
+	private synchronized List<UUID> takeUrgent() {
+		List<UUID> taken = List.copyOf(this.urgent);
+		this.urgent.clear();
+		return taken;
+	}
+
+	private synchronized void stopIfIdle() {
+		if (this.poller != null && this.waiters.isEmpty()) {
+			this.poller.stop();
+			this.poller = null;
+		}
+	}
+
+	/**
+	 * Deliver the results that are there, and end all other waits.
+	 */
+	public void stop() {
+		RuntimeException stopped = new CancellationException("This node is stopping; wait for the job on another one");
+		try {
+			read(this.waiters.keySet());
+		}
+		catch (DataAccessException ex) {
+			stopped.addSuppressed(ex);
+		}
+		for (List<Waiter> ofJob : waitersOf(this.waiters.keySet()).values()) {
+			ofJob.forEach((waiter) -> waiter.ended.completeExceptionally(stopped));
+		}
+		stopIfIdle();
+	}
+
+	private static final class Waiter {
+
+		private final CompletableFuture<EndedJob> ended = new CompletableFuture<>();
+
+		private UUID jobId;
+
+		Waiter(UUID jobId) {
+			this.jobId = jobId;
+		}
+
+	}
+
+	private final class Poller extends Loop {
+
+		private long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
+
+		private int idlePolls;
+
+		Poller() {
+			super("result-poller");
+		}
+
+		@Override
+		protected Duration round() {
+			List<UUID> urgentJobs = takeUrgent();
+			if (System.nanoTime() - this.nextPoll < 0) {
+				read(urgentJobs);
+			}
+			else {
+				poll();
+			}
+			return Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
+		}
+
+		private void poll() {
+			Set<UUID> all = AwaitedJobs.this.waiters.keySet();
+			this.idlePolls = (all.isEmpty()) ? this.idlePolls + 1 : 0;
+			read(all);
+			this.nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
+			if (this.idlePolls >= MAX_IDLE_POLLS) {
+				stopIfIdle();
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.workhorse.internal.workflow;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.workflow.AwaitTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets callers wait for the result of a job.
+ */
+public final class JobResults {
+
+	private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
+
+	private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+
+	private final CallerTransaction transaction;
+
+	private final AwaitedJobs awaited;
+
+	private final PayloadCodec codec;
+
+	public JobResults(CallerTransaction transaction, AwaitedJobs awaited, PayloadCodec codec) {
+		this.transaction = transaction;
+		this.awaited = awaited;
+		this.codec = codec;
+	}
+
+	<T> @Nullable T await(UUID jobId, Class<T> type, Duration timeout) {
+		check(jobId, type, timeout);
+		long deadline = System.nanoTime() + timeout.toNanos();
+		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
+		try {
+			// A job that has already ended is found however short the timeout is.
+			EndedJob job = readNow(jobId);
+			if (job == null) {
+				job = ended.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+			}
+			return job.resultAs(type, this.codec);
+		}
+		catch (TimeoutException ex) {
+			throw new AwaitTimeoutException(jobId, timeout);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new CancellationException("Interrupted while waiting for job " + jobId);
+		}
+		catch (ExecutionException ex) {
+			throw new CompletionException(ex.getCause());
+		}
+		finally {
+			ended.cancel(false);
+		}
+	}
+
+	private @Nullable EndedJob readNow(UUID jobId) {
+		EndedJob job = find(jobId);
+		while (job != null && job.newerId() != null) {
+			job = find(job.newerId());
+		}
+		return job;
+	}
+
+	private @Nullable EndedJob find(UUID jobId) {
+		List<EndedJob> found = this.transaction.execute((session) -> EndedJob.find(session.jdbc(), List.of(jobId)));
+		return (found.isEmpty()) ? null : found.get(0);
+	}
+
+	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
+		check(jobId, type, timeout);
+		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
+			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+		// Asynchronous, so that the caller's stages cannot block the poller.
+		CompletableFuture<@Nullable T> result = ended.<@Nullable T>handleAsync((job, failure) -> {
+			if (failure instanceof TimeoutException) {
+				throw new AwaitTimeoutException(jobId, timeout);
+			}
+			if (failure != null) {
+				throw new CompletionException(failure);
+			}
+			return job.resultAs(type, this.codec);
+		});
+		CompletableFuture<?> unused = result.whenComplete((value, failure) -> ended.cancel(false));
+		this.awaited.readSoon(jobId);
+		return result;
+	}
+
+	private void check(@Nullable UUID jobId, @Nullable Class<?> type, @Nullable Duration timeout) {
+		if (jobId == null) {
+			throw new InvalidRequestException("jobId", "the id of a job", "null");
+		}
+		if (type == null) {
+			throw new InvalidRequestException("type", "the class of the result, or Void.class", "null");
+		}
+		if (timeout == null || timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+			throw new InvalidRequestException("timeout", "1 ms to 1 hour", String.valueOf(timeout));
+		}
+		if (this.transaction.isActive()) {
+			throw new IllegalStateException("Cannot wait for job " + jobId
+					+ " inside a transaction, because workers see only committed jobs; wait after it has ended");
+		}
+	}
+
+}

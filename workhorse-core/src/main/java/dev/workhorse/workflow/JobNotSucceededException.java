@@ -1,0 +1,84 @@
+package dev.workhorse.workflow;
+
+import java.util.UUID;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.WorkhorseException;
+import dev.workhorse.operations.JobState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An awaited job failed, was cancelled or does not exist.
+ */
+public class JobNotSucceededException extends WorkhorseException {
+
+	/** The job. */
+	private final UUID jobId;
+
+	/** How it ended. */
+	private final @Nullable JobState state;
+
+	/** The type of its error. */
+	private final @Nullable String errorType;
+
+	/** The message of its error. */
+	private final @Nullable String errorMessage;
+
+	/**
+	 * Create the exception.
+	 * @param jobId the job
+	 * @param state how it ended, {@code null} if it does not exist
+	 * @param errorType the type of its error
+	 * @param errorMessage the message of its error, or why it was cancelled
+	 */
+	public JobNotSucceededException(UUID jobId, @Nullable JobState state, @Nullable String errorType,
+			@Nullable String errorMessage) {
+		super(PrintableText.of("Job " + jobId + " " + describe(state, errorType, errorMessage)));
+		this.jobId = jobId;
+		this.state = state;
+		this.errorType = errorType;
+		this.errorMessage = errorMessage;
+	}
+
+	private static String describe(@Nullable JobState state, @Nullable String type, @Nullable String message) {
+		if (state == null) {
+			return "does not exist; check that it was committed, and has not been purged or removed by retention";
+		}
+		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
+		return (state == JobState.FAILED) ? "failed" + cause + "; retry it, then wait again"
+				: "was cancelled" + cause + "; enqueue a new job if you still need the result";
+	}
+
+	/**
+	 * Return the awaited job, or the last one that superseded it.
+	 * @return its id
+	 */
+	public UUID jobId() {
+		return this.jobId;
+	}
+
+	/**
+	 * Return how the job ended.
+	 * @return {@code FAILED} or {@code CANCELLED}; {@code null} if it does not exist
+	 */
+	public @Nullable JobState state() {
+		return this.state;
+	}
+
+	/**
+	 * Return the type of the job's last error.
+	 * @return usually the name of an exception class; {@code null} if there was no error
+	 */
+	public @Nullable String errorType() {
+		return this.errorType;
+	}
+
+	/**
+	 * Return the message of the job's last error, or why it was cancelled.
+	 * @return the text, if any
+	 */
+	public @Nullable String errorMessage() {
+		return this.errorMessage;
+	}
+
+}
