@@ -1,8 +1,6 @@
 package dev.workhorse.runtime;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,51 +12,13 @@ import javax.sql.DataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.accept.Acceptance;
-import dev.workhorse.internal.accept.Children;
-import dev.workhorse.internal.accept.Occurrences;
-import dev.workhorse.internal.accept.PostgresConductor;
-import dev.workhorse.internal.accept.PostgresQueue;
-import dev.workhorse.internal.accept.RequestReader;
-import dev.workhorse.internal.activity.PostgresActivity;
-import dev.workhorse.internal.durable.DurableExecution;
-import dev.workhorse.internal.event.PostgresEvents;
-import dev.workhorse.internal.event.PostgresSubscriptions;
-import dev.workhorse.internal.job.EnqueueSettings;
-import dev.workhorse.internal.job.JobReader;
-import dev.workhorse.internal.key.KeyHasher;
-import dev.workhorse.internal.key.KeySecret;
-import dev.workhorse.internal.key.KeyWait;
-import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.maintenance.Maintenance;
-import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.operations.PostgresJobs;
-import dev.workhorse.internal.operations.UnhandledJobs;
-import dev.workhorse.internal.recurring.PostgresRecurringJobs;
-import dev.workhorse.internal.recurring.RecurringDispatcher;
-import dev.workhorse.internal.schema.DatabaseWarnings;
-import dev.workhorse.internal.schema.JobSchema;
-import dev.workhorse.internal.sql.DatabaseFailure;
-import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.transaction.OwnConnections;
-import dev.workhorse.internal.wakeup.Notifications;
-import dev.workhorse.internal.wakeup.WakeUps;
-import dev.workhorse.internal.worker.WorkerPool;
+import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerSettings;
-import dev.workhorse.internal.worker.attempt.HandlerTransactions;
-import dev.workhorse.observation.WorkhorseInterceptor;
-import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.recurring.RecurringJobs;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
@@ -68,27 +28,7 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 public final class Workhorse {
 
-	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
-
-	private static final Duration MAINTENANCE_PATIENCE = Duration.ofSeconds(5);
-
-	private final JobSchema schema;
-
-	private final SchemaMode schemaMode;
-
-	private final DatabaseWarnings warnings;
-
-	private final boolean workerEnabled;
-
-	private final boolean manual;
-
-	private final int slots;
-
-	private final WakeUps wakeUps = new WakeUps();
-
-	private final CallerTransaction callerTransaction;
-
-	private final KeySecret keySecret;
+	private final StoreRuntime store;
 
 	private final Queue queue;
 
@@ -98,17 +38,9 @@ public final class Workhorse {
 
 	private final RecurringJobs recurringJobs;
 
-	private final PostgresSubscriptions subscriptions;
-
-	private final Notifications notifications;
-
-	private final Maintenance maintenance;
-
-	private final PostgresActivity activity;
+	private final WorkerSettings worker;
 
 	private final Supplier<Map<String, HandlerDefinition>> allHandlers;
-
-	private final Function<Map<String, HandlerDefinition>, WorkerPool> newPool;
 
 	/**
 	 * Held while it starts or stops, which may take as long as handlers may still run.
@@ -117,70 +49,22 @@ public final class Workhorse {
 
 	private volatile Map<String, HandlerDefinition> handlers;
 
-	private volatile @Nullable WorkerPool pool;
+	private volatile @Nullable NodeWorker node;
 
 	// Takes everything out of the builder, which may change before a start.
 	Workhorse(WorkhorseBuilder configuration) {
-		DataSource dataSource = configuration.dataSource;
-		String schema = configuration.schema;
-		EnqueueSettings enqueue = configuration.enqueueSettings();
-		PayloadCodec codec = configuration.codec;
-		WorkhorseInterceptor interceptor = configuration.interceptor;
-		CallerTransaction transaction = new CallerTransaction(dataSource, schema);
-		this.callerTransaction = transaction;
-		OwnConnections workerConnections = configuration.workerConnections(transaction.connections());
-		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
-		this.activity = new PostgresActivity(workerJdbc, transaction);
-		List<WorkhorseListener> told = new ArrayList<>(configuration.listeners);
-		told.add(this.activity);
-		Listeners listeners = new Listeners(told);
-		this.schema = new JobSchema(new OwnConnections(dataSource), schema);
-		this.schemaMode = configuration.schemaMode;
-		this.warnings = new DatabaseWarnings(new OwnConnections(dataSource), schema);
-		this.workerEnabled = configuration.workerEnabled;
-		this.manual = configuration.manual;
-		this.keySecret = new KeySecret(transaction, configuration.pepper);
-		KeyHasher hasher = new KeyHasher(this.keySecret);
-		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
-				configuration.placeholders);
-		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
-				this.wakeUps, interceptor);
-		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);
-		PostgresEvents events = new PostgresEvents(transaction, enqueue, configuration.retention.events(), codec,
-				hasher, this.wakeUps, listeners, interceptor);
-		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
+		this.store = new StoreRuntime(configuration);
+		this.worker = configuration.workerSettings();
 		this.handlers = configuration.knownHandlers();
 		this.allHandlers = configuration.allHandlers();
-		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
-		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
-		this.notifications = new Notifications(workerConnections, schema, this.wakeUps);
-		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
-		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
-			this.keySecret.forgetIfReplaced();
-			unhandled.run();
-		});
-		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
-				new Children(transaction, requests, acceptance, listeners), events);
-		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec),
-				configuration.recurringZone, this.wakeUps);
-		this.recurringJobs = recurring;
-		Occurrences occurrences = new Occurrences(requests,
-				new Acceptance(new CallerTransaction(workerConnections, schema), new KeyWait(null),
-						configuration.retention, this.wakeUps, interceptor),
-				listeners);
-		WorkerSettings worker = configuration.workerSettings();
-		this.slots = worker.slots();
-		Supplier<? extends PlatformTransactionManager> transactionManager = configuration.transactionManager;
-		this.newPool = (handlers) -> {
-			boolean transactional = (this.workerEnabled || this.manual)
-					&& handlers.values().stream().anyMatch(HandlerDefinition::transactional);
-			HandlerTransactions transactions = new HandlerTransactions(
-					(transactional) ? transactionManager.get() : new JdbcTransactionManager(dataSource), transaction);
-			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
-					occurrences, listeners);
-			return new WorkerPool(workerConnections, schema, worker, handlers, transactions, codec, durable, dispatcher,
-					this.wakeUps, listeners, interceptor);
-		};
+		this.queue = route(Queue.class, StoreRuntime::queue);
+		this.conductor = route(Conductor.class, StoreRuntime::conductor);
+		this.jobs = route(Jobs.class, StoreRuntime::jobs);
+		this.recurringJobs = route(RecurringJobs.class, StoreRuntime::recurringJobs);
+	}
+
+	private <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
+		return api.cast(part.apply(this.store));
 	}
 
 	/**
@@ -208,7 +92,7 @@ public final class Workhorse {
 	 * @return whether calls join a transaction
 	 */
 	public boolean joinsTransaction() {
-		return this.callerTransaction.isActive();
+		return this.store.joinsTransaction();
 	}
 
 	/**
@@ -218,12 +102,7 @@ public final class Workhorse {
 	 * application
 	 */
 	public void prepareSchema() {
-		switch (this.schemaMode) {
-			case MIGRATE -> this.schema.migrate();
-			case VALIDATE -> this.schema.validate();
-			case NONE -> {
-			}
-		}
+		this.store.prepareSchema();
 	}
 
 	/**
@@ -268,50 +147,12 @@ public final class Workhorse {
 	 */
 	public void start() {
 		synchronized (this.lifecycle) {
-			if (this.pool == null) {
-				begin();
+			if (this.node == null) {
+				this.handlers = this.allHandlers.get();
+				NodeWorker started = new NodeWorker(this.worker, this.handlers);
+				this.store.start(started);
+				this.node = started;
 			}
-		}
-	}
-
-	private void begin() {
-		// A database that is down delays the start by one timeout, not two.
-		if (this.schema.validateIfPresent()) {
-			if (this.schemaMode != SchemaMode.NONE && this.schema.isAbsent()) {
-				prepareSchema();
-			}
-			this.warnings.log();
-			this.keySecret.check();
-		}
-		this.handlers = this.allHandlers.get();
-		this.subscriptions.declare(this.handlers.values());
-		WorkerPool started = this.newPool.apply(this.handlers);
-		if (this.workerEnabled || this.manual) {
-			declareRecurringJobs(started);
-		}
-		this.pool = started;
-		if (this.manual) {
-			started.startManually();
-			return;
-		}
-		this.notifications.start(this.workerEnabled);
-		this.maintenance.start();
-		this.activity.start();
-		if (this.workerEnabled) {
-			started.start();
-		}
-	}
-
-	private void declareRecurringJobs(WorkerPool worker) {
-		try {
-			worker.declare();
-		}
-		catch (DataAccessException ex) {
-			if (this.schemaMode != SchemaMode.NONE || this.manual) {
-				throw ex;
-			}
-			logger.warn("Could not declare the recurring jobs yet; retrying in the background: {}",
-					DatabaseFailure.cause(ex));
 		}
 	}
 
@@ -321,7 +162,7 @@ public final class Workhorse {
 	 * @return the job and its error, or nothing if no job is due
 	 */
 	public Optional<JobRun> runNext() {
-		return runManually(null);
+		return this.store.runManually(null);
 	}
 
 	/**
@@ -330,18 +171,7 @@ public final class Workhorse {
 	 * @return the job and its error, or nothing if it is not due, or has no handler
 	 */
 	public Optional<JobRun> run(UUID jobId) {
-		return runManually(jobId);
-	}
-
-	private Optional<JobRun> runManually(@Nullable UUID jobId) {
-		WorkerPool current = this.pool;
-		if (current == null || !this.manual) {
-			throw new IllegalStateException("Jobs run on the caller's thread only if the Workhorse is built with "
-					+ "manual() and has been started");
-		}
-		// a job must not find an event that a worker would have removed by now
-		this.maintenance.removeOldEvents();
-		return current.run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
+		return this.store.runManually(jobId);
 	}
 
 	/**
@@ -351,17 +181,12 @@ public final class Workhorse {
 	 */
 	public void stop(Duration grace) {
 		synchronized (this.lifecycle) {
-			WorkerPool stopping = this.pool;
-			if (stopping == null) {
-				return;
+			NodeWorker stopping = this.node;
+			if (stopping != null) {
+				this.store.stop(grace);
+				stopping.close();
+				this.node = null;
 			}
-			this.maintenance.stop(MAINTENANCE_PATIENCE);
-			if (this.workerEnabled || this.manual) {
-				stopping.stop(grace);
-			}
-			this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
-			this.notifications.close();
-			this.pool = null;
 		}
 	}
 
@@ -370,7 +195,7 @@ public final class Workhorse {
 	 * @return whether it runs
 	 */
 	public boolean isRunning() {
-		return this.pool != null;
+		return this.node != null;
 	}
 
 	/**
@@ -378,13 +203,7 @@ public final class Workhorse {
 	 * @return the status
 	 */
 	public WorkerStatus workerStatus() {
-		WorkerPool current = this.pool;
-		boolean working = current != null && this.workerEnabled && current.isWorking();
-		return new WorkerStatus(this.workerEnabled, working, this.notifications.isListening(), this.handlers.keySet(),
-				this.slots, (current != null) ? current.inFlight() : Map.of(),
-				(current != null && working) ? current.freeSlots() : Map.of(),
-				(current != null) ? current.unreadable() : Map.of(), (current != null) ? current.sincePoll() : null,
-				JobSchema.VERSION);
+		return this.store.workerStatus(this.handlers.keySet());
 	}
 
 	/**
@@ -393,12 +212,7 @@ public final class Workhorse {
 	 * @return the last error of each by its name; empty if all of them work
 	 */
 	public Map<String, String> failingLoops() {
-		List<Loop> loops = new ArrayList<>(List.of(this.maintenance, this.activity));
-		WorkerPool current = this.pool;
-		if (current != null) {
-			loops.addAll(current.loops());
-		}
-		return Loop.persistentFailures(loops);
+		return this.store.failingLoops();
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
@@ -14,9 +15,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
 /**
- * Works in rounds on a thread of its own until it is stopped. Each round says how long to
- * wait for the next one, and a wake-up shortens the wait. A round that throws is logged
- * once and tried again, after growing delays, until it succeeds.
+ * Works in rounds until it is stopped, on its own thread or those of a {@link LoopHost}.
+ * Each round says how long to wait for the next one, and a wake-up shortens the wait. A
+ * round that throws is logged once and tried again, after growing delays, until it
+ * succeeds.
  */
 public abstract class Loop {
 
@@ -43,6 +45,17 @@ public abstract class Loop {
 	private volatile Duration backOff = Duration.ZERO;
 
 	private @Nullable Thread thread;
+
+	private @Nullable LoopHost host;
+
+	/** The next round on the host; guarded by this object's monitor. */
+	private @Nullable Future<?> scheduled;
+
+	/** The host's thread during a round; guarded by this object's monitor. */
+	private @Nullable Thread borrowed;
+
+	/** When the current round on the host was due. */
+	private long due;
 
 	private long failingSince;
 
@@ -71,6 +84,13 @@ public abstract class Loop {
 		return true;
 	}
 
+	/**
+	 * Use the threads of a host. Call it before the start.
+	 */
+	public final synchronized void runOn(LoopHost host) {
+		this.host = host;
+	}
+
 	public void start() {
 		start(Duration.ZERO);
 	}
@@ -81,6 +101,10 @@ public abstract class Loop {
 		this.backOff = Duration.ZERO;
 		this.persistentFailure = null;
 		this.next = after(delay);
+		if (this.host != null) {
+			schedule(this.host);
+			return;
+		}
 		this.thread = new Thread(this::run, "workhorse-" + this.name);
 		this.thread.setDaemon(isDaemon());
 		this.thread.start();
@@ -106,6 +130,9 @@ public abstract class Loop {
 		if (time - this.next < 0) {
 			this.next = time;
 			notifyAll();
+			if (this.host != null && this.scheduled != null && this.borrowed == null) {
+				schedule(this.host);
+			}
 		}
 	}
 
@@ -153,6 +180,7 @@ public abstract class Loop {
 	 */
 	public void stop(long deadline) {
 		stop();
+		awaitHost(deadline);
 		Thread stopping = this.thread;
 		if (stopping == null) {
 			return;
@@ -169,17 +197,94 @@ public abstract class Loop {
 		}
 	}
 
+	private synchronized void awaitHost(long deadline) {
+		try {
+			while (this.scheduled != null && deadline - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		if (this.scheduled != null) {
+			this.abandoned = true;
+		}
+		if (this.borrowed != null) {
+			this.borrowed.interrupt();
+		}
+	}
+
+	/**
+	 * How long a round on the host has been due without ending; negative if none is due.
+	 */
+	public final synchronized Duration overdue() {
+		return Duration.ofNanos(System.nanoTime() - ((this.borrowed != null) ? this.due : this.next));
+	}
+
+	private void schedule(LoopHost host) {
+		if (this.scheduled != null) {
+			this.scheduled.cancel(false);
+		}
+		this.scheduled = host.schedule(() -> runHosted(host), this.next - System.nanoTime());
+	}
+
+	private void runHosted(LoopHost host) {
+		if (!borrowThread()) {
+			return;
+		}
+		boolean continues = this.running;
+		try {
+			if (continues) {
+				wake(once());
+			}
+			else {
+				finish();
+			}
+		}
+		finally {
+			returnThread(host, continues);
+		}
+	}
+
+	private synchronized boolean borrowThread() {
+		// a round may have been cancelled too late
+		if (this.borrowed != null || this.scheduled == null) {
+			return false;
+		}
+		this.borrowed = Thread.currentThread();
+		this.due = this.next;
+		this.next = System.nanoTime() + NEVER;
+		return true;
+	}
+
+	private synchronized void returnThread(LoopHost host, boolean continues) {
+		this.borrowed = null;
+		if (continues) {
+			schedule(host);
+		}
+		else {
+			this.scheduled = null;
+			notifyAll();
+		}
+	}
+
 	private void run() {
 		try {
 			while (awaitNext()) {
 				wake(once());
 			}
-			if (!this.abandoned) {
-				last();
-			}
+			finish();
 		}
 		catch (InterruptedException ex) {
 			// took too long to stop
+		}
+	}
+
+	private void finish() {
+		try {
+			if (!this.abandoned) {
+				last();
+			}
 		}
 		catch (RuntimeException | Error ex) {
 			this.logger.info("{} could not finish its work: {}", StringUtils.capitalize(this.name),

@@ -4,6 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaName;
@@ -12,9 +15,10 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
- * Exchanges hints of new work with other nodes: sends them, and receives theirs by
- * {@code LISTEN} where the connection allows it. A pooler may accept {@code LISTEN} and
- * pass nothing on, so a node that listens sends itself a notification now and then.
+ * Exchanges hints of new work with other nodes, for all job stores of one database: sends
+ * them, and receives theirs by {@code LISTEN} where the connection allows it. A pooler
+ * may accept {@code LISTEN} and pass nothing on, so a node that listens sends itself a
+ * notification now and then.
  */
 public final class Notifications extends Loop {
 
@@ -39,9 +43,10 @@ public final class Notifications extends Loop {
 
 	private final OwnConnections connections;
 
-	private final String channel;
+	private final Map<String, Channel> channels = new ConcurrentHashMap<>();
 
-	private final WakeUps wakeUps;
+	/** The channels that the connection listens on. */
+	private final Set<String> subscribed = ConcurrentHashMap.newKeySet();
 
 	private final Notifier notifier;
 
@@ -53,18 +58,26 @@ public final class Notifications extends Loop {
 	/** Whether it was logged that this node polls. */
 	private boolean polls;
 
-	/**
-	 * Create the sender and receiver of hints.
-	 * @param connections where theirs come from
-	 * @param channel the channel, a plain identifier
-	 * @param wakeUps told what other nodes say, and tells what to send
-	 */
-	public Notifications(OwnConnections connections, String channel, WakeUps wakeUps) {
+	public Notifications(OwnConnections connections) {
 		super("listener");
 		this.connections = connections;
-		this.channel = channel;
-		this.wakeUps = wakeUps;
-		this.notifier = new Notifier(connections, channel);
+		this.notifier = new Notifier(connections);
+	}
+
+	/**
+	 * Exchange the hints of the job store in a schema.
+	 */
+	public void add(String schema, WakeUps wakeUps) {
+		Channel channel = new Channel(schema, wakeUps, this.notifier);
+		this.channels.put(schema, channel);
+		wakeUps.addListener(channel);
+	}
+
+	public void remove(String schema) {
+		Channel channel = this.channels.remove(schema);
+		if (channel != null) {
+			channel.wakeUps().removeListener(channel);
+		}
 	}
 
 	/**
@@ -72,7 +85,6 @@ public final class Notifications extends Loop {
 	 * @param receive whether to listen
 	 */
 	public void start(boolean receive) {
-		this.wakeUps.addListener(this.notifier);
 		this.notifier.start();
 		if (receive) {
 			start();
@@ -83,7 +95,7 @@ public final class Notifications extends Loop {
 	 * Stop both and wait for them.
 	 */
 	public void close() {
-		this.wakeUps.removeListener(this.notifier);
+		this.channels.keySet().forEach(this::remove);
 		stop();
 		this.notifier.stop(System.nanoTime() + PATIENCE.toNanos());
 		stop(System.nanoTime() + PATIENCE.toNanos());
@@ -92,8 +104,8 @@ public final class Notifications extends Loop {
 	/**
 	 * Whether hints of other nodes arrive; otherwise polling alone finds their jobs.
 	 */
-	public boolean isListening() {
-		return this.listening;
+	public boolean isListening(String schema) {
+		return this.listening && this.subscribed.contains(schema);
 	}
 
 	@Override
@@ -130,14 +142,24 @@ public final class Notifications extends Loop {
 
 	private void listen(Connection connection, PGConnection postgres) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.execute("listen " + SchemaName.inSql(this.channel));
 			try {
-				forward(postgres);
+				forward(statement, postgres);
 			}
 			finally {
 				// a pool does not see what fails beneath it and would hand a broken
 				// connection to the next caller; it does see this fail
-				statement.execute("unlisten " + SchemaName.inSql(this.channel));
+				this.subscribed.clear();
+				statement.execute("unlisten *");
+			}
+		}
+	}
+
+	// The channel of a removed store stays subscribed, since an echo may be on its way.
+	private void subscribe(Statement statement) throws SQLException {
+		for (String channel : this.channels.keySet()) {
+			if (!this.subscribed.contains(channel)) {
+				statement.execute("listen " + SchemaName.inSql(channel));
+				this.subscribed.add(channel);
 			}
 		}
 	}
@@ -146,19 +168,20 @@ public final class Notifications extends Loop {
 	 * Pass notifications on until the node stops, or others have waited too long for a
 	 * connection while nobody got one, as in a pool of one.
 	 */
-	private void forward(PGConnection postgres) throws SQLException {
+	private void forward(Statement statement, PGConnection postgres) throws SQLException {
 		this.echoed = true;
 		long nextEcho = System.nanoTime();
 		long shortSince = System.nanoTime();
 		long taken = 0;
 		while (isRunning() && System.nanoTime() - shortSince <= LONGEST_SHORTAGE.toNanos()) {
-			if (System.nanoTime() - nextEcho >= 0) {
+			subscribe(statement);
+			if (System.nanoTime() - nextEcho >= 0 && !this.subscribed.isEmpty()) {
 				askForEcho();
 				nextEcho = System.nanoTime() + ECHO_INTERVAL.toNanos();
 			}
 			PGNotification[] received = postgres.getNotifications(LISTEN_MILLIS);
 			for (PGNotification notification : (received != null) ? received : new PGNotification[0]) {
-				receive(notification.getParameter());
+				receive(notification.getName(), notification.getParameter());
 			}
 			if (!this.connections.isWaitedFor() || this.connections.taken() != taken) {
 				taken = this.connections.taken();
@@ -174,17 +197,17 @@ public final class Notifications extends Loop {
 					"LISTEN succeeds, but notifications do not arrive, as behind a pooler in transaction mode");
 		}
 		this.echoed = false;
-		this.notifier.send(Hint.ECHO);
+		this.notifier.send(this.subscribed.iterator().next(), Hint.ECHO);
 	}
 
-	private void receive(String message) {
+	private void receive(String schema, String message) {
+		Channel channel = this.channels.get(schema);
 		if (message.startsWith(this.notifier.sender)) {
 			this.echoed = true;
 			this.listening = true;
 		}
-		else {
-			Hint hint = Hint.parse(message.substring(message.indexOf(' ') + 1));
-			this.wakeUps.received(this.notifier, hint::deliverTo);
+		else if (channel != null) {
+			channel.receive(Hint.parse(message.substring(message.indexOf(' ') + 1)));
 		}
 	}
 

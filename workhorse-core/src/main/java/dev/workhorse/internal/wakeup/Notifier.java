@@ -3,6 +3,7 @@ package dev.workhorse.internal.wakeup;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,7 @@ import dev.workhorse.internal.transaction.OwnConnections;
  * the library's own: a notification inside the caller's transaction would serialise
  * commits. Several for one queue become one.
  */
-final class Notifier extends Loop implements WakeUps.Listener {
+final class Notifier extends Loop {
 
 	private static final Duration COALESCE = Duration.ofMillis(5);
 
@@ -24,38 +25,20 @@ final class Notifier extends Loop implements WakeUps.Listener {
 
 	private final OwnConnections connections;
 
-	private final String channel;
-
 	/** The beginning of its messages. */
 	final String sender = UUID.randomUUID().toString();
 
-	private final Set<Hint> pending = ConcurrentHashMap.newKeySet();
+	private final Set<Message> pending = ConcurrentHashMap.newKeySet();
 
-	Notifier(OwnConnections connections, String channel) {
+	Notifier(OwnConnections connections) {
 		super("notifier");
 		this.connections = connections;
-		this.channel = channel;
 	}
 
-	@Override
-	public void onReady(String queue) {
-		send(new Hint.Ready(queue));
-	}
-
-	void send(Hint hint) {
-		if (this.pending.add(hint)) {
+	void send(String channel, Hint hint) {
+		if (this.pending.add(new Message(channel, hint.text()))) {
 			wake();
 		}
-	}
-
-	@Override
-	public void onRecall() {
-		send(Hint.RECALL);
-	}
-
-	@Override
-	public void onEvent() {
-		send(Hint.EVENTS);
 	}
 
 	@Override
@@ -67,21 +50,25 @@ final class Notifier extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected void last() {
-		Set<Hint> hints = Set.copyOf(this.pending);
-		this.pending.removeAll(hints);
+		List<Message> hints = List.copyOf(this.pending);
+		hints.forEach(this.pending::remove);
 		if (hints.isEmpty()) {
 			return;
 		}
 		try (Connection connection = this.connections.getConnection();
-				var statement = connection.prepareStatement("select pg_notify(?, ? || unnest(cast(? as text[])))")) {
-			statement.setString(1, this.channel);
+				var statement = connection
+					.prepareStatement("select pg_notify(unnest(cast(? as text[])), ? || unnest(cast(? as text[])))")) {
+			statement.setArray(1, connection.createArrayOf("text", hints.stream().map(Message::channel).toArray()));
 			statement.setString(2, this.sender + " ");
-			statement.setArray(3, connection.createArrayOf("text", hints.stream().map(Hint::text).toArray()));
+			statement.setArray(3, connection.createArrayOf("text", hints.stream().map(Message::text).toArray()));
 			statement.execute();
 		}
 		catch (SQLException | RuntimeException ex) {
 			this.logger.debug("Could not notify the other nodes; they will find the jobs by polling", ex);
 		}
+	}
+
+	private record Message(String channel, String text) {
 	}
 
 }

@@ -12,10 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
-import javax.sql.DataSource;
-
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -39,14 +36,12 @@ import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
-import dev.workhorse.observation.WorkhorseInterceptor;
-import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the worker of this node together, starts it and stops it.
+ * Assembles, starts and stops this node's worker for one job store.
  */
 public final class WorkerPool {
 
@@ -96,27 +91,18 @@ public final class WorkerPool {
 
 	/**
 	 * Create a worker that does not run yet. It works once: after a stop create another.
-	 * @param dataSource where its own connections come from
-	 * @param schema the schema
-	 * @param settings how it works
-	 * @param handlers the handlers by their job types
-	 * @param transactions where the transactions of transactional handlers are
-	 * @param codec reads payloads
-	 * @param durable runs the steps of handlers
-	 * @param recurringDispatcher makes the jobs of recurring jobs
-	 * @param wakeUps tells of new work
-	 * @param listeners told what happened
-	 * @param interceptor goes around the handlers
 	 */
-	public WorkerPool(DataSource dataSource, String schema, WorkerSettings settings,
-			Map<String, HandlerDefinition> handlers, HandlerTransactions transactions, PayloadCodec codec,
-			DurableExecution durable, RecurringDispatcher recurringDispatcher, WakeUps wakeUps, Listeners listeners,
-			WorkhorseInterceptor interceptor) {
+	public WorkerPool(NodeWorker node, WorkerStore store, HandlerSupport support) {
+		WorkerSettings settings = node.settings();
+		Map<String, HandlerDefinition> handlers = node.handlers();
+		Listeners listeners = store.listeners();
+		WakeUps wakeUps = store.wakeUps();
+		HandlerTransactions transactions = support.transactions();
 		this.settings = settings;
 		this.handlers = handlers;
 		this.listeners = listeners;
 		this.wakeUps = wakeUps;
-		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
+		SchemaJdbc jdbc = store.jdbc();
 		UUID id = UUID.randomUUID();
 
 		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners);
@@ -124,9 +110,10 @@ public final class WorkerPool {
 		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress);
 		this.recorder = new ResultRecorder(attempts, this.held, listeners);
 		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress);
-		this.handlerRunner = new HandlerRunner(codec, attempts,
-				new TransactionalRunner(transactions, withinTransactions, this.held), interceptor);
-		this.runner = new AttemptRunner(handlers, durable, this.handlerRunner, this.held, this.recorder, listeners);
+		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
+				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
+		this.runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held, this.recorder,
+				listeners, node.timer());
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
 		this.heartbeat = new Heartbeat(
@@ -136,12 +123,12 @@ public final class WorkerPool {
 		this.claims = new PostgresClaims(jdbc, id, settings.lease(), settings.longestClaimedPayload());
 		settings.queues()
 			.forEach((queue, limits) -> this.dispatchers.put(queue, new QueueDispatcher(queue, limits,
-					new JobClaimer(queue, limits, this.claims, handlers), this.runner, settings.handlerThreads())));
+					new JobClaimer(queue, limits, this.claims, handlers), this.runner, node.slots(queue))));
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
-		this.recurringDispatcher = recurringDispatcher;
+		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(), this.dispatchers, this.eventDispatcher,
-				recurringDispatcher, new LeaseRecoverer(leases, this.heartbeat), wakeUps);
+				this.recurringDispatcher, new LeaseRecoverer(leases, this.heartbeat), wakeUps);
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held));
 	}
@@ -233,7 +220,6 @@ public final class WorkerPool {
 		await(this::areResultsRecorded, after(PATIENCE));
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);
 		await(() -> inFlight().values().stream().allMatch((jobs) -> jobs == 0), after(SIGN_OFF));
-		this.runner.stop();
 		this.promoter.stop(after(SIGN_OFF));
 		this.progress.stop(after(SIGN_OFF));
 		this.recorder.stop(after(SIGN_OFF));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -41,22 +41,17 @@ public final class AttemptRunner {
 
 	private final Listeners listeners;
 
-	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, (task) -> {
-		Thread thread = new Thread(task, "workhorse-timeouts");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ScheduledExecutorService timer;
 
 	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
-			HeldAttempts held, ResultRecorder recorder, Listeners listeners) {
+			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer) {
 		this.handlers = handlers;
 		this.durable = durable;
 		this.handlerRunner = handlerRunner;
 		this.held = held;
 		this.recorder = recorder;
 		this.listeners = listeners;
-		// most handlers return long before their timeout
-		this.timer.setRemoveOnCancelPolicy(true);
+		this.timer = timer;
 	}
 
 	/**
@@ -170,10 +165,6 @@ public final class AttemptRunner {
 	 */
 	public boolean isResultBufferFull() {
 		return this.recorder.isFull();
-	}
-
-	public void stop() {
-		this.timer.shutdownNow();
 	}
 
 }

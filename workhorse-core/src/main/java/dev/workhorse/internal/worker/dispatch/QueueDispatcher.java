@@ -1,13 +1,12 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.Loop;
@@ -45,7 +44,13 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final AttemptRunner runner;
 
+	private final QueueSlots nodeSlots;
+
+	/** Also runs the tasks of other job stores. */
 	private final ThreadPoolExecutor executor;
+
+	/** The threads that run its tasks; guarded by itself. */
+	private final Set<Thread> busy = new HashSet<>();
 
 	private final AtomicInteger inFlight = new AtomicInteger();
 
@@ -61,14 +66,20 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	private final HandlerSpeed speed = new HandlerSpeed();
 
 	public QueueDispatcher(String queue, QueueSettings settings, JobClaimer claimer, AttemptRunner runner,
-			ThreadFactory handlerThreads) {
+			QueueSlots nodeSlots) {
 		super("dispatcher-" + queue);
 		this.queue = queue;
 		this.slots = settings.concurrency();
 		this.claimer = claimer;
 		this.runner = runner;
-		this.executor = new ThreadPoolExecutor(this.slots, this.slots, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				handlerThreads);
+		this.nodeSlots = nodeSlots;
+		this.executor = nodeSlots.executor();
+	}
+
+	@Override
+	public void start() {
+		this.nodeSlots.join(this);
+		super.start();
 	}
 
 	@Override
@@ -112,14 +123,30 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void stop(long deadline) {
 		super.stop(deadline);
-		this.executor.shutdown();
+		this.nodeSlots.leave(this);
 	}
 
 	/**
 	 * Interrupt the handlers that still run, and forget jobs that wait for a thread.
 	 */
 	public void interrupt() {
-		this.inFlight.addAndGet(-this.executor.shutdownNow().size());
+		for (Runnable waiting : this.executor.getQueue()) {
+			if (waiting instanceof Task task && equals(task.dispatcher()) && this.executor.remove(task)) {
+				releaseSlot();
+			}
+		}
+		synchronized (this.busy) {
+			this.busy.forEach(Thread::interrupt);
+		}
+	}
+
+	/**
+	 * How many handler threads run its jobs.
+	 */
+	public int busyThreads() {
+		synchronized (this.busy) {
+			return this.busy.size();
+		}
 	}
 
 	/**
@@ -133,15 +160,19 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 * How many more jobs could run at once.
 	 */
 	public int freeSlots() {
-		return Math.max(0, this.slots - inFlight());
+		return Math.max(0, free());
+	}
+
+	private int free() {
+		return Math.min(this.slots - inFlight(), this.nodeSlots.free());
 	}
 
 	@Override
 	protected Duration round() {
 		releaseStale();
 		this.claimer.lateStarts().store(this.queue);
-		Duration untilNext = claim();
-		if (inFlight() > this.slots && this.executor.getQueue().peek() instanceof Task oldest) {
+		Duration untilNext = claimInTurn();
+		if (inFlight() > 0 && this.nodeSlots.free() < 0 && this.executor.getQueue().peek() instanceof Task oldest) {
 			wake(oldest.untilStale());
 		}
 		return untilNext;
@@ -155,9 +186,32 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
 			if (this.executor.remove(oldest)) {
 				oldest.attempt.release();
-				this.inFlight.decrementAndGet();
-				this.speed.record(oldest.attempt.sinceClaim().toNanos() * this.slots);
+				oldest.dispatcher().releaseSlot();
+				oldest.dispatcher().wake();
+				oldest.dispatcher().speed.record(oldest.attempt.sinceClaim().toNanos() * this.slots);
 			}
+		}
+	}
+
+	private int releaseSlot() {
+		int left = this.inFlight.decrementAndGet();
+		this.nodeSlots.release();
+		return left;
+	}
+
+	private Duration claimInTurn() {
+		if (!this.nodeSlots.beginTurn(this)) {
+			return SlotClaim.UNTIL_WOKEN;
+		}
+		boolean needsSlots = false;
+		try {
+			Duration untilNext = claim();
+			// at its own limit, it is woken when one of its jobs ends
+			needsSlots = this.moreToClaim && inFlight() < this.slots && !this.runner.isSaturated();
+			return untilNext;
+		}
+		finally {
+			this.nodeSlots.endTurn(this, needsSlots);
 		}
 	}
 
@@ -167,7 +221,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (this.runner.isSaturated()) {
 			return WHILE_SATURATED;
 		}
-		int free = this.slots - this.inFlight.get();
+		int free = free();
 		if (free > 0) {
 			long sentAt = System.nanoTime();
 			SlotClaim claimed = this.claimer.forFreeSlots(free);
@@ -178,7 +232,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			}
 		}
 		int ahead = this.speed.jobsWithin(WORK_AHEAD, this.slots, MOST_AHEAD);
-		int room = this.slots + ahead - this.inFlight.get();
+		int room = free() + ahead;
 		if (ahead == 0 || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
@@ -190,6 +244,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	private void execute(List<ClaimedJob> jobs, boolean ahead, long sentAt) {
 		if (!jobs.isEmpty()) {
 			this.inFlight.addAndGet(jobs.size());
+			this.nodeSlots.take(jobs.size());
 			this.runner.accept(this.queue, jobs).forEach((attempt) -> execute(new Task(attempt, ahead, sentAt)));
 		}
 	}
@@ -201,7 +256,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		catch (RejectedExecutionException | OutOfMemoryError ex) {
 			// stopped, or no thread to be had: the stop or the next heartbeat gives it
 			// back
-			this.inFlight.decrementAndGet();
+			releaseSlot();
 		}
 	}
 
@@ -209,13 +264,19 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		long start = System.nanoTime();
 		boolean ran = false;
 		try {
+			synchronized (this.busy) {
+				this.busy.add(Thread.currentThread());
+			}
 			ran = this.runner.run(attempt);
 		}
 		finally {
+			synchronized (this.busy) {
+				this.busy.remove(Thread.currentThread());
+			}
 			if (ran) {
 				this.speed.record(System.nanoTime() - start);
 			}
-			int left = this.inFlight.decrementAndGet();
+			int left = releaseSlot();
 			if (this.moreToClaim) {
 				wake((left > 0 && gathers()) ? GATHERING : Duration.ZERO);
 			}
@@ -248,12 +309,18 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			this.sentAt = sentAt;
 		}
 
+		QueueDispatcher dispatcher() {
+			return QueueDispatcher.this;
+		}
+
 		Duration untilStale() {
 			return MAX_WAIT_AHEAD.minus(this.attempt.sinceClaim());
 		}
 
 		boolean isStale() {
-			return this.ahead && (untilStale().isNegative() || this.sentAt - QueueDispatcher.this.recalledAt < 0);
+			// another store may have taken the slot during a slow claim
+			boolean mayWait = this.ahead || QueueDispatcher.this.nodeSlots.isShared();
+			return mayWait && (untilStale().isNegative() || this.sentAt - QueueDispatcher.this.recalledAt < 0);
 		}
 
 		@Override

@@ -1,0 +1,31 @@
+package dev.workhorse.internal.wakeup;
+
+/**
+ * Connects the wake-ups of one job store with those on other nodes.
+ *
+ * @param name the name of the channel, which is the store's schema
+ * @param wakeUps the wake-ups on this node
+ * @param notifier sends the hints
+ */
+record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeUps.Listener {
+
+	@Override
+	public void onReady(String queue) {
+		this.notifier.send(this.name, new Hint.Ready(queue));
+	}
+
+	@Override
+	public void onRecall() {
+		this.notifier.send(this.name, Hint.RECALL);
+	}
+
+	@Override
+	public void onEvent() {
+		this.notifier.send(this.name, Hint.EVENTS);
+	}
+
+	void receive(Hint hint) {
+		this.wakeUps.received(this, hint::deliverTo);
+	}
+
+}

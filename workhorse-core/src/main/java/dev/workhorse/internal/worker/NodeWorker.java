@@ -1,0 +1,58 @@
+package dev.workhorse.internal.worker;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.worker.dispatch.QueueSlots;
+
+/**
+ * The part of a worker that all job stores of a node share: handlers, slots and a timer.
+ * It works once.
+ */
+public final class NodeWorker {
+
+	private final WorkerSettings settings;
+
+	private final Map<String, HandlerDefinition> handlers;
+
+	private final ScheduledExecutorService timer = SharedThreads.create("timeouts", 1, true);
+
+	private final Map<String, QueueSlots> slots = new HashMap<>();
+
+	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers) {
+		this.settings = settings;
+		this.handlers = handlers;
+		settings.queues()
+			.forEach((queue, limits) -> this.slots.put(queue,
+					new QueueSlots(limits.concurrency(), settings.handlerThreads(), this.timer)));
+	}
+
+	WorkerSettings settings() {
+		return this.settings;
+	}
+
+	public Map<String, HandlerDefinition> handlers() {
+		return this.handlers;
+	}
+
+	ScheduledExecutorService timer() {
+		return this.timer;
+	}
+
+	QueueSlots slots(String queue) {
+		return Objects.requireNonNull(this.slots.get(queue));
+	}
+
+	/**
+	 * End the threads, after the workers of all stores have stopped.
+	 */
+	public void close() {
+		this.slots.values().forEach(QueueSlots::close);
+		this.timer.shutdownNow();
+	}
+
+}

@@ -1,0 +1,17 @@
+package dev.workhorse.internal.worker;
+
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * The job store that a worker serves.
+ *
+ * @param jdbc runs statements on the worker's own connections
+ * @param recurring creates the jobs of recurring jobs
+ * @param wakeUps announces new work
+ * @param listeners notified of what happens
+ */
+public record WorkerStore(SchemaJdbc jdbc, RecurringDispatcher recurring, WakeUps wakeUps, Listeners listeners) {
+}

@@ -1,0 +1,165 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handler threads of one queue on this node. The dispatchers of several job stores
+ * take turns to claim for them, so that a store with a backlog cannot starve the others.
+ */
+public final class QueueSlots {
+
+	/** How long the next store waits for a claim, whose database may hang. */
+	private static final Duration MAX_TURN = Duration.ofMillis(20);
+
+	private final int size;
+
+	private final ThreadPoolExecutor executor;
+
+	private final ScheduledExecutorService timer;
+
+	private final AtomicInteger taken = new AtomicInteger();
+
+	private final Set<QueueDispatcher> members = ConcurrentHashMap.newKeySet();
+
+	private final Set<QueueDispatcher> waiting = new LinkedHashSet<>();
+
+	/**
+	 * Dispatchers that were given a turn and have not ended it, even if it has expired.
+	 */
+	private final Set<QueueDispatcher> invited = new HashSet<>();
+
+	private @Nullable QueueDispatcher current;
+
+	private @Nullable Future<?> expiry;
+
+	private volatile boolean shared;
+
+	/** Additional slots, which replace those that wait for a database that hangs. */
+	private volatile int spare;
+
+	public QueueSlots(int size, ThreadFactory threads, ScheduledExecutorService timer) {
+		this.size = size;
+		this.timer = timer;
+		this.executor = new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+	}
+
+	synchronized void join(QueueDispatcher dispatcher) {
+		this.members.add(dispatcher);
+		this.shared = this.shared || this.members.size() > 1;
+	}
+
+	synchronized void leave(QueueDispatcher dispatcher) {
+		this.members.remove(dispatcher);
+		this.waiting.remove(dispatcher);
+		endTurn(dispatcher, false);
+	}
+
+	boolean isShared() {
+		return this.shared;
+	}
+
+	ThreadPoolExecutor executor() {
+		return this.executor;
+	}
+
+	/**
+	 * The number of free slots; negative while jobs wait for one.
+	 */
+	int free() {
+		return this.size + this.spare - this.taken.get();
+	}
+
+	void take(int slots) {
+		this.taken.addAndGet(slots);
+	}
+
+	void release() {
+		this.taken.decrementAndGet();
+		if (this.shared && free() > 0) {
+			inviteNext();
+		}
+	}
+
+	/**
+	 * Whether a dispatcher may claim now. If not, it is woken when its turn comes.
+	 */
+	synchronized boolean beginTurn(QueueDispatcher dispatcher) {
+		if (!this.shared || this.invited.contains(dispatcher)) {
+			return true;
+		}
+		this.waiting.add(dispatcher);
+		if (this.current == null && this.waiting.size() == 1) {
+			invite(dispatcher);
+			return true;
+		}
+		inviteNext();
+		return false;
+	}
+
+	synchronized void endTurn(QueueDispatcher dispatcher, boolean wantsAnother) {
+		this.invited.remove(dispatcher);
+		if (this.shared && wantsAnother && this.members.contains(dispatcher)) {
+			this.waiting.add(dispatcher);
+		}
+		passTurn(dispatcher);
+	}
+
+	private synchronized void passTurn(QueueDispatcher from) {
+		if (from.equals(this.current)) {
+			this.current = null;
+			Objects.requireNonNull(this.expiry).cancel(false);
+		}
+		inviteNext();
+	}
+
+	private synchronized void inviteNext() {
+		if (this.current == null && !this.waiting.isEmpty() && free() > 0) {
+			QueueDispatcher next = this.waiting.iterator().next();
+			invite(next);
+			next.wake();
+		}
+	}
+
+	private void invite(QueueDispatcher dispatcher) {
+		this.waiting.remove(dispatcher);
+		this.invited.add(dispatcher);
+		this.current = dispatcher;
+		this.expiry = this.timer.schedule(() -> passTurn(dispatcher), MAX_TURN.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * Replace the slots of jobs whose database hangs, until the next call.
+	 * @param stuck how many such jobs there are
+	 */
+	public synchronized void replace(int stuck) {
+		if (stuck > this.spare) {
+			this.executor.setMaximumPoolSize(this.size + stuck);
+			this.executor.setCorePoolSize(this.size + stuck);
+		}
+		else if (stuck < this.spare) {
+			this.executor.setCorePoolSize(this.size + stuck);
+			this.executor.setMaximumPoolSize(this.size + stuck);
+		}
+		this.spare = stuck;
+		inviteNext();
+	}
+
+	public void close() {
+		this.executor.shutdownNow();
+	}
+
+}

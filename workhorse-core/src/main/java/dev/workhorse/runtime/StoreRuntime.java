@@ -1,0 +1,292 @@
+package dev.workhorse.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.accept.Acceptance;
+import dev.workhorse.internal.accept.Children;
+import dev.workhorse.internal.accept.Occurrences;
+import dev.workhorse.internal.accept.PostgresConductor;
+import dev.workhorse.internal.accept.PostgresQueue;
+import dev.workhorse.internal.accept.RequestReader;
+import dev.workhorse.internal.activity.PostgresActivity;
+import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.event.PostgresEvents;
+import dev.workhorse.internal.event.PostgresSubscriptions;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.job.JobReader;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySecret;
+import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.PostgresJobs;
+import dev.workhorse.internal.operations.UnhandledJobs;
+import dev.workhorse.internal.recurring.PostgresRecurringJobs;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.schema.DatabaseWarnings;
+import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.OwnConnections;
+import dev.workhorse.internal.wakeup.Notifications;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.HandlerSupport;
+import dev.workhorse.internal.worker.NodeWorker;
+import dev.workhorse.internal.worker.WorkerPool;
+import dev.workhorse.internal.worker.WorkerStore;
+import dev.workhorse.internal.worker.attempt.HandlerTransactions;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.recurring.RecurringJobs;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * One job store on this node: its API, its worker and its background loops.
+ */
+final class StoreRuntime {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
+	private static final Duration MAINTENANCE_PATIENCE = Duration.ofSeconds(5);
+
+	private final JobSchema schema;
+
+	private final SchemaMode schemaMode;
+
+	private final DatabaseWarnings warnings;
+
+	private final boolean workerEnabled;
+
+	private final boolean manual;
+
+	private final int slots;
+
+	private final WakeUps wakeUps = new WakeUps();
+
+	private final CallerTransaction callerTransaction;
+
+	private final KeySecret keySecret;
+
+	private final Queue queue;
+
+	private final Conductor conductor;
+
+	private final Jobs jobs;
+
+	private final RecurringJobs recurringJobs;
+
+	private final PostgresSubscriptions subscriptions;
+
+	private final Notifications notifications;
+
+	private final Maintenance maintenance;
+
+	private final PostgresActivity activity;
+
+	private final Function<NodeWorker, WorkerPool> newPool;
+
+	private final String schemaName;
+
+	private volatile @Nullable WorkerPool pool;
+
+	// Takes everything out of the builder, which may change before a start.
+	StoreRuntime(WorkhorseBuilder configuration) {
+		DataSource dataSource = configuration.dataSource;
+		String schema = configuration.schema;
+		this.schemaName = schema;
+		EnqueueSettings enqueue = configuration.enqueueSettings();
+		PayloadCodec codec = configuration.codec;
+		WorkhorseInterceptor interceptor = configuration.interceptor;
+		CallerTransaction transaction = new CallerTransaction(dataSource, schema);
+		this.callerTransaction = transaction;
+		OwnConnections workerConnections = configuration.workerConnections(transaction.connections());
+		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
+		this.activity = new PostgresActivity(workerJdbc, transaction);
+		List<WorkhorseListener> told = new ArrayList<>(configuration.listeners);
+		told.add(this.activity);
+		Listeners listeners = new Listeners(told);
+		this.schema = new JobSchema(new OwnConnections(dataSource), schema);
+		this.schemaMode = configuration.schemaMode;
+		this.warnings = new DatabaseWarnings(new OwnConnections(dataSource), schema);
+		this.workerEnabled = configuration.workerEnabled;
+		this.manual = configuration.manual;
+		this.keySecret = new KeySecret(transaction, configuration.pepper);
+		KeyHasher hasher = new KeyHasher(this.keySecret);
+		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
+				configuration.placeholders);
+		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
+				this.wakeUps, interceptor);
+		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);
+		PostgresEvents events = new PostgresEvents(transaction, enqueue, configuration.retention.events(), codec,
+				hasher, this.wakeUps, listeners, interceptor);
+		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
+		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
+		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
+		this.notifications = new Notifications(workerConnections);
+		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
+		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
+			this.keySecret.forgetIfReplaced();
+			unhandled.run();
+		});
+		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
+				new Children(transaction, requests, acceptance, listeners), events);
+		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec),
+				configuration.recurringZone, this.wakeUps);
+		this.recurringJobs = recurring;
+		Occurrences occurrences = new Occurrences(requests,
+				new Acceptance(new CallerTransaction(workerConnections, schema), new KeyWait(null),
+						configuration.retention, this.wakeUps, interceptor),
+				listeners);
+		this.slots = configuration.workerSettings().slots();
+		Supplier<? extends PlatformTransactionManager> transactionManager = configuration.transactionManager;
+		this.newPool = (node) -> {
+			Map<String, HandlerDefinition> handlers = node.handlers();
+			boolean transactional = (this.workerEnabled || this.manual)
+					&& handlers.values().stream().anyMatch(HandlerDefinition::transactional);
+			HandlerTransactions transactions = new HandlerTransactions(
+					(transactional) ? transactionManager.get() : new JdbcTransactionManager(dataSource), transaction);
+			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
+					occurrences, listeners);
+			return new WorkerPool(node, new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners),
+					new HandlerSupport(transactions, codec, durable, interceptor));
+		};
+	}
+
+	boolean joinsTransaction() {
+		return this.callerTransaction.isActive();
+	}
+
+	void prepareSchema() {
+		switch (this.schemaMode) {
+			case MIGRATE -> this.schema.migrate();
+			case VALIDATE -> this.schema.validate();
+			case NONE -> {
+			}
+		}
+	}
+
+	Queue queue() {
+		return this.queue;
+	}
+
+	Conductor conductor() {
+		return this.conductor;
+	}
+
+	Jobs jobs() {
+		return this.jobs;
+	}
+
+	RecurringJobs recurringJobs() {
+		return this.recurringJobs;
+	}
+
+	void start(NodeWorker node) {
+		// A database that is down delays the start by one timeout, not two.
+		if (this.schema.validateIfPresent()) {
+			if (this.schemaMode != SchemaMode.NONE && this.schema.isAbsent()) {
+				prepareSchema();
+			}
+			this.warnings.log();
+			this.keySecret.check();
+		}
+		this.subscriptions.declare(node.handlers().values());
+		WorkerPool started = this.newPool.apply(node);
+		if (this.workerEnabled || this.manual) {
+			declareRecurringJobs(started);
+		}
+		this.pool = started;
+		if (this.manual) {
+			started.startManually();
+			return;
+		}
+		this.notifications.add(this.schemaName, this.wakeUps);
+		this.notifications.start(this.workerEnabled);
+		this.maintenance.start();
+		this.activity.start();
+		if (this.workerEnabled) {
+			started.start();
+		}
+	}
+
+	private void declareRecurringJobs(WorkerPool worker) {
+		try {
+			worker.declare();
+		}
+		catch (DataAccessException ex) {
+			if (this.schemaMode != SchemaMode.NONE || this.manual) {
+				throw ex;
+			}
+			logger.warn("Could not declare the recurring jobs yet; retrying in the background: {}",
+					DatabaseFailure.cause(ex));
+		}
+	}
+
+	Optional<JobRun> runManually(@Nullable UUID jobId) {
+		WorkerPool current = this.pool;
+		if (current == null || !this.manual) {
+			throw new IllegalStateException("Jobs run on the caller's thread only if the Workhorse is built with "
+					+ "manual() and has been started");
+		}
+		// a job must not find an event that a worker would have removed by now
+		this.maintenance.removeOldEvents();
+		return current.run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
+	}
+
+	void stop(Duration grace) {
+		WorkerPool stopping = this.pool;
+		if (stopping == null) {
+			return;
+		}
+		this.maintenance.stop(MAINTENANCE_PATIENCE);
+		if (this.workerEnabled || this.manual) {
+			stopping.stop(grace);
+		}
+		this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
+		this.notifications.close();
+		this.pool = null;
+	}
+
+	WorkerStatus workerStatus(Set<String> types) {
+		WorkerPool current = this.pool;
+		boolean working = current != null && this.workerEnabled && current.isWorking();
+		return new WorkerStatus(this.workerEnabled, working, this.notifications.isListening(this.schemaName), types,
+				this.slots, (current != null) ? current.inFlight() : Map.of(),
+				(current != null && working) ? current.freeSlots() : Map.of(),
+				(current != null) ? current.unreadable() : Map.of(), (current != null) ? current.sincePoll() : null,
+				JobSchema.VERSION);
+	}
+
+	Map<String, String> failingLoops() {
+		List<Loop> loops = new ArrayList<>(List.of(this.maintenance, this.activity));
+		WorkerPool current = this.pool;
+		if (current != null) {
+			loops.addAll(current.loops());
+		}
+		return Loop.persistentFailures(loops);
+	}
+
+}
