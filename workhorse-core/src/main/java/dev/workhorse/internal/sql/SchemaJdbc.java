@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
@@ -63,6 +64,11 @@ public final class SchemaJdbc {
 	public <T> T extract(SqlStatement statement, SqlParameterSource values, ResultSetExtractor<T> rows) {
 		SqlStatement inSchema = statement.inSchema(this.schema);
 		return Objects.requireNonNull(this.jdbc.query(inSchema.text(), inSchema.bind(values), rows));
+	}
+
+	public void forEachRow(SqlStatement statement, SqlParameterSource values, RowCallbackHandler action) {
+		SqlStatement inSchema = statement.inSchema(this.schema);
+		this.jdbc.query(inSchema.text(), inSchema.bind(values), action);
 	}
 
 	public int update(SqlStatement statement, SqlParameterSource values) {

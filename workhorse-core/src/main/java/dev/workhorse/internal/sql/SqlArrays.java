@@ -82,7 +82,7 @@ public final class SqlArrays {
 	 * @return the parameter
 	 */
 	public static SqlArrayValue bigint(Collection<? extends @Nullable Long> values) {
-		return new SqlArrayValue("bigint", values.toArray());
+		return new SqlArrayValue("bigint", (Object[]) values.toArray(Long[]::new));
 	}
 
 	/**

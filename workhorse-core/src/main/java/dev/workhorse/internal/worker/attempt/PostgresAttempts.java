@@ -33,6 +33,9 @@ public final class PostgresAttempts {
 
 	private static final SqlStatement RECORD_RESULTS = SqlStatement.load(PostgresAttempts.class, "record-results.sql");
 
+	private static final SqlStatement RECORD_SUCCESSES = SqlStatement.load(PostgresAttempts.class,
+			"record-successes.sql");
+
 	private static final SqlStatement SUSPEND_ATTEMPTS = SqlStatement.load(PostgresAttempts.class,
 			"suspend-attempts.sql");
 
@@ -88,8 +91,7 @@ public final class PostgresAttempts {
 			MapSqlParameterSource values = Lease.values(attempts.stream().map(Attempt::lease).toList())
 				.addValue("attempts",
 						SqlArrays.bigint(attempts.stream().map((attempt) -> (long) attempt.attempt()).toList()));
-			this.jdbc.query(FIND_ENDINGS, values,
-					(row, index) -> endings.put(Lease.of(row, index), row.getString("ending")));
+			this.jdbc.forEachRow(FIND_ENDINGS, values, (row) -> endings.put(Lease.of(row, 0), row.getString("ending")));
 		}
 		return endings;
 	}
@@ -195,6 +197,12 @@ public final class PostgresAttempts {
 	}
 
 	private Map<Lease, String> end(List<AttemptResult> batch) {
+		if (batch.stream().allMatch((result) -> result.outcome() == AttemptOutcome.SUCCEEDED)) {
+			return query(RECORD_SUCCESSES, batch,
+					Lease.values(leases(batch))
+						.addValue("results", text(batch, AttemptResult::result))
+						.addValue("retentions_ms", millis(batch, (result) -> retention(result).succeeded())));
+		}
 		MapSqlParameterSource values = values(batch)
 			.addValue("retentions_ms",
 					millis(batch,
@@ -214,10 +222,12 @@ public final class PostgresAttempts {
 			return endings;
 		}
 		Set<Lease> followed = new HashSet<>();
-		this.jdbc.query(statement, values, (row, index) -> {
-			Lease lease = Lease.of(row, index);
+		this.jdbc.forEachRow(statement, values, (row) -> {
+			Lease lease = Lease.of(row, 0);
 			endings.put(lease, row.getString("ending"));
-			return row.getBoolean("followed") && followed.add(lease);
+			if (row.getBoolean("followed")) {
+				followed.add(lease);
+			}
 		});
 		batch.stream()
 			.map(AttemptResult::attempt)

@@ -1,7 +1,5 @@
 package dev.workhorse.internal.worker.dispatch;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.UUID;
 
 /**
@@ -15,9 +13,5 @@ public record ClaimPlace(int rank, String runAt, UUID jobId) {
 
 	/** Before every job. */
 	public static final ClaimPlace START = new ClaimPlace(Short.MIN_VALUE, "-infinity", new UUID(0, 0));
-
-	static ClaimPlace of(ResultSet row) throws SQLException {
-		return new ClaimPlace(row.getInt("rank"), row.getString("run_at"), row.getObject("job_id", UUID.class));
-	}
 
 }

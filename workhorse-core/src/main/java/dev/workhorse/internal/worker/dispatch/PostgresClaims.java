@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -67,12 +68,7 @@ public final class PostgresClaims {
 		MapSqlParameterSource values = values(request).addValue("after_rank", after.rank())
 			.addValue("after_run_at", after.runAt())
 			.addValue("after_id", after.jobId());
-		List<ClaimPlace> places = new ArrayList<>(List.of(after));
-		List<ClaimedJob> jobs = this.jdbc.query(CLAIM_JOBS, values, (row, index) -> {
-			places.add(ClaimPlace.of(row));
-			return ClaimedJob.of(row, request.queue());
-		});
-		return new Claim(jobs, places.get(jobs.size()));
+		return this.jdbc.extract(CLAIM_JOBS, values, (rows) -> Claim.read(rows, request));
 	}
 
 	/**
@@ -156,9 +152,22 @@ public final class PostgresClaims {
 	 * The answer to a claim.
 	 *
 	 * @param jobs the jobs, in their order
-	 * @param last the place of the last one
+	 * @param last where the next claim can continue
 	 */
 	public record Claim(List<ClaimedJob> jobs, ClaimPlace last) {
+
+		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
+			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
+			ClaimPlace last = request.after();
+			while (rows.next()) {
+				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
+				String runAt = rows.getString("last_run_at");
+				if (runAt != null) {
+					last = new ClaimPlace(rows.getInt("rank"), runAt, rows.getObject("job_id", UUID.class));
+				}
+			}
+			return new Claim(List.copyOf(byPosition.values()), last);
+		}
 
 	}
 

@@ -7,7 +7,7 @@
 -- what it picks ahead of free slots, it leaves the jobs that have one attempt only, or whose node has died before. A
 -- long payload is left to be read when the attempt begins. Fences follow the time, so that they differ from those of
 -- claims that a failover to an asynchronous standby has lost, and whose handlers still run.
--- Skips jobs that wait for a lingering handler.
+-- Skips jobs that wait for a lingering handler. The caller sorts the rows by position.
 -- Indexes: job_run_ready_idx, queue_control_pk, job_pk.
 with moment as materialized (
   select
@@ -20,7 +20,7 @@ held_back as materialized (
 ),
 keyless as materialized (
   select
-    job_run.ctid, job_run.job_id, job_run.type, job_run.crashes, -job_run.priority as rank, job_run.run_at
+    job_run.ctid, job_run.job_id, -job_run.priority as rank, job_run.run_at
   from workhorse.job_run
   where job_run.queue = :queue
     and job_run.state = 'ready'
@@ -36,7 +36,7 @@ keyless as materialized (
 ),
 keyed as materialized (
   select
-    job_run.ctid, job_run.job_id, job_run.type, job_run.crashes, -job_run.priority as rank, job_run.run_at
+    job_run.ctid, job_run.job_id, -job_run.priority as rank, job_run.run_at
   from workhorse.job_run
   where job_run.queue = :queue
     and job_run.state = 'ready'
@@ -50,54 +50,41 @@ keyed as materialized (
   limit :most
   for no key update skip locked
 ),
-picked as materialized (
-  select * from keyless
-  union all
-  select * from keyed
-  order by rank, run_at, job_id
-  limit :most
-),
-claimed as (
-  update workhorse.job_run
-  set state = 'running',
-      attempt = attempt + case when suspended then 0 else 1 end,
-      fence = greatest(job_run.fence + 1, moment.fence),
-      ahead = cast(:ahead_types as text[]) is not null,
-      purge_request = null,
-      worker = :worker,
-      started_at = moment.at,
-      lease_until = moment.lease_until
-  from moment
-  where job_run.ctid = any (array(
-    select picked.ctid
-    from picked
-    where cast(:ahead_types as text[]) is null
-      or (
-        picked.crashes = 0
-        and picked.type = any (:ahead_types)
-        -- not exists, which PostgreSQL 18 may answer by reading the whole table
-        and (select job.options ->> 'maxAttempts' from workhorse.job where job.id = picked.job_id) <> '1'
-      )
-  ))
-  returning
-    job_run.job_id, job_run.type, job_run.attempt, job_run.fence, job_run.suspended, job_run.priority, job_run.run_at,
-    job_run.started_at, job_run.crashes
+-- Arrays keep the planner from expecting so many rows that it reads all of job_run to find them again.
+picked as (
+  select array_agg(first.ctid) as places, array_agg(first.job_id) as ids
+  from (select * from keyless union all select * from keyed order by rank, run_at, job_id limit :most) as first
 )
-select
-  claimed.job_id, claimed.type, claimed.attempt, claimed.fence, claimed.suspended, job.parent_id, job.depth,
-  case when octet_length(job.payload) <= :longest_payload then job.payload end as payload, claimed.crashes,
-  job.options, cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
-  cast(job.event ->> 'emittedAt' as timestamptz) as event_at, job.occurrence,
-  ceil(date_part('epoch', cast(job.options ->> 'deadline' as timestamptz) - claimed.started_at) * 1000) as deadline_ms,
-  job.trace_context, -claimed.priority as rank, cast(claimed.run_at as text) as run_at,
-  date_part('epoch', claimed.started_at - claimed.run_at) * 1000 as overdue_ms
-from claimed
+update workhorse.job_run
+set state = 'running',
+    attempt = attempt + case when suspended then 0 else 1 end,
+    fence = greatest(job_run.fence + 1, (select moment.fence from moment)),
+    ahead = cast(:ahead_types as text[]) is not null,
+    purge_request = null,
+    worker = :worker,
+    started_at = (select moment.at from moment),
+    lease_until = (select moment.lease_until from moment)
+from picked
+cross join unnest(picked.places, picked.ids) with ordinality as next (place, job_id, position)
 cross join lateral (
   select
     job.parent_id, job.depth, job.options, job.event, job.occurrence, job.trace_context,
     case when pg_column_size(job.payload) <= :longest_payload then cast(job.payload as text) end as payload
   from workhorse.job
-  where job.id = claimed.job_id
+  where job.id = next.job_id
   limit 1
 ) as job
-order by -claimed.priority, claimed.run_at, claimed.job_id
+where job_run.ctid = next.place
+  and (
+    cast(:ahead_types as text[]) is null
+    or (job_run.crashes = 0 and job_run.type = any (:ahead_types) and job.options ->> 'maxAttempts' <> '1')
+  )
+returning
+  job_run.job_id, job_run.type, job_run.attempt, job_run.fence, job_run.suspended, job.parent_id, job.depth,
+  case when octet_length(job.payload) <= :longest_payload then job.payload end as payload, job_run.crashes,
+  job.options, cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
+  cast(job.event ->> 'emittedAt' as timestamptz) as event_at, job.occurrence,
+  ceil(date_part('epoch', cast(job.options ->> 'deadline' as timestamptz) - job_run.started_at) * 1000) as deadline_ms,
+  job.trace_context, next.position, -job_run.priority as rank,
+  case when next.position = cardinality(picked.ids) then cast(job_run.run_at as text) end as last_run_at,
+  date_part('epoch', job_run.started_at - job_run.run_at) * 1000 as overdue_ms

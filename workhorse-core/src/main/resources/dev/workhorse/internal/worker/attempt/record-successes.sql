@@ -1,0 +1,37 @@
+-- Records a batch in which every attempt succeeded: the fast form of record-results.sql, with the same fences, locks
+-- and answer. Index: job_run_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+finished as (
+  delete from workhorse.job_run
+  using unnest(
+    cast(:job_ids as uuid[]), cast(:fences as bigint[]), cast(:results as text[]), cast(:retentions_ms as bigint[])
+  ) as given (job_id, fence, result, retention_ms)
+  cross join lateral (
+    select job_run.ctid as place
+    from workhorse.job_run
+    where job_run.job_id = given.job_id
+      and job_run.fence = given.fence
+      and job_run.worker is not null
+    for update skip locked
+  ) as run
+  where job_run.ctid = run.place
+  returning
+    given.job_id, given.fence, job_run.attempt, job_run.started_at, job_run.next_id, given.result, given.retention_ms
+),
+outcome as (
+  insert into workhorse.job_outcome (job_id, state, attempt, result, started_at, finished_at, keep_until)
+  select
+    finished.job_id, 'succeeded', finished.attempt, cast(finished.result as jsonb), finished.started_at, moment.at,
+    moment.at + make_interval(secs => finished.retention_ms / 1000.0)
+  from moment
+  cross join finished
+),
+follow_up as (
+  insert into workhorse.follow_up (job_id, kind)
+  select finished.next_id, 'wake'
+  from finished
+  where finished.next_id is not null
+)
+select job_id, fence, 'succeeded' as ending, next_id is not null as followed from finished
