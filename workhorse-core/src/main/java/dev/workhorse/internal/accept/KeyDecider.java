@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
@@ -26,8 +25,6 @@ import org.springframework.dao.CannotAcquireLockException;
  */
 final class KeyDecider {
 
-	private static final int RECENT_KEYS = 8_192;
-
 	/** Stored requests may be far larger than their repeats: allow 2 MiB for each. */
 	private static final int COMPARED_AT_ONCE = Math.max(1, HeapShare.CALL / (2 * 1024 * 1024));
 
@@ -35,12 +32,7 @@ final class KeyDecider {
 
 	private final KeyWait keyWait;
 
-	/**
-	 * A few thousand keys that this process has lately seen held, each at the place that
-	 * its hash gives it, so that a repeat starts with a mere look at the holder. Only a
-	 * hint: it decides which statement comes first, never an outcome.
-	 */
-	private final AtomicReferenceArray<KeyDigest> recentKeys = new AtomicReferenceArray<>(RECENT_KEYS);
+	private final RecentKeys recentKeys = new RecentKeys();
 
 	KeyDecider(PostgresRequests statements, KeyWait keyWait) {
 		this.statements = statements;
@@ -53,7 +45,7 @@ final class KeyDecider {
 	Decision decide(Session session, JobRequest request) {
 		List<JobRequest> single = List.of(request);
 		for (int round = 0; round < Rounds.MOST; round++) {
-			boolean likelyHeld = round == 0 && isLikelyHeld(request);
+			boolean likelyHeld = round == 0 && this.recentKeys.isLikelyHeld(request);
 			List<Decision> decisions = decide(session, single, List.of(ask(session, request, likelyHeld)));
 			if (!decisions.isEmpty()) {
 				refuseConflict(decisions.get(0), null);
@@ -72,7 +64,7 @@ final class KeyDecider {
 		boolean replaceable = request.key() != null && !request.key().isCompared();
 		return bounded(session, single, () -> {
 			if (likelyHeld && replaceable) {
-				return this.statements.decideHeld(session, single);
+				return decideHeld(session, request);
 			}
 			if (!request.isPlain()) {
 				return this.statements.acceptAll(session, single);
@@ -81,8 +73,14 @@ final class KeyDecider {
 			if (answer == null) {
 				answer = this.statements.findHolder(session, request);
 			}
-			return (answer != null) ? List.of(answer) : this.statements.decideHeld(session, single);
+			return (answer != null) ? List.of(answer) : decideHeld(session, request);
 		}).get(0);
+	}
+
+	private List<Answer> decideHeld(Session session, JobRequest request) {
+		Answer replaced = (this.recentKeys.mayReplace(request)) ? this.statements.replaceWaiting(session, request)
+				: null;
+		return (replaced != null) ? List.of(replaced) : this.statements.decideHeld(session, List.of(request));
 	}
 
 	/**
@@ -99,7 +97,7 @@ final class KeyDecider {
 		}
 		return session.allOrNothing(() -> {
 			for (int round = 0; round < Rounds.MOST; round++) {
-				boolean held = round == 0 && areLikelyHeld(requests);
+				boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
 				List<Answer> answers = bounded(session, requests, () -> (held)
 						? this.statements.decideHeld(session, requests) : this.statements.acceptAll(session, requests));
 				List<Decision> decisions = decide(session, requests, answers);
@@ -164,27 +162,9 @@ final class KeyDecider {
 				return List.of();
 			}
 			decisions.add(decision);
-			if (request.key() != null) {
-				KeyDigest key = request.key().digest();
-				this.recentKeys.lazySet(place(key), key);
-			}
+			this.recentKeys.note(request, decision);
 		}
 		return decisions;
-	}
-
-	private boolean isLikelyHeld(JobRequest request) {
-		return request.key() != null
-				&& request.key().digest().equals(this.recentKeys.get(place(request.key().digest())));
-	}
-
-	private static int place(KeyDigest key) {
-		return key.hashCode() & (RECENT_KEYS - 1);
-	}
-
-	private boolean areLikelyHeld(List<JobRequest> requests) {
-		// where all of them are held, some may have been forgotten
-		return requests.stream().noneMatch((request) -> request.key() == null)
-				&& requests.stream().filter(this::isLikelyHeld).count() > requests.size() / 2;
 	}
 
 	private static CannotAcquireLockException undecided(List<JobRequest> requests) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.Labeled;
 import dev.workhorse.NonReplaceableReason;
@@ -38,6 +37,9 @@ final class PostgresRequests {
 
 	private static final SqlStatement DECIDE_HELD = SqlStatement.load(PostgresRequests.class, "decide-held.sql");
 
+	private static final SqlStatement REPLACE_WAITING = SqlStatement.load(PostgresRequests.class,
+			"replace-waiting.sql");
+
 	private static final SqlStatement FIND_HOLDER = SqlStatement.load(PostgresRequests.class, "find-holder.sql");
 
 	private static final SqlStatement RESTART_WINDOWS = SqlStatement.load(PostgresRequests.class,
@@ -64,12 +66,15 @@ final class PostgresRequests {
 	 * @return the answer, or {@code null} if the key is held
 	 */
 	@Nullable Answer accept(Session session, JobRequest request) {
-		long start = System.nanoTime();
-		MapSqlParameterSource values = bounded(RequestColumn.parameters(request), session);
-		if (session.jdbc().update(ACCEPT_JOB, values) == 0) {
+		// measured on the server, from the job's due time, so that a slow network is no
+		// wait
+		MapSqlParameterSource values = bounded(RequestColumn.parameters(request), session).addValue("waited_after_ms",
+				SINGLE_WAIT_MILLIS - request.delayMillis(), Types.BIGINT);
+		List<Boolean> waited = session.jdbc().query(ACCEPT_JOB, values, (row, index) -> row.getBoolean(1));
+		if (waited.isEmpty()) {
 			return null;
 		}
-		if (request.key() != null && System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(SINGLE_WAIT_MILLIS)) {
+		if (request.key() != null && waited.get(0)) {
 			restart(session, List.of(request.id()));
 		}
 		return Answer.of(new Decision(RequestOutcome.ACCEPTED, request.id(), request.delayMillis()));
@@ -107,6 +112,16 @@ final class PostgresRequests {
 	 */
 	private void restart(Session session, List<UUID> jobs) {
 		session.jdbc().update(RESTART_WINDOWS, ids(jobs));
+	}
+
+	/**
+	 * Replace the job that holds a key, if that job has never been claimed.
+	 * @return the answer, or {@code null} if there is no such job
+	 */
+	@Nullable Answer replaceWaiting(Session session, JobRequest request) {
+		return DataAccessUtils.singleResult(session.jdbc()
+			.query(REPLACE_WAITING, bounded(RequestColumn.parameters(request), session), (row, index) -> Answer
+				.of(new Decision(RequestOutcome.REPLACED, row.getObject("id", UUID.class), dueMillis(row)))));
 	}
 
 	/**
@@ -153,10 +168,12 @@ final class PostgresRequests {
 		if (outcome.equals("held")) {
 			return held(request, row);
 		}
-		NonReplaceableReason reason = Arrays.stream(NonReplaceableReason.values())
-			.filter((each) -> each.name().equalsIgnoreCase(outcome))
-			.findFirst()
-			.orElse(null);
+		NonReplaceableReason reason = switch (outcome) {
+			case "not_pending" -> NonReplaceableReason.NOT_PENDING;
+			case "window_elapsed_pending" -> NonReplaceableReason.WINDOW_ELAPSED_PENDING;
+			case "incompatible_key_mode" -> NonReplaceableReason.INCOMPATIBLE_KEY_MODE;
+			default -> null;
+		};
 		return Answer.of(new Decision(
 				(reason != null) ? RequestOutcome.NON_REPLACEABLE : Labeled.of(RequestOutcome.class, outcome),
 				row.getObject("job_id", UUID.class), dueMillis(row), row.getObject("superseded_id", UUID.class), reason,
@@ -182,8 +199,8 @@ final class PostgresRequests {
 		Map<UUID, JobRequest> found = new HashMap<>();
 		if (!holders.isEmpty()) {
 			session.jdbc()
-				.query(FIND_REQUESTS, ids(holders),
-						(row, index) -> found.put(row.getObject("id", UUID.class), storedRequest(row)));
+				.forEachRow(FIND_REQUESTS, ids(holders),
+						(row) -> found.put(row.getObject("id", UUID.class), storedRequest(row)));
 		}
 		return found;
 	}

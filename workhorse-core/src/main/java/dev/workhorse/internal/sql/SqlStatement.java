@@ -21,7 +21,8 @@ import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 
 /**
  * One statement, read from a {@code .sql} resource beside the class that runs it and
- * prepared for one schema. Parameters are named ({@code :job_id}).
+ * prepared for one schema. Parameters are named ({@code :job_id}). As in psql, a line
+ * {@code \ir file} includes a part.
  */
 public final class SqlStatement {
 
@@ -29,6 +30,8 @@ public final class SqlStatement {
 	public static final String DEFAULT_SCHEMA = "workhorse";
 
 	private static final Pattern COMMENT = Pattern.compile("--[^\n]*");
+
+	private static final Pattern INCLUDE = Pattern.compile("(?m)^\\\\ir (\\S+)$");
 
 	private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
@@ -64,12 +67,17 @@ public final class SqlStatement {
 	 * @return the statement, against the default schema
 	 */
 	public static SqlStatement load(Class<?> owner, String file) {
+		String whole = INCLUDE.matcher(read(owner, file))
+			.replaceAll((include) -> Matcher.quoteReplacement(read(owner, include.group(1))));
+		return new SqlStatement(COMMENT.matcher(whole).replaceAll("").strip());
+	}
+
+	private static String read(Class<?> owner, String file) {
 		try (InputStream stream = owner.getResourceAsStream(file)) {
 			if (stream == null) {
 				throw new IllegalStateException("No SQL resource %s beside %s".formatted(file, owner.getName()));
 			}
-			String commented = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-			return new SqlStatement(COMMENT.matcher(commented).replaceAll("").strip());
+			return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -1,7 +1,7 @@
 -- Accepts one request whose job is due at once or after a delay, unless its key is held: the fast form of
--- accept-jobs.sql. Changes one row if there is a new job, and none where the key is held or another transaction has
+-- accept-jobs.sql. Returns one row if there is a new job, and none where the key is held or another transaction has
 -- just won it; the next statement sees who holds it. It does not look first: a statement that also looks costs every
--- new key a tenth more, and so does one that answers with a row. Locks nothing that exists; waits only for an open
+-- new key a tenth more. The row tells whether it waited. Locks nothing that exists; waits only for an open
 -- transaction that is inserting the same key, as long as it is told to. Where the key is held nothing is written.
 -- Index: job_key_hash_uq.
 with accepted as (
@@ -32,3 +32,4 @@ select
   accepted.priority, accepted.concurrency_key,
   accepted.created_at + make_interval(secs => coalesce(cast(:delay_ms as bigint), 0) / 1000.0)
 from accepted
+returning workhorse.clock() - run_at > cast(:waited_after_ms as float8) * interval '1 millisecond' as waited

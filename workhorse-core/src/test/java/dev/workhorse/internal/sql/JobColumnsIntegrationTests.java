@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import dev.workhorse.CoreDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,10 +39,10 @@ class JobColumnsIntegrationTests {
 
 	private static final Pattern INSERT = Pattern.compile("insert into workhorse\\.job \\(([^)]*)\\)");
 
-	private static final Pattern REPLACE = Pattern.compile("update workhorse\\.job\\n  set queue = (.*?)\\n  from ",
+	private static final Pattern REPLACE = Pattern.compile("update workhorse\\.job\\n *set queue = (.*?)\\n *from ",
 			Pattern.DOTALL);
 
-	private static final Pattern ASSIGNED = Pattern.compile("(?m)^ {6}(\\w+) = ");
+	private static final Pattern ASSIGNED = Pattern.compile("(?m)^ {4,6}(\\w+) = ");
 
 	@Test
 	void everyStatementThatMakesAJobNamesAllColumnsOfARequest() {
@@ -62,11 +64,12 @@ class JobColumnsIntegrationTests {
 		}
 	}
 
-	@Test
-	void requestThatReplacesAnotherReplacesAllColumns() {
+	@ParameterizedTest
+	@ValueSource(strings = { "decide-held.sql", "replace-waiting.sql" })
+	void requestThatReplacesAnotherReplacesAllColumns(String name) {
 		String statement = SqlFile.all()
 			.stream()
-			.filter((file) -> file.path().endsWith("decide-held.sql"))
+			.filter((file) -> file.path().endsWith(name))
 			.findFirst()
 			.orElseThrow()
 			.statement()

@@ -28,6 +28,7 @@ record SqlFile(Path path, List<String> loads) {
 	static List<SqlFile> all() {
 		List<Path> sources = files(SOURCES, ".java");
 		return files(RESOURCES.resolve("dev/workhorse/internal"), ".sql").stream()
+			.filter((path) -> !path.toString().endsWith(".part.sql"))
 			.map((path) -> new SqlFile(path, loads(path, sources)))
 			.toList();
 	}

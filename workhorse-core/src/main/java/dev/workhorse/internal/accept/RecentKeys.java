@@ -1,0 +1,64 @@
+package dev.workhorse.internal.accept;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.observation.RequestMode;
+import dev.workhorse.observation.RequestOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A few thousand keys that this process has lately seen held, each at the place that its
+ * hash gives it. Only a hint: it decides which statement comes first, never an outcome.
+ */
+final class RecentKeys {
+
+	private static final int PLACES = 8_192;
+
+	private final AtomicReferenceArray<Seen> keys = new AtomicReferenceArray<>(PLACES);
+
+	void note(JobRequest request, Decision decision) {
+		RequestKey key = request.key();
+		if (key != null) {
+			boolean waiting = decision.outcome() == RequestOutcome.REPLACED || find(key) == null;
+			this.keys.lazySet(place(key), new Seen(key.digest(), waiting));
+		}
+	}
+
+	boolean isLikelyHeld(JobRequest request) {
+		return request.key() != null && find(request.key()) != null;
+	}
+
+	boolean areLikelyHeld(List<JobRequest> requests) {
+		// where all of them are held, some may have been forgotten
+		return requests.stream().noneMatch((request) -> request.key() == null)
+				&& requests.stream().filter(this::isLikelyHeld).count() > requests.size() / 2;
+	}
+
+	/**
+	 * Whether to try a plain replacement first. It is wasted on a key whose jobs start
+	 * before the next request comes.
+	 */
+	boolean mayReplace(JobRequest request) {
+		RequestKey key = request.key();
+		if (key == null || key.isCompared() || key.mode() == RequestMode.THROTTLE_SLOT) {
+			return false;
+		}
+		Seen seen = find(key);
+		return seen == null || seen.waiting();
+	}
+
+	private @Nullable Seen find(RequestKey key) {
+		Seen seen = this.keys.get(place(key));
+		return (seen != null && seen.key().equals(key.digest())) ? seen : null;
+	}
+
+	private static int place(RequestKey key) {
+		return key.digest().hashCode() & (PLACES - 1);
+	}
+
+	private record Seen(KeyDigest key, boolean waiting) {
+	}
+
+}
