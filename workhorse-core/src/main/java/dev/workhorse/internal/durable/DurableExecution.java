@@ -134,7 +134,7 @@ public final class DurableExecution {
 			return child.result();
 		}
 		String name = child.child().name();
-		return findChildren(jobId, List.of(name)).stream()
+		return findChildren(jobId, List.of(name), HeapShare.STATEMENT).stream()
 			.findFirst()
 			.map(AwaitedChild::result)
 			.orElseThrow(() -> new LeaseLostException("child '%s'".formatted(name)));
@@ -189,9 +189,9 @@ public final class DurableExecution {
 	/**
 	 * How children stand, in the order of their names.
 	 */
-	List<AwaitedChild> findChildren(UUID jobId, Collection<String> names) {
-		return this.transaction.query(FIND_CHILDREN,
-				loading(jobId, HeapShare.STATEMENT).addValue("names", SqlArrays.text(names)), AwaitedChild::read);
+	List<AwaitedChild> findChildren(UUID jobId, Collection<String> names, int maxBytes) {
+		return this.transaction.query(FIND_CHILDREN, loading(jobId, maxBytes).addValue("names", SqlArrays.text(names)),
+				AwaitedChild::read);
 	}
 
 	Optional<BlockedChild> findBlockedChild(UUID jobId, List<AwaitedChild> children) {

@@ -42,6 +42,8 @@ public abstract class StepContext implements JobContext {
 
 	private final StepRecord record;
 
+	private final ChildLookup children;
+
 	private final FailedWaits failedWaits = new FailedWaits();
 
 	private boolean working;
@@ -57,6 +59,7 @@ public abstract class StepContext implements JobContext {
 		this.lease = lease;
 		this.depth = depth;
 		this.record = new StepRecord(durable, lease);
+		this.children = new ChildLookup(durable, lease.jobId(), this.record);
 	}
 
 	/**
@@ -176,7 +179,7 @@ public abstract class StepContext implements JobContext {
 						"No child named '%s' was started; call invokeChild first".formatted(name));
 			}
 		}
-		List<AwaitedChild> children = this.durable.findChildren(this.lease.jobId(), names);
+		List<AwaitedChild> children = this.children.find(names);
 		List<String> late = children.stream().filter(AwaitedChild::late).map((child) -> child.child().name()).toList();
 		if (!late.isEmpty()) {
 			this.durable.endWaits(this.lease, late);

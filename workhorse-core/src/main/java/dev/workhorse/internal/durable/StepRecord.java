@@ -1,10 +1,14 @@
 package dev.workhorse.internal.durable;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.StepMismatchException;
 import dev.workhorse.internal.json.HeapShare;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * the first step of the attempt.
  */
 final class StepRecord {
+
+	/** Every attempt holds all steps of its job in memory. */
+	private static final int MAX_STEPS = 1_000_000;
 
 	private final DurableExecution durable;
 
@@ -30,6 +37,8 @@ final class StepRecord {
 	/** The place of the last step that was reached. */
 	private int last;
 
+	private int highestSeq;
+
 	/** Whether steps were rolled back; from then on their order is not checked. */
 	private boolean rolledBack;
 
@@ -40,7 +49,7 @@ final class StepRecord {
 
 	void load() {
 		if (!this.loaded) {
-			this.durable.findSteps(this.lease.jobId()).forEach((step) -> this.steps.put(step.name(), step));
+			this.durable.findSteps(this.lease.jobId()).forEach(this::put);
 			this.loaded = true;
 		}
 	}
@@ -52,6 +61,7 @@ final class StepRecord {
 		this.loaded = false;
 		this.steps.clear();
 		this.reached.clear();
+		this.highestSeq = 0;
 		this.rolledBack = true;
 	}
 
@@ -62,6 +72,7 @@ final class StepRecord {
 	@Nullable Step reach(String name, StepKind kind) {
 		Step step = this.steps.get(name);
 		if (step == null) {
+			requireCapacity(name);
 			return null;
 		}
 		if (step.kind() != kind) {
@@ -82,27 +93,50 @@ final class StepRecord {
 		return step;
 	}
 
+	private void requireCapacity(String name) {
+		if (this.steps.size() >= MAX_STEPS) {
+			throw new InvalidRequestException("name",
+					"one of at most %,d steps of a job (continue the work in a new job)".formatted(MAX_STEPS),
+					"'%s' after %,d steps".formatted(name, this.steps.size()));
+		}
+	}
+
+	/**
+	 * The names of the job's children, oldest first.
+	 */
+	List<String> children() {
+		return this.steps.values()
+			.stream()
+			.filter((step) -> step.kind() == StepKind.CHILD)
+			.sorted(Comparator.comparing((step) -> Objects.requireNonNull(step.child())))
+			.map(Step::name)
+			.toList();
+	}
+
 	/**
 	 * The place of a step that is reached for the first time. One that a new version of
 	 * the handler has put in between shares the place of the one before it.
 	 */
 	int nextSeq() {
 		if (this.rolledBack) {
-			return this.steps.values().stream().mapToInt(Step::seq).max().orElse(0) + 1;
+			return this.highestSeq + 1;
 		}
-		boolean between = this.steps.values()
-			.stream()
-			.anyMatch((step) -> step.seq() > this.last && !this.reached.contains(step.name()));
+		boolean between = this.highestSeq > this.last;
 		return (between) ? Math.max(this.last, 1) : this.last + 1;
 	}
 
 	void add(Step step) {
 		String value = step.value();
 		this.addedBytes += (value != null) ? (long) Character.BYTES * value.length() : 0;
-		this.steps.put(step.name(), (this.addedBytes <= HeapShare.STEP_VALUES) ? step : step.withoutValue());
+		put((this.addedBytes <= HeapShare.STEP_VALUES) ? step : step.withoutValue());
 		this.reached.add(step.name());
 		this.last = Math.max(this.last, step.seq());
 		this.durable.afterRollback(this::forget);
+	}
+
+	private void put(Step step) {
+		this.steps.put(step.name(), step);
+		this.highestSeq = Math.max(this.highestSeq, step.seq());
 	}
 
 }

@@ -1,7 +1,7 @@
 -- Decides a wait for an event for the attempt that waits: by the first event that was emitted in time, counts from the
 -- acceptance of the job on and has not ended another of its waits; or by the time, if that is over; or not yet. The
 -- decision is stored and final. Only for an attempt that still has its live fence.
--- Indexes: job_run_pk, job_pk, job_wait_pk, event_name_idx.
+-- Indexes: job_run_pk, job_pk, job_wait_pk, event_pk, event_name_idx, event_payload_idx.
 with held as materialized (
   select cast(:job_id as uuid) as job_id
   where workhorse.may_write_step(:job_id, :fence)
@@ -17,21 +17,13 @@ known as materialized (
 ),
 found as materialized (
   select event.id, event.payload
-  from workhorse.job
-  join workhorse.event
-    on event.name = :event
-    and event.emitted_at >= job.created_at
-  where job.id = :job_id
-    and event.emitted_at <= coalesce((select known.until from known), event.emitted_at)
-    and workhorse.matches(event.payload, cast(:filter as jsonb))
-    and not exists (
-      select
-      from workhorse.job_wait as other
-      where other.job_id = job.id
-        and other.event_id = event.id
+  from workhorse.event
+  where event.id = (
+      select workhorse.first_event(job.id, :event, cast(:filter as jsonb), job.created_at)
+      from workhorse.job
+      where job.id = :job_id
     )
-  order by event.emitted_at, event.id
-  limit 1
+    and event.emitted_at <= coalesce((select known.until from known), event.emitted_at)
 ),
 decided as (
   insert into workhorse.job_wait (

@@ -2,7 +2,7 @@
 -- a bounded number of subscribers of each event at a time. How far an event has got is kept in its row, in the same
 -- statement as the jobs; and the id of a job follows from event and type, so that there cannot be a second one.
 -- Suspended jobs that wait for such an event get a wake-up request. Locks the events and passes over those others
--- hold. Indexes: event_pending_idx, subscription_pk, job_wait_event_idx.
+-- hold. Indexes: event_pending_idx, subscription_pk, job_wait_filter_idx.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -70,13 +70,9 @@ run as (
 ),
 awaited as (
   insert into workhorse.follow_up (job_id, kind)
-  select distinct job_wait.job_id, 'wake'
+  select distinct waiter.id, 'wake'
   from picked
-  join workhorse.job_wait
-    on job_wait.event = picked.name
-    and job_wait.kind = 'event'
-    and job_wait.ended_at is null
-    and workhorse.matches(picked.payload, job_wait.filter)
+  cross join lateral workhorse.jobs_awaiting(picked.name, picked.payload, picked.emitted_at) as waiter (id)
   where picked.dispatched_to is null
   returning job_id
 ),

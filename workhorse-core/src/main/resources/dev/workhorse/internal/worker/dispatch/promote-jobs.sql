@@ -38,31 +38,7 @@ content as materialized (
     limit 1
   ) as job_run
   where not exists (select from workhorse.job_run as before where before.job_id = job_run.after_id)
-    and not exists (
-      select
-      from workhorse.job_wait
-      where job_wait.job_id = job_run.job_id
-        and job_wait.fence = job_run.fence
-        and job_wait.ended_at is null
-        and case job_wait.kind
-          when 'child'
-          then (select true from workhorse.job_run as child where child.job_id = job_wait.child_id) is not null
-          when 'event' then not exists (
-            select
-            from workhorse.event
-            where event.name = job_wait.event
-              and event.emitted_at >= job_wait.emitted_from
-              and workhorse.matches(event.payload, job_wait.filter)
-              and not exists (
-                select
-                from workhorse.job_wait as other
-                where other.job_id = job_wait.job_id
-                  and other.event_id = event.id
-              )
-          )
-          else true
-        end
-    )
+    and not workhorse.still_waits(job_run.job_id, job_run.fence)
 ),
 woken as materialized (
   select run.ctid

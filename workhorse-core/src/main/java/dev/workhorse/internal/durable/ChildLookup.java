@@ -1,0 +1,51 @@
+package dev.workhorse.internal.durable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.operations.JobState;
+
+/**
+ * Finds the children that an attempt waits for. A handler that waits in a loop repeats
+ * all earlier waits whenever it continues, so the third wait reads all children at once.
+ * Only successes are remembered, because a failed child can be retried.
+ */
+final class ChildLookup {
+
+	private static final int WAITS_BEFORE_READING_ALL = 2;
+
+	private final DurableExecution durable;
+
+	private final UUID jobId;
+
+	private final StepRecord steps;
+
+	private Map<String, AwaitedChild> succeeded = Map.of();
+
+	private int waits;
+
+	ChildLookup(DurableExecution durable, UUID jobId, StepRecord steps) {
+		this.durable = durable;
+		this.jobId = jobId;
+		this.steps = steps;
+	}
+
+	List<AwaitedChild> find(Collection<String> names) {
+		if (this.waits++ == WAITS_BEFORE_READING_ALL) {
+			this.succeeded = this.durable.findChildren(this.jobId, this.steps.children(), HeapShare.STEP_VALUES)
+				.stream()
+				.filter((awaited) -> JobState.SUCCEEDED.label().equals(awaited.child().end()))
+				.collect(Collectors.toMap((awaited) -> awaited.child().name(), Function.identity()));
+		}
+		if (this.succeeded.keySet().containsAll(names)) {
+			return names.stream().map(this.succeeded::get).toList();
+		}
+		return this.durable.findChildren(this.jobId, names, HeapShare.STATEMENT);
+	}
+
+}
