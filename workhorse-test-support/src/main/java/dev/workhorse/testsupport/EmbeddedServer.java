@@ -105,6 +105,8 @@ final class EmbeddedServer implements AutoCloseable {
 		EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
 			.setDataDirectory(this.dataDirectory)
 			.setCleanDataDirectory(false)
+			// cached Spring contexts still need the server in their own shutdown hook
+			.setRegisterShutdownHook(false)
 			.setLocaleConfig("locale", "C")
 			.setPGStartupWait(Duration.ofSeconds(60));
 		this.config.forEach(builder::setServerConfig);
