@@ -18,6 +18,7 @@ import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BatchLocksIntegrationTests {
 
 	private static final int THREADS = 8;
+
+	private static final int ROUNDS = TestSize.of(4, 20);
 
 	private static final Duration TTL = Duration.ofMinutes(1);
 
@@ -66,7 +69,7 @@ class BatchLocksIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void batchesAndSingleRequestsOfFewKeysNeverDeadlock(boolean debounced) {
-		for (int round = 0; round < 20; round++) {
+		for (int round = 0; round < ROUNDS; round++) {
 			String prefix = "random-" + debounced + "-" + round + "-";
 			Race.Outcomes<Integer> outcomes = Race.of(THREADS).run((thread) -> {
 				Random random = new Random(31L * prefix.hashCode() + thread);
@@ -85,7 +88,7 @@ class BatchLocksIntegrationTests {
 		Conductor conductor = (limitedWait)
 				? Workhorse.builder(database.dataSource()).keyWait(Duration.ofMinutes(1)).build().conductor()
 				: database.conductor();
-		for (int round = 0; round < 20; round++) {
+		for (int round = 0; round < ROUNDS; round++) {
 			String prefix = "invoked-" + limitedWait + "-" + round + "-";
 			Race.Outcomes<Integer> outcomes = Race.of(THREADS).run((thread) -> {
 				Random random = new Random(31L * prefix.hashCode() + thread);

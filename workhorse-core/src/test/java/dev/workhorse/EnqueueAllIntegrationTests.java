@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.StatementCounter;
+import dev.workhorse.testsupport.TestSize;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -249,7 +250,7 @@ class EnqueueAllIntegrationTests {
 
 	@Test
 	void oppositeBatchesDoNotDeadlock() throws Exception {
-		for (int round = 0; round < 500; round++) {
+		for (int round = 0; round < TestSize.of(100, 500); round++) {
 			int[] numbers = IntStream.range(round * 8, round * 8 + 8).toArray();
 			List<EnqueueRequest> forward = keyed(numbers);
 			List<EnqueueRequest> backward = new ArrayList<>(forward);

@@ -6,8 +6,11 @@ import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
+import dev.workhorse.testsupport.TestSize;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -16,7 +19,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class EnqueueingJvm {
 
-	static final int ROUNDS = 200;
+	static final int ROUNDS = TestSize.of(30, 200);
 
 	static final int CALLERS = 16;
 
@@ -35,11 +38,22 @@ public final class EnqueueingJvm {
 				hold(pool, queue, args[2]);
 			}
 			else {
-				queue.enqueue("warm-up", 1);
-				System.out.println("ready");
+				awaitOtherJvm(pool, queue, args[2]);
 				rounds(queue, KeyMode.valueOf(args[1]), args[2]);
 			}
 		}
+	}
+
+	/**
+	 * Keeps the JVM that starts first from finishing its rounds alone.
+	 */
+	private static void awaitOtherJvm(HikariDataSource pool, Queue queue, String race) {
+		String type = "ready-" + race;
+		queue.enqueue(type, 1);
+		JdbcTemplate jdbc = new JdbcTemplate(pool);
+		Polling.await("the other JVM")
+			.until(() -> jdbc.queryForObject("select count(*) = 2 from workhorse.job where type = ?", Boolean.class,
+					type));
 	}
 
 	private static void rounds(Queue queue, KeyMode mode, String prefix) {

@@ -6,6 +6,7 @@ import java.util.UUID;
 
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Many callers on one key at the same instant: one job, one id, no exception.
  */
 class NewKeyRaceIntegrationTests {
+
+	private static final int ROUNDS = TestSize.of(30, 200);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -30,9 +33,9 @@ class NewKeyRaceIntegrationTests {
 		// triggerdotdev/trigger.dev#2794
 		String prefix = "new " + mode.label() + " ";
 		List<Outcomes<EnqueueResult>> rounds = Race.of(32)
-			.rounds(200, (round) -> (thread) -> enqueue(mode, prefix + round));
-		assertThat(rounds).hasSize(200).allSatisfy((outcomes) -> assertOneAccepted(mode, outcomes));
-		assertThat(jobs(prefix + "%")).isEqualTo(200);
+			.rounds(ROUNDS, (round) -> (thread) -> enqueue(mode, prefix + round));
+		assertThat(rounds).hasSize(ROUNDS).allSatisfy((outcomes) -> assertOneAccepted(mode, outcomes));
+		assertThat(jobs(prefix + "%")).isEqualTo(ROUNDS);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,12 @@ class ModelIntegrationTests {
 	private static final int DEFAULT_STEPS = 15_000;
 
 	private static final int STEPS = Integer.getInteger("workhorse.model.steps", DEFAULT_STEPS);
+
+	/**
+	 * After this many steps, the run ends once it has reached every expected outcome.
+	 */
+	private static final int MINIMUM_STEPS = Integer.getInteger("workhorse.model.steps",
+			TestSize.of(4_000, DEFAULT_STEPS));
 
 	private static final long SEED = Long.getLong("workhorse.model.seed", 1);
 
@@ -53,25 +60,28 @@ class ModelIntegrationTests {
 	@Test
 	void randomSequencesKeepTheContract() throws IOException {
 		Map<String, Integer> reached = new TreeMap<>();
+		List<String> expected = new ClassPathResource("model-outcomes.txt", getClass())
+			.getContentAsString(StandardCharsets.UTF_8)
+			.lines()
+			.toList();
 		int steps = 0;
 		try (Store store = new Store()) {
-			for (long seed = SEED; steps < STEPS; seed++) {
+			boolean done = false;
+			for (long seed = SEED; !done; seed++) {
 				Sequence sequence = Sequence.draw(store, seed, (outcome) -> reached.merge(outcome, 1, Integer::sum));
 				if (sequence.violation() != null) {
 					throw new AssertionError(sequence.shrink(store).report(), sequence.violation().getCause());
 				}
 				steps += sequence.steps().size();
-				if (seed % SEQUENCES_PER_LOG_LINE == 0 || steps >= STEPS) {
+				done = steps >= STEPS || (steps >= MINIMUM_STEPS && reached.keySet().containsAll(expected));
+				if (seed % SEQUENCES_PER_LOG_LINE == 0 || done) {
 					logger.info("No violation in {} steps, seeds {} to {}", steps, SEED, seed);
 				}
 			}
 		}
 		logger.info("Outcomes: {}", reached);
 		if (STEPS >= DEFAULT_STEPS) {
-			String expected = new ClassPathResource("model-outcomes.txt", getClass())
-				.getContentAsString(StandardCharsets.UTF_8);
-			assertThat(reached.keySet()).as("outcomes that the sequences reached")
-				.containsAll(expected.lines().toList());
+			assertThat(reached.keySet()).as("outcomes that the sequences reached").containsAll(expected);
 		}
 	}
 

@@ -75,12 +75,13 @@ public final class ChildJvmLaunch {
 	public ChildJvm start() {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		// compiles as this JVM does: quickly in tests, fully in benchmarks
+		// tests tune the JVM for a quick start, benchmarks do not
 		ManagementFactory.getRuntimeMXBean()
 			.getInputArguments()
 			.stream()
-			.filter((argument) -> argument.startsWith("-XX:TieredStopAtLevel"))
+			.filter((argument) -> argument.startsWith("-XX:TieredStopAtLevel") || argument.equals("-XX:+UseSerialGC"))
 			.forEach(command::add);
+		command.add("-D" + TestSize.PROPERTY + "=" + Boolean.getBoolean(TestSize.PROPERTY));
 		command.addAll(this.jvmArgs);
 		List<String> path = new ArrayList<>(this.classPath);
 		Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,13 +17,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ManyRecurringJobsIntegrationTests {
 
-	private static final int CUSTOMERS = 10_000;
+	private static final int CUSTOMERS = TestSize.of(2_000, 10_000);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	@Test
-	void tenThousandThatAreDueInTheSameSecondTakeSeconds() {
+	void thousandsThatAreDueInTheSameSecondTakeSeconds() {
 		Instant start = Instant.parse("2026-12-01T00:30:00Z");
 		database.clock().freezeAt(start);
 		Dispatchers dispatchers = new Dispatchers(database);

@@ -14,6 +14,7 @@ import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,9 +31,11 @@ class ExactlyOnceEffectsIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private static final int JOBS = Integer.getInteger("workhorse.test.exactly-once.jobs", 2_000);
+	private static final int JOBS = Integer.getInteger("workhorse.test.exactly-once.jobs", TestSize.of(800, 2_000));
 
-	private static final int BLOWS = 20;
+	private static final int BLOWS = TestSize.of(8, 20);
+
+	private static final int BLOWS_PER_PAUSE = 8;
 
 	private static final int MOST_SUPERSEDED = JOBS / 10;
 
@@ -61,6 +64,7 @@ class ExactlyOnceEffectsIntegrationTests {
 		CompletableFuture<Integer> superseding = CompletableFuture.supplyAsync(() -> supersede(conductor));
 		this.children.add(start());
 		this.children.add(start());
+		int pausingBlow = random.nextInt(BLOWS_PER_PAUSE);
 		int cutOff = 0;
 		for (int blow = 1; blow <= BLOWS; blow++) {
 			long reached = (long) JOBS * blow / (BLOWS + 1) + random.nextInt(JOBS / BLOWS / 2);
@@ -72,7 +76,7 @@ class ExactlyOnceEffectsIntegrationTests {
 				.until(() -> nodeAtWork(random), (found) -> found >= 0 || database.count("job_run") == 0);
 			if (victim >= 0) {
 				cutOff++;
-				strike(victim, random);
+				strike(victim, blow % BLOWS_PER_PAUSE == pausingBlow);
 			}
 		}
 		Polling.await("all executions").atMost(PATIENCE).until(() -> database.count("job_run") == 0);
@@ -135,9 +139,9 @@ class ExactlyOnceEffectsIntegrationTests {
 		return -1;
 	}
 
-	private void strike(int victim, Random random) {
+	private void strike(int victim, boolean pause) {
 		ChildJvm child = this.children.get(victim);
-		if (random.nextInt(8) > 0) {
+		if (!pause) {
 			child.close();
 			this.children.set(victim, start());
 			return;

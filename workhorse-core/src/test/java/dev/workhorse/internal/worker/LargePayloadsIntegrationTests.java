@@ -41,7 +41,7 @@ class LargePayloadsIntegrationTests {
 				""", LARGE);
 		enqueueSmall(1_000, 0);
 		try (ChildJvm child = ChildJvm.of(SmallHeapWorker.class)
-			.jvmArgs("-Xmx72m")
+			.jvmArgs("-Xmx72m", "-XX:-UseSerialGC", "-XX:+UseG1GC")
 			.args(database.database().jdbcUrl())
 			.start()) {
 			child.awaitLine("working", Nodes.PATIENCE);

@@ -20,6 +20,7 @@ import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,9 +46,10 @@ class ReinvokeRaceIntegrationTests {
 
 	@Test
 	void reinvokeAgainstNaturalCompletionIsOneOrTheOther() {
+		int minimumRounds = TestSize.of(100, 500);
 		int retained = 0;
 		int superseded = 0;
-		for (int round = 0; round < 500; round++) {
+		for (int round = 0; round < 500 && (round < minimumRounds || retained == 0 || superseded == 0); round++) {
 			InvokeOptions options = InvokeOptions.dedupeKey("round-" + round);
 			UUID job = invoke("old", options).jobId();
 			Attempt attempt = claim().get(0);
@@ -171,15 +173,16 @@ class ReinvokeRaceIntegrationTests {
 			.toList();
 		List<InvokeRequest> opposite = new ArrayList<>(requests);
 		Collections.reverse(opposite);
+		int batches = TestSize.of(4, 20);
 		Outcomes<Integer> outcomes = Race.of(8).run((thread) -> {
 			int answers = 0;
-			for (int i = 0; i < 20; i++) {
+			for (int i = 0; i < batches; i++) {
 				answers += this.conductor.invokeAll((thread % 2 == 0) ? requests : opposite).size();
 			}
 			return answers;
 		});
 		assertThat(outcomes.failures()).isEmpty();
-		assertThat(outcomes.values()).containsOnly(1_000);
+		assertThat(outcomes.values()).containsOnly(batches * requests.size());
 	}
 
 	@Test
