@@ -17,6 +17,8 @@
 	<properties>
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
+		<!-- Many tests here wait for leases and polls -->
+		<forkCount>3</forkCount>
 	</properties>
 
 	<dependencies>
