@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,10 @@ public final class Bounds {
 	/** Maximum retention of a finished job. */
 	public static final Duration MAX_RETENTION = Duration.ofDays(3_650);
 
+	private static final String SIGNAL_PREFIX = "workhorse.signal/";
+
+	private static final int MAX_SIGNAL_NAME_BYTES = 200;
+
 	private static final String CHARACTERS = "not blank, without NUL and unpaired surrogates";
 
 	private static final Instant LATEST_TIME = Instant.parse("9999-12-31T23:59:59Z");
@@ -83,6 +88,33 @@ public final class Bounds {
 	 */
 	public static String name(String field, @Nullable String value) {
 		return text(field, value, MAX_NAME_BYTES);
+	}
+
+	/**
+	 * Check the name of an event that is emitted or subscribed to.
+	 * @param value the name
+	 * @return the name
+	 */
+	public static String event(@Nullable String value) {
+		String event = name("event", value);
+		if (event.startsWith(SIGNAL_PREFIX)) {
+			throw new InvalidRequestException("event", "a name without the reserved prefix " + SIGNAL_PREFIX,
+					"'" + event + "'");
+		}
+		return event;
+	}
+
+	/**
+	 * Check the address of a signal.
+	 * @param jobId the job
+	 * @param name the name of the signal
+	 * @return the name of the event that carries the signal
+	 */
+	public static String signalEvent(@Nullable UUID jobId, @Nullable String name) {
+		if (jobId == null) {
+			throw new InvalidRequestException("jobId", "the id of a job", "null");
+		}
+		return SIGNAL_PREFIX + jobId + "/" + text("signal", name, MAX_SIGNAL_NAME_BYTES);
 	}
 
 	/**

@@ -219,7 +219,7 @@ public final class HandlerDefinition {
 	private static List<Subscription> requireDistinctEvents(List<Subscription> subscriptions) {
 		Set<String> events = new HashSet<>();
 		for (Subscription subscription : subscriptions) {
-			if (!events.add(subscription.event())) {
+			if (!events.add(Bounds.event(subscription.event()))) {
 				throw new InvalidRequestException("event", "named once for each handler",
 						"'%s' twice".formatted(subscription.event()));
 			}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
@@ -230,6 +231,36 @@ public interface JobContext {
 	 * @see #awaitEvent(String, EventMatch, Class)
 	 */
 	<T extends @Nullable Object> T awaitEvent(String name, EventMatch match, Class<T> type, Duration timeout);
+
+	/**
+	 * Wait for a signal to this job without holding a worker. Signals are kept until the
+	 * job asks for them. The step has the name of the signal, so calling this again
+	 * returns the same payload; {@link #awaitSignal(String, String, Class, Duration) name
+	 * the step} to read the next one.
+	 * @param <T> the type of the payload
+	 * @param signal the name of the signal, 1 to 200 UTF-8 bytes
+	 * @param type the type to read its payload as
+	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @return the payload
+	 * @throws WaitTimeoutException if none was sent in time
+	 */
+	default <T extends @Nullable Object> T awaitSignal(String signal, Class<T> type, Duration timeout) {
+		return awaitSignal(signal, signal, type, timeout);
+	}
+
+	/**
+	 * Wait for the oldest signal of a name that no other step has read.
+	 * @param <T> the type of the payload
+	 * @param name the name of the step
+	 * @param signal the name of the signal, 1 to 200 UTF-8 bytes
+	 * @param type the type to read its payload as
+	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @return the payload
+	 * @throws WaitTimeoutException if none was sent in time
+	 */
+	default <T extends @Nullable Object> T awaitSignal(String name, String signal, Class<T> type, Duration timeout) {
+		return awaitEvent(name, EventMatch.of(Bounds.signalEvent(jobId(), signal)), type, timeout);
+	}
 
 	/**
 	 * Emit an event. Call this in a checkpoint or use a dedupe key; otherwise the event

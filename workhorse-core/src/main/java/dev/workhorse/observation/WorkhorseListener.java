@@ -47,6 +47,35 @@ public interface WorkhorseListener {
 	}
 
 	/**
+	 * A signal was sent. Called after the commit, or at once for a conflict.
+	 * @param jobId the job it is addressed to
+	 * @param name the name of the signal
+	 * @param outcome accepted, replayed or conflict
+	 */
+	default void onSignal(UUID jobId, String name, RequestOutcome outcome) {
+	}
+
+	/**
+	 * A caller has stopped waiting for the result of a job.
+	 * @param jobId the job
+	 * @param waited how long the caller waited
+	 * @param ended whether the job has ended; otherwise the wait timed out or was
+	 * cancelled
+	 */
+	default void onAwaitEnd(UUID jobId, Duration waited, boolean ended) {
+	}
+
+	/**
+	 * A batch handler is about to be called. Each of its jobs is also reported as an
+	 * attempt.
+	 * @param queue the queue
+	 * @param type the job type
+	 * @param jobs the number of items
+	 */
+	default void onBatch(String queue, String type, int jobs) {
+	}
+
+	/**
 	 * An occurrence of a recurring job was due.
 	 * @param decided the outcome
 	 */

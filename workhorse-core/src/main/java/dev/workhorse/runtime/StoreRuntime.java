@@ -50,11 +50,16 @@ import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerPool;
 import dev.workhorse.internal.worker.WorkerStore;
 import dev.workhorse.internal.worker.attempt.HandlerTransactions;
+import dev.workhorse.internal.workflow.AwaitedJobs;
+import dev.workhorse.internal.workflow.JobResults;
+import dev.workhorse.internal.workflow.PostgresSignals;
+import dev.workhorse.internal.workflow.PostgresWorkflows;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,6 +103,10 @@ final class StoreRuntime {
 
 	private final RecurringJobs recurringJobs;
 
+	private final AwaitedJobs awaited;
+
+	private final Workflows workflows;
+
 	private final PostgresSubscriptions subscriptions;
 
 	private final Notifications notifications;
@@ -127,6 +136,8 @@ final class StoreRuntime {
 		this.activity = new PostgresActivity(workerJdbc, transaction);
 		List<WorkhorseListener> told = new ArrayList<>(configuration.listeners);
 		told.add(this.activity);
+		this.awaited = new AwaitedJobs(workerJdbc);
+		told.add(this.awaited);
 		Listeners listeners = new Listeners(told);
 		this.schema = new JobSchema(new OwnConnections(dataSource), schema);
 		this.schemaMode = configuration.schemaMode;
@@ -144,6 +155,8 @@ final class StoreRuntime {
 				hasher, this.wakeUps, listeners, interceptor);
 		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
 		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
+		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
+				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 		this.notifications = new Notifications(workerConnections);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
@@ -202,6 +215,10 @@ final class StoreRuntime {
 
 	RecurringJobs recurringJobs() {
 		return this.recurringJobs;
+	}
+
+	Workflows workflows() {
+		return this.workflows;
 	}
 
 	void start(NodeWorker node) {
@@ -265,6 +282,7 @@ final class StoreRuntime {
 		if (this.workerEnabled || this.manual) {
 			stopping.stop(grace);
 		}
+		this.awaited.stop();
 		this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
 		this.notifications.close();
 		this.pool = null;

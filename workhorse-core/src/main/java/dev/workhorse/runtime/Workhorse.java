@@ -17,6 +17,7 @@ import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerSettings;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecutionListener;
@@ -37,6 +38,8 @@ public final class Workhorse {
 	private final Jobs jobs;
 
 	private final RecurringJobs recurringJobs;
+
+	private final Workflows workflows;
 
 	private final WorkerSettings worker;
 
@@ -61,6 +64,7 @@ public final class Workhorse {
 		this.conductor = route(Conductor.class, StoreRuntime::conductor);
 		this.jobs = route(Jobs.class, StoreRuntime::jobs);
 		this.recurringJobs = route(RecurringJobs.class, StoreRuntime::recurringJobs);
+		this.workflows = route(Workflows.class, StoreRuntime::workflows);
 	}
 
 	private <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
@@ -135,6 +139,14 @@ public final class Workhorse {
 	 */
 	public RecurringJobs recurringJobs() {
 		return this.recurringJobs;
+	}
+
+	/**
+	 * Coordinates jobs with each other and with their callers.
+	 * @return the workflows
+	 */
+	public Workflows workflows() {
+		return this.workflows;
 	}
 
 	/**

@@ -16,6 +16,7 @@ import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.workflow.Workflows;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -88,6 +89,13 @@ public final class WorkhorseAutoConfiguration {
 	@DependsOnDatabaseInitialization
 	RecurringJobs workhorseRecurringJobs(Workhorse workhorse) {
 		return workhorse.recurringJobs();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@DependsOnDatabaseInitialization
+	Workflows workhorseWorkflows(Workhorse workhorse) {
+		return workhorse.workflows();
 	}
 
 	@Bean

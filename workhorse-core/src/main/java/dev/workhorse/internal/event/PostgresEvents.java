@@ -105,7 +105,7 @@ public final class PostgresEvents {
 	 */
 	public UUID emit(String event, @Nullable Object payload, EmitOptions options, Consumer<Session> condition) {
 		this.transaction.requireWritable("emit");
-		Bounds.name("event", event);
+		Bounds.event(event);
 		String json = this.payloads.writeChecked(payload);
 		EnqueueKey given = options.dedupeKey();
 		EnqueueKey key = (given != null) ? new EnqueueKey(event, given.value()) : null;

@@ -23,6 +23,9 @@ public enum KeySpace implements Labeled {
 	RESOURCE,
 
 	/** Requests to run a dead letter again. */
-	REDRIVE
+	REDRIVE,
+
+	/** The keys of signals. */
+	SIGNAL
 
 }

@@ -55,6 +55,8 @@ public final class Maintenance extends Loop {
 
 	private final Runnable check;
 
+	private final OrphanedSignals orphanedSignals = new OrphanedSignals();
+
 	private volatile boolean stopping;
 
 	public Maintenance(DataSource dataSource, String schema, RetentionSettings settings) {
@@ -116,6 +118,7 @@ public final class Maintenance extends Loop {
 		}
 		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
 		removeOldEvents();
+		this.orphanedSignals.removeSome(this.jdbc);
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());

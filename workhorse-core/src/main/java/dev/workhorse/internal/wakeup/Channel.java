@@ -24,6 +24,11 @@ record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeU
 		this.notifier.send(this.name, Hint.EVENTS);
 	}
 
+	@Override
+	public void onSignal() {
+		this.notifier.send(this.name, Hint.SIGNAL);
+	}
+
 	void receive(Hint hint) {
 		this.wakeUps.received(this, hint::deliverTo);
 	}

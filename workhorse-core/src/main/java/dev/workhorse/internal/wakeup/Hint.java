@@ -17,12 +17,15 @@ sealed interface Hint {
 	/** Asks nodes to release the jobs that they have claimed ahead. */
 	Hint RECALL = new Recall();
 
+	/** Announces a signal. */
+	Hint SIGNAL = new Signal();
+
 	String text();
 
 	void deliverTo(WakeUps.Listener listener);
 
 	static Hint parse(String text) {
-		return Stream.of(EVENTS, ECHO, RECALL)
+		return Stream.of(EVENTS, ECHO, RECALL, SIGNAL)
 			.filter((hint) -> hint.text().equals(text))
 			.findFirst()
 			.orElseGet(() -> new Ready(text));
@@ -77,6 +80,23 @@ sealed interface Hint {
 		@Override
 		public void deliverTo(WakeUps.Listener listener) {
 			listener.onRecall();
+		}
+
+	}
+
+	/**
+	 * A job has received a signal and may be waiting for it.
+	 */
+	record Signal() implements Hint {
+
+		@Override
+		public String text() {
+			return "\t";
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+			listener.onSignal();
 		}
 
 	}

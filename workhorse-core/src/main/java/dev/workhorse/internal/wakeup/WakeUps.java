@@ -122,6 +122,13 @@ public final class WakeUps {
 		default void onEvent() {
 		}
 
+		/**
+		 * A job has received a signal, which may make it due.
+		 */
+		default void onSignal() {
+			onScheduled(Duration.ZERO);
+		}
+
 	}
 
 }

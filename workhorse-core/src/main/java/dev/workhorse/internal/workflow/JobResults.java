@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.workflow.AwaitTimeoutException;
@@ -31,7 +32,10 @@ public final class JobResults {
 
 	private final PayloadCodec codec;
 
-	public JobResults(CallerTransaction transaction, AwaitedJobs awaited, PayloadCodec codec) {
+	private final Listeners listeners;
+
+	public JobResults(CallerTransaction transaction, AwaitedJobs awaited, PayloadCodec codec, Listeners listeners) {
+		this.listeners = listeners;
 		this.transaction = transaction;
 		this.awaited = awaited;
 		this.codec = codec;
@@ -39,13 +43,14 @@ public final class JobResults {
 
 	<T> @Nullable T await(UUID jobId, Class<T> type, Duration timeout) {
 		check(jobId, type, timeout);
-		long deadline = System.nanoTime() + timeout.toNanos();
+		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId);
+		EndedJob job = null;
 		try {
 			// A job that has already ended is found however short the timeout is.
-			EndedJob job = readNow(jobId);
+			job = readNow(jobId);
 			if (job == null) {
-				job = ended.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+				job = ended.get(start + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
 			}
 			return job.resultAs(type, this.codec);
 		}
@@ -61,7 +66,13 @@ public final class JobResults {
 		}
 		finally {
 			ended.cancel(false);
+			report(jobId, start, job != null);
 		}
+	}
+
+	private void report(UUID jobId, long start, boolean ended) {
+		Duration waited = Duration.ofNanos(System.nanoTime() - start);
+		this.listeners.tell((listener) -> listener.onAwaitEnd(jobId, waited, ended));
 	}
 
 	private @Nullable EndedJob readNow(UUID jobId) {
@@ -79,6 +90,7 @@ public final class JobResults {
 
 	<T> CompletableFuture<@Nullable T> awaitAsync(UUID jobId, Class<T> type, Duration timeout) {
 		check(jobId, type, timeout);
+		long start = System.nanoTime();
 		CompletableFuture<EndedJob> ended = this.awaited.register(jobId)
 			.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		// Asynchronous, so that the caller's stages cannot block the poller.
@@ -91,7 +103,10 @@ public final class JobResults {
 			}
 			return job.resultAs(type, this.codec);
 		});
-		CompletableFuture<?> unused = result.whenComplete((value, failure) -> ended.cancel(false));
+		CompletableFuture<?> unused = result.whenComplete((value, failure) -> {
+			ended.cancel(false);
+			report(jobId, start, !ended.isCompletedExceptionally());
+		});
 		this.awaited.readSoon(jobId);
 		return result;
 	}

@@ -113,6 +113,10 @@ wait as (
   using old
   where job_wait.job_id = old.id
 ),
+signal as (
+  delete from workhorse.event
+  where event.job_id = any (array(select old.id from old))
+),
 progress as (
   delete from workhorse.job_progress
   using old

@@ -1,6 +1,6 @@
 -- Reads what happened to a job and its key, in order: what is out of the ordinary from the events, the rest from the
 -- rows that exist anyway. Locks nothing. Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk,
--- job_wait_pk, job_child_uq.
+-- job_wait_pk, job_child_uq, event_job_idx.
 with entry as (
   select 0 as place, job.created_at as at, 'accepted' as kind, cast(null as smallint) as attempt,
     job.occurrence ->> 'by' as by,
@@ -28,10 +28,21 @@ with entry as (
   union all
   select
     2, job_wait.since,
-    case job_wait.kind when 'sleep' then 'sleeping' when 'child' then 'waiting-for-child' else 'waiting-for-event' end,
+    case
+      when job_wait.kind = 'sleep' then 'sleeping'
+      when job_wait.kind = 'child' then 'waiting-for-child'
+      when workhorse.signal_name(job_wait.event) is not null then 'waiting-for-signal'
+      else 'waiting-for-event'
+    end,
     null, null, job_wait.name
   from workhorse.job_wait
   where job_wait.job_id = :id
+  union all
+  select
+    2, event.emitted_at, 'signal', null, event.audit ->> 'by',
+    concat_ws(': ', workhorse.signal_name(event.name), event.audit ->> 'reason')
+  from workhorse.event
+  where event.job_id = :id
   union all
   select 2, child.created_at, 'child-started', null, null, child.child_name
   from workhorse.job as child

@@ -64,6 +64,10 @@ wait as (
   using removed
   where job_wait.job_id = removed.job_id
 ),
+signal as (
+  delete from workhorse.event
+  where event.job_id = any (array(select removed.job_id from removed))
+),
 progress as (
   delete from workhorse.job_progress
   using removed

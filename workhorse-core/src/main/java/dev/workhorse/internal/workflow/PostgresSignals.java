@@ -1,0 +1,186 @@
+package dev.workhorse.internal.workflow;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.JobField;
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.job.PayloadText;
+import dev.workhorse.internal.json.JsonDifference;
+import dev.workhorse.internal.json.JsonEquivalence;
+import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.key.Rounds;
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.AuditValues;
+import dev.workhorse.internal.operations.SignalWaits;
+import dev.workhorse.internal.sql.DisplayText;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.TimeOrderedIds;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.observation.RequestOutcome;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.workflow.SignalOptions;
+import dev.workhorse.workflow.SignalOutcome;
+import dev.workhorse.workflow.SignalRefusedException;
+import dev.workhorse.workflow.SignalRefusedException.Reason;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Sends signals. A signal is an event whose name contains the id of its job, so
+ * buffering, order and timeouts are those of events.
+ */
+public final class PostgresSignals {
+
+	private static final SqlStatement SEND_SIGNAL = SqlStatement.load(PostgresSignals.class, "send-signal.sql");
+
+	private static final int MAX_PAYLOAD_BYTES = 64 * 1024;
+
+	/** Senders take no lock, so concurrent ones may exceed this slightly. */
+	private static final int MAX_SIGNALS = 1_000;
+
+	private final CallerTransaction transaction;
+
+	private final PayloadText payloads;
+
+	private final JsonEquivalence equivalence;
+
+	private final KeyWait keyWait;
+
+	private final KeyHasher hasher;
+
+	private final WakeUps wakeUps;
+
+	private final Listeners listeners;
+
+	private final TimeOrderedIds ids = new TimeOrderedIds();
+
+	public PostgresSignals(CallerTransaction transaction, EnqueueSettings settings, PayloadCodec codec,
+			KeyHasher hasher, WakeUps wakeUps, Listeners listeners) {
+		this.transaction = transaction;
+		this.payloads = new PayloadText(codec, Math.min(MAX_PAYLOAD_BYTES, settings.maxPayloadBytes()));
+		this.equivalence = new JsonEquivalence(codec);
+		this.keyWait = new KeyWait(settings.keyWait());
+		this.hasher = hasher;
+		this.wakeUps = wakeUps;
+		this.listeners = listeners;
+	}
+
+	SignalOutcome send(UUID jobId, String name, @Nullable Object payload, SignalOptions options) {
+		this.transaction.requireWritable("signal");
+		String event = Bounds.signalEvent(jobId, name);
+		Signal signal = new Signal(jobId, name, payload, this.payloads.writeChecked(payload),
+				key(jobId, name, options));
+		MapSqlParameterSource values = values(signal, options.audit()).addValue("event", event);
+		SignalOutcome outcome = this.transaction.execute((session) -> decide(session, signal, values));
+		this.transaction.afterCommit(() -> announce(signal,
+				(outcome == SignalOutcome.ACCEPTED) ? RequestOutcome.ACCEPTED : RequestOutcome.REPLAYED));
+		return outcome;
+	}
+
+	private @Nullable Key key(UUID jobId, String name, SignalOptions options) {
+		EnqueueKey given = options.key();
+		if (given == null) {
+			return null;
+		}
+		return new Key(new EnqueueKey(name, given.value()),
+				this.hasher.digest(KeySpace.SIGNAL, List.of(jobId.toString(), name, given.value())));
+	}
+
+	private MapSqlParameterSource values(Signal signal, @Nullable Audit audit) {
+		Key key = signal.key();
+		MapSqlParameterSource values = (audit != null) ? AuditValues.of(audit)
+				: new MapSqlParameterSource().addValue("details", null, Types.VARCHAR);
+		return values.addValue("id", this.ids.next())
+			.addValue("job_id", signal.jobId())
+			.addValue("payload", signal.json())
+			.addValue("max_signals", MAX_SIGNALS)
+			.addValue("key_hash", (key != null) ? key.digest().bytes() : null, Types.BINARY)
+			.addValue("key_preview", (key != null) ? DisplayText.of(key.given().preview()) : null, Types.VARCHAR)
+			.addValue("key_length", (key != null) ? key.given().length() : null, Types.SMALLINT);
+	}
+
+	private SignalOutcome decide(Session session, Signal signal, MapSqlParameterSource values) {
+		Key key = signal.key();
+		List<KeyDigest> digests = (key != null) ? List.of(key.digest()) : List.of();
+		Supplier<String> shown = () -> PrintableText.of("The key of signal '" + signal.name() + "'");
+		for (int round = 0; round < Rounds.MOST; round++) {
+			Answer answer = this.keyWait.bounded(session, digests, shown, () -> session.jdbc()
+				.queryOne(SEND_SIGNAL, values.addValue("most_wait", session.mostWait(), Types.VARCHAR), Answer::read));
+			if (answer.sent()) {
+				return SignalOutcome.ACCEPTED;
+			}
+			if (key != null && answer.known() && answer.earlierPayload() != null) {
+				requireSamePayload(signal, key, answer.earlierPayload());
+				return SignalOutcome.REPLAYED;
+			}
+			Reason refusal = answer.refusal();
+			if (refusal != null) {
+				throw new SignalRefusedException(signal.jobId(), signal.name(), refusal);
+			}
+		}
+		throw Rounds.exhausted(shown.get(), "call");
+	}
+
+	private void requireSamePayload(Signal signal, Key key, String earlier) {
+		List<String> pointers = JsonDifference.between(earlier, signal.json(),
+				EnqueueIdempotencyConflictException.MAX_POINTERS);
+		if (!pointers.isEmpty() && !this.equivalence.matches(signal.payload(), signal.json(), earlier)) {
+			announce(signal, RequestOutcome.CONFLICT);
+			throw new EnqueueIdempotencyConflictException(
+					new Conflict(signal.name(), key.given().preview(), key.digest().text(), key.given().length(),
+							signal.jobId(), List.of(JobField.PAYLOAD.label()), pointers),
+					null);
+		}
+	}
+
+	private void announce(Signal signal, RequestOutcome outcome) {
+		if (outcome == RequestOutcome.ACCEPTED) {
+			this.wakeUps.tell(WakeUps.Listener::onSignal);
+		}
+		this.listeners.tell((listener) -> listener.onSignal(signal.jobId(), signal.name(), outcome));
+	}
+
+	SignalWaits waits() {
+		return new SignalWaits(this.transaction);
+	}
+
+	private record Signal(UUID jobId, String name, @Nullable Object payload, String json, @Nullable Key key) {
+	}
+
+	private record Key(EnqueueKey given, KeyDigest digest) {
+	}
+
+	private record Answer(boolean sent, boolean known, boolean live, @Nullable String earlierPayload, int signals) {
+
+		static Answer read(ResultSet row, int index) throws SQLException {
+			return new Answer(row.getBoolean("sent"), row.getBoolean("known"), row.getBoolean("live"),
+					row.getString("earlier_payload"), row.getInt("signals"));
+		}
+
+		@Nullable Reason refusal() {
+			if (!this.live) {
+				return (this.known) ? Reason.JOB_ENDED : Reason.UNKNOWN_JOB;
+			}
+			return (this.signals >= MAX_SIGNALS) ? Reason.TOO_MANY_SIGNALS : null;
+		}
+
+	}
+
+}

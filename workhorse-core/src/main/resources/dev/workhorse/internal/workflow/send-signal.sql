@@ -1,0 +1,31 @@
+-- Stores a signal and requests a wake-up, unless its key is held, the job is not live or has too many signals. If none
+-- of these explains why nothing was sent, another transaction has just won the key. Locks nothing that exists; waits
+-- only for an open transaction that uses the same key. Indexes: event_key_hash_uq, event_job_idx, job_pk, job_run_pk.
+with found as materialized (
+  select
+    case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most_wait,
+    (select job.created_at from workhorse.job where job.id = :job_id) as accepted_at,
+    (select true from workhorse.job_run where job_run.job_id = :job_id) is not null as live,
+    (select cast(event.payload as text) from workhorse.event where event.key_hash = :key_hash) as earlier_payload,
+    (select count(*) from workhorse.event where event.job_id = :job_id) as signals
+),
+sent as (
+  insert into workhorse.event (
+    id, name, payload, emitted_at, dispatched_at, key_hash, key_preview, key_length, job_id, audit
+  )
+  select
+    :id, :event, cast(:payload as jsonb), greatest(workhorse.clock(), found.accepted_at), 'infinity', :key_hash,
+    :key_preview, :key_length, :job_id, cast(:details as jsonb)
+  from found
+  where found.live
+    and found.earlier_payload is null
+    and found.signals < :max_signals
+  on conflict (key_hash) where key_hash is not null do nothing
+  returning job_id
+),
+wake_up as (
+  insert into workhorse.follow_up (job_id, kind)
+  select sent.job_id, 'wake' from sent
+)
+select exists (select from sent) as sent, accepted_at is not null as known, live, earlier_payload, signals
+from found
