@@ -2,7 +2,6 @@ package dev.workhorse.internal.maintenance;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 import javax.sql.DataSource;
 
@@ -20,12 +19,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * nothing behind.
  */
 public final class Maintenance extends Loop {
-
-	private static final SqlStatement PRUNE_EXPIRED_KEYS = SqlStatement.load(Maintenance.class,
-			"prune-expired-keys.sql");
-
-	private static final SqlStatement REMOVE_FINISHED_JOBS = SqlStatement.load(Maintenance.class,
-			"remove-finished-jobs.sql");
 
 	private static final SqlStatement REMOVE_PURGE_NOTES = SqlStatement.load(Maintenance.class,
 			"remove-purge-notes.sql");
@@ -50,6 +43,8 @@ public final class Maintenance extends Loop {
 	private final SchemaJdbc jdbc;
 
 	private final RetentionSettings settings;
+
+	private final FinishedJobs finishedJobs;
 
 	private final Listeners listeners;
 
@@ -77,6 +72,7 @@ public final class Maintenance extends Loop {
 		super("maintenance");
 		this.jdbc = new SchemaJdbc(dataSource, schema);
 		this.settings = settings;
+		this.finishedJobs = new FinishedJobs(this.jdbc, settings);
 		this.listeners = listeners;
 		this.check = check;
 	}
@@ -111,11 +107,7 @@ public final class Maintenance extends Loop {
 	 * @return how much was cleaned up
 	 */
 	public Removed run() {
-		long keys = repeat(PRUNE_EXPIRED_KEYS, new MapSqlParameterSource());
-		long jobs = 0;
-		for (Map.Entry<String, Duration> state : this.settings.byState().entrySet()) {
-			jobs += repeat(REMOVE_FINISHED_JOBS, olderThan(state.getValue()).addValue("state", state.getKey()));
-		}
+		Removed removed = this.finishedJobs.cleanUp(() -> !this.stopping && this.jdbc.tryLock("maintenance"));
 		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
 		removeOldEvents();
 		this.orphanedSignals.removeSome(this.jdbc);
@@ -125,9 +117,8 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
 
 		repeat(FORGET_REMOVED_RECURRING_JOBS, new MapSqlParameterSource());
-		Removed removed = new Removed(keys, jobs);
-		if (keys + jobs > 0) {
-			this.logger.debug("Freed {} expired keys and removed {} finished jobs", keys, jobs);
+		if (removed.keys() + removed.jobs() > 0) {
+			this.logger.debug("Freed {} expired keys and removed {} finished jobs", removed.keys(), removed.jobs());
 			this.listeners.tell((listener) -> listener.onMaintenance(removed.keys(), removed.jobs()));
 		}
 		return removed;
@@ -144,16 +135,13 @@ public final class Maintenance extends Loop {
 		return new MapSqlParameterSource("retention_ms", retention.toMillis());
 	}
 
-	private long repeat(SqlStatement statement, MapSqlParameterSource values) {
+	private void repeat(SqlStatement statement, MapSqlParameterSource values) {
 		values.addValue("most", BATCH);
-		long all = 0;
 		int rows = BATCH;
 		while (rows >= BATCH && !this.stopping) {
 			rows = this.jdbc
 				.inTransaction(() -> this.jdbc.tryLock("maintenance") ? this.jdbc.update(statement, values) : 0);
-			all += rows;
 		}
-		return all;
 	}
 
 	/**

@@ -1,88 +1,52 @@
--- Removes finished jobs of one state whose retention is over, that of the state or their handler's own, up to a bounded
--- number of either, with all that belongs to them. A job that a live key answers with stays, and so does a child whose
--- parent is live, the last one of a recurring job, and for 14 days one that was redriven, which answers a repeated
--- request; one of the conductor takes its key along. Locks jobs, and passes over those that others hold. Indexes:
--- job_outcome_finished_idx, job_outcome_kept_idx, job_pk, recurring_job_pk.
+-- Removes those of the given jobs whose retention is over, that of their state or their handler's own, with all that
+-- belongs to them. A job that a live key answers with stays, and so does a child whose parent is live, the last one of
+-- a recurring job, and for 14 days one that was redriven, which answers a repeated request; one of the conductor takes
+-- its key along. Locks jobs and skips locked ones. Indexes: job_outcome_pk, job_pk, recurring_job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
-finished as materialized (
-  select job.id
-  from workhorse.job_outcome
-  cross join lateral (
-    select job.id
-    from workhorse.job
-    where job.id = job_outcome.job_id
-      and (
-        job.key_hash is null
-        or job.key_scope is null
-        or job.key_expires_at <= (select moment.at from moment)
-      )
-      and (job.parent_id is null or (select true from workhorse.job_run where job_run.job_id = job.parent_id) is null)
-      -- A retry of a failed parent needs its children.
-      and (
-        job.parent_id is null
-        or (select parent.state from workhorse.job_outcome as parent where parent.job_id = job.parent_id)
-          is distinct from 'failed'
-      )
-      and (job.redrive_request is null or job.created_at < (select moment.at from moment) - interval '14 days')
-      and (
-        job.occurrence is null
-        or not exists (
-          select
-          from workhorse.recurring_job
-          where recurring_job.name = job.occurrence ->> 'name'
-            and recurring_job.last_job_id = job.id
-        )
-      )
-    for update skip locked
-  ) as job
-  where job_outcome.state = :state
-    and job_outcome.keep_until is null
-    and job_outcome.finished_at < (select moment.at from moment) - make_interval(secs => :retention_ms / 1000.0)
-  order by job_outcome.finished_at
-  limit :most
-),
-kept as materialized (
-  select job.id
-  from workhorse.job_outcome
-  cross join lateral (
-    select job.id
-    from workhorse.job
-    where job.id = job_outcome.job_id
-      and (
-        job.key_hash is null
-        or job.key_scope is null
-        or job.key_expires_at <= (select moment.at from moment)
-      )
-      and (job.parent_id is null or (select true from workhorse.job_run where job_run.job_id = job.parent_id) is null)
-      -- A retry of a failed parent needs its children.
-      and (
-        job.parent_id is null
-        or (select parent.state from workhorse.job_outcome as parent where parent.job_id = job.parent_id)
-          is distinct from 'failed'
-      )
-      and (job.redrive_request is null or job.created_at < (select moment.at from moment) - interval '14 days')
-      and (
-        job.occurrence is null
-        or not exists (
-          select
-          from workhorse.recurring_job
-          where recurring_job.name = job.occurrence ->> 'name'
-            and recurring_job.last_job_id = job.id
-        )
-      )
-    for update skip locked
-  ) as job
-  where job_outcome.state = :state
-    and job_outcome.keep_until <= (select moment.at from moment)
-  order by job_outcome.keep_until
-  limit :most
+expired as materialized (
+  select given.id, outcome.state
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (select * from workhorse.job_outcome where job_outcome.job_id = given.id limit 1) as outcome
+  cross join moment
+  where coalesce(
+    outcome.keep_until <= moment.at,
+    outcome.finished_at
+      < moment.at - make_interval(secs => cast(cast(:retentions_ms as jsonb) ->> outcome.state as bigint) / 1000.0)
+  )
 ),
 old as materialized (
-  select id from finished
-  union all
-  select id from kept
+  select job.id, expired.state
+  from expired
+  cross join lateral (
+    select job.id
+    from workhorse.job
+    where job.id = expired.id
+      and (
+        job.key_hash is null
+        or job.key_scope is null
+        or job.key_expires_at <= (select moment.at from moment)
+      )
+      and (job.parent_id is null or (select true from workhorse.job_run where job_run.job_id = job.parent_id) is null)
+      -- A retry of a failed parent needs its children.
+      and (
+        job.parent_id is null
+        or (select parent.state from workhorse.job_outcome as parent where parent.job_id = job.parent_id)
+          is distinct from 'failed'
+      )
+      and (job.redrive_request is null or job.created_at < (select moment.at from moment) - interval '14 days')
+      and (
+        job.occurrence is null
+        or not exists (
+          select
+          from workhorse.recurring_job
+          where recurring_job.name = job.occurrence ->> 'name'
+            and recurring_job.last_job_id = job.id
+        )
+      )
+    for update skip locked
+  ) as job
 ),
 -- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
 orphan as (
@@ -100,18 +64,16 @@ orphan as (
         and (workhorse.successor(child.parent_id) is not null or workhorse.is_abandoned(child.id))
       for no key update skip locked
     ) as child
-    where cast(:state as text) <> 'succeeded'
+    where old.state <> 'succeeded'
   ))
 ),
 checkpoint as (
   delete from workhorse.checkpoint
-  using old
-  where checkpoint.job_id = old.id
+  where checkpoint.job_id = any (array(select old.id from old))
 ),
 wait as (
   delete from workhorse.job_wait
-  using old
-  where job_wait.job_id = old.id
+  where job_wait.job_id = any (array(select old.id from old))
 ),
 signal as (
   delete from workhorse.event
@@ -119,19 +81,15 @@ signal as (
 ),
 progress as (
   delete from workhorse.job_progress
-  using old
-  where job_progress.job_id = old.id
+  where job_progress.job_id = any (array(select old.id from old))
 ),
 event as (
   delete from workhorse.job_event
-  using old
-  where job_event.job_id = old.id
+  where job_event.job_id = any (array(select old.id from old))
 ),
 outcome as (
   delete from workhorse.job_outcome
-  using old
-  where job_outcome.job_id = old.id
+  where job_outcome.job_id = any (array(select old.id from old))
 )
 delete from workhorse.job
-using old
-where job.id = old.id
+where job.id = any (array(select old.id from old))

@@ -3,6 +3,7 @@ package dev.workhorse.internal.maintenance;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -60,13 +61,16 @@ class RetentionPlanIntegrationTests {
 				Statement statement = connection.createStatement()) {
 			statement.execute(WORKER_SESSION);
 			statement.execute(before);
-			assertThat(buffers(connection)).isLessThan(60);
+			assertThat(buffers(connection, "find-old-outcomes.sql") + buffers(connection, "find-expired-outcomes.sql"))
+				.isLessThan(60);
 		}
 	}
 
-	private static int buffers(Connection connection) {
-		SqlStatement sql = SqlStatement.load(Maintenance.class, "remove-finished-jobs.sql");
+	private static int buffers(Connection connection, String file) {
+		SqlStatement sql = SqlStatement.load(Maintenance.class, file);
 		MapSqlParameterSource values = new MapSqlParameterSource("most", 1_000).addValue("state", "succeeded")
+			.addValue("after_at", "-infinity")
+			.addValue("after_id", new UUID(0, 0))
 			.addValue("retention_ms", 86_400_000L);
 		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 		String plan = String.join("\n", jdbc.query("explain (analyze, buffers, costs off, timing off) " + sql.text(),

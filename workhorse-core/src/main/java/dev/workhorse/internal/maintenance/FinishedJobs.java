@@ -1,0 +1,85 @@
+package dev.workhorse.internal.maintenance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.maintenance.Maintenance.Removed;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Frees expired keys, and removes finished jobs whose retention is over.
+ */
+final class FinishedJobs {
+
+	private static final SqlStatement FIND_EXPIRED_KEYS = SqlStatement.load(FinishedJobs.class,
+			"find-expired-keys.sql");
+
+	private static final SqlStatement FIND_OLD_OUTCOMES = SqlStatement.load(FinishedJobs.class,
+			"find-old-outcomes.sql");
+
+	private static final SqlStatement FIND_EXPIRED_OUTCOMES = SqlStatement.load(FinishedJobs.class,
+			"find-expired-outcomes.sql");
+
+	private static final SqlStatement PRUNE_EXPIRED_KEYS = SqlStatement.load(FinishedJobs.class,
+			"prune-expired-keys.sql");
+
+	private static final SqlStatement REMOVE_FINISHED_JOBS = SqlStatement.load(FinishedJobs.class,
+			"remove-finished-jobs.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private final List<Sweep> sweeps = new ArrayList<>();
+
+	private final ObjectNode retentionMillis = JsonNodeFactory.instance.objectNode();
+
+	private long freedKeys;
+
+	private long removedJobs;
+
+	FinishedJobs(SchemaJdbc jdbc, RetentionSettings settings) {
+		this.jdbc = jdbc;
+		this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_KEYS, Map.of(), this::freeKeys));
+		settings.byState().forEach((state, retention) -> {
+			this.retentionMillis.put(state, retention.toMillis());
+			Map<String, ?> parameters = Map.of("state", state, "retention_ms", retention.toMillis());
+			this.sweeps.add(new Sweep(jdbc, FIND_OLD_OUTCOMES, parameters, this::remove));
+			this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_OUTCOMES, parameters, this::remove));
+		});
+	}
+
+	/**
+	 * Clean up once.
+	 * @param mayWork asked first in each transaction
+	 */
+	synchronized Removed cleanUp(BooleanSupplier mayWork) {
+		this.freedKeys = 0;
+		this.removedJobs = 0;
+		this.sweeps.forEach((sweep) -> sweep.run(mayWork));
+		return new Removed(this.freedKeys, this.removedJobs);
+	}
+
+	private int freeKeys(List<UUID> jobs) {
+		int freed = this.jdbc.update(PRUNE_EXPIRED_KEYS, new MapSqlParameterSource("ids", SqlArrays.uuid(jobs)));
+		this.freedKeys += freed;
+		// A job that stayed for its key goes now, instead of when it is revisited.
+		remove(jobs);
+		return freed;
+	}
+
+	private int remove(List<UUID> jobs) {
+		int removed = this.jdbc.update(REMOVE_FINISHED_JOBS, new MapSqlParameterSource("ids", SqlArrays.uuid(jobs))
+			.addValue("retentions_ms", this.retentionMillis.toString()));
+		this.removedJobs += removed;
+		return removed;
+	}
+
+}

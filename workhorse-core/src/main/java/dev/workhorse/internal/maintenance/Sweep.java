@@ -1,0 +1,110 @@
+package dev.workhorse.internal.maintenance;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Pages through jobs that are due for a clean-up, of which many may have to stay. A run
+ * visits all that became due since the last one, but only one page of those that stayed,
+ * and further pages while that pays off.
+ */
+final class Sweep {
+
+	private static final int PAGE = 1_000;
+
+	/** Another page is revisited if at least this many jobs were cleaned up. */
+	private static final int WORTHWHILE = PAGE / 10;
+
+	private final SchemaJdbc jdbc;
+
+	private final SqlStatement find;
+
+	private final Map<String, ?> parameters;
+
+	private final ToIntFunction<List<UUID>> cleanUp;
+
+	private Cursor visited = Cursor.START;
+
+	private Cursor revisited = Cursor.START;
+
+	/**
+	 * Create a sweep.
+	 * @param find lists the due jobs after a cursor
+	 * @param cleanUp returns how many of the given jobs it cleaned up
+	 */
+	Sweep(SchemaJdbc jdbc, SqlStatement find, Map<String, ?> parameters, ToIntFunction<List<UUID>> cleanUp) {
+		this.jdbc = jdbc;
+		this.find = find;
+		this.parameters = parameters;
+		this.cleanUp = cleanUp;
+	}
+
+	/**
+	 * Run once, with a transaction for each page.
+	 * @param mayWork asked first in each transaction; the run ends if it says no
+	 */
+	void run(BooleanSupplier mayWork) {
+		Page page;
+		do {
+			page = visit(this.revisited, mayWork);
+			this.revisited = (page.last()) ? Cursor.START : page.end();
+		}
+		while (page.hasNext() && page.cleaned() >= WORTHWHILE);
+		if (page.last() || page.end().at().isAfter(this.visited.at())) {
+			this.visited = page.end();
+		}
+		while (page.hasNext()) {
+			page = visit(this.visited, mayWork);
+			this.visited = page.end();
+		}
+	}
+
+	private Page visit(Cursor after, BooleanSupplier mayWork) {
+		return this.jdbc.inTransaction(() -> {
+			if (!mayWork.getAsBoolean()) {
+				return new Page(after, 0, false, true);
+			}
+			List<Cursor> jobs = this.jdbc.query(this.find,
+					new MapSqlParameterSource(this.parameters).addValue("after_at", after.at())
+						.addValue("after_id", after.id())
+						.addValue("most", PAGE),
+					Cursor::read);
+			if (jobs.isEmpty()) {
+				return new Page(after, 0, true, false);
+			}
+			int cleaned = this.cleanUp.applyAsInt(jobs.stream().map(Cursor::id).toList());
+			return new Page(jobs.get(jobs.size() - 1), cleaned, jobs.size() < PAGE, false);
+		});
+	}
+
+	private record Page(Cursor end, int cleaned, boolean last, boolean refused) {
+
+		boolean hasNext() {
+			return !this.last && !this.refused;
+		}
+
+	}
+
+	private record Cursor(OffsetDateTime at, UUID id) {
+
+		/** The driver sends this time as {@code -infinity}. */
+		static final Cursor START = new Cursor(OffsetDateTime.MIN, new UUID(0, 0));
+
+		static Cursor read(ResultSet row, int index) throws SQLException {
+			return new Cursor(row.getObject("at", OffsetDateTime.class), row.getObject("id", UUID.class));
+		}
+
+	}
+
+}

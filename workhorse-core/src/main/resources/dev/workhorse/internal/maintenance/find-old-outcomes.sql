@@ -1,0 +1,11 @@
+-- Lists the next finished jobs of a state that are older than its retention, and have no retention of their own.
+-- Locks nothing. Index: job_outcome_finished_idx.
+select job_outcome.finished_at as at, job_outcome.job_id as id
+from workhorse.job_outcome
+where job_outcome.state = :state
+  and job_outcome.keep_until is null
+  and job_outcome.finished_at < (select workhorse.clock()) - make_interval(secs => :retention_ms / 1000.0)
+  and job_outcome.finished_at >= cast(:after_at as timestamptz)
+  and (job_outcome.finished_at > cast(:after_at as timestamptz) or job_outcome.job_id > :after_id)
+order by job_outcome.finished_at, job_outcome.job_id
+limit :most
