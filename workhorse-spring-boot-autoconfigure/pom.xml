@@ -32,6 +32,19 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-jdbc</artifactId>
 		</dependency>
+		<dependency>
+			<!-- The page renders with these two; PageLibraries serves them -->
+			<groupId>org.mvnpm</groupId>
+			<artifactId>htm</artifactId>
+			<version>${htm.version}</version>
+			<scope>runtime</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.webjars.npm</groupId>
+			<artifactId>preact</artifactId>
+			<version>${preact.version}</version>
+			<scope>runtime</scope>
+		</dependency>
 
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -130,6 +143,19 @@
 			<groupId>dev.workhorse</groupId>
 			<artifactId>workhorse-test-support</artifactId>
 			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<!-- Only for its axe.min.js -->
+			<groupId>com.deque.html.axe-core</groupId>
+			<artifactId>selenium</artifactId>
+			<version>${axe-core.version}</version>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>com.tngtech.archunit</groupId>

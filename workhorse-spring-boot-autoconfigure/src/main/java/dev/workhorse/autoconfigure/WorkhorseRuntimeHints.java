@@ -21,7 +21,14 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 			.registerPattern("dev/workhorse/db/*.sql")
 			.registerPattern("dev/workhorse/db/upgrade-*/*")
 			.registerPattern("dev/workhorse/internal/**/*.sql")
-			.registerPattern("dev/workhorse/autoconfigure/actuate/page/*");
+			.registerPattern("dev/workhorse/autoconfigure/actuate/page/*")
+			.registerPattern("META-INF/maven/org.webjars.npm/preact/pom.properties")
+			.registerPattern("META-INF/maven/org.mvnpm/htm/pom.properties")
+			.registerPattern("META-INF/resources/webjars/preact/*/LICENSE")
+			.registerPattern("META-INF/resources/webjars/preact/*/dist/preact.umd.js")
+			.registerPattern("META-INF/resources/webjars/preact/*/hooks/dist/hooks.umd.js")
+			.registerPattern("META-INF/resources/_static/htm/*/LICENSE")
+			.registerPattern("META-INF/resources/_static/htm/*/dist/htm.umd.js");
 		hints.proxies().registerJdkProxy(Connection.class);
 		hints.reflection()
 			.registerTypeIfPresent(classLoader, "org.springframework.orm.jpa.JpaTransactionManager",

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -13,8 +14,10 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 
+import org.springframework.util.StringUtils;
+
 /**
- * Answers the two questions of the page that an operation of the endpoint cannot.
+ * Answers the questions of the page that an operation of the endpoint cannot.
  */
 final class PageAnswers {
 
@@ -23,6 +26,15 @@ final class PageAnswers {
 
 	/** Where the page asks for the token that Spring Security wants with each action. */
 	static final String CSRF = "csrf";
+
+	/**
+	 * Does nothing. The page posts to it to learn whether the security rules let the user
+	 * act.
+	 */
+	static final String ACCESS = "access";
+
+	/** Carries the URL-encoded body of a digest request for users who may not post. */
+	static final String LOOKUP_HEADER = "Workhorse-Key-Lookup";
 
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
 
@@ -54,6 +66,15 @@ final class PageAnswers {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
+		}
+	}
+
+	byte[] digestOfHeader(String header) {
+		try {
+			return digest(StringUtils.uriDecode(header, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+		}
+		catch (IllegalArgumentException ex) {
+			return json(Map.of("error", LOOKUP_HEADER + " must be URL-encoded JSON"));
 		}
 	}
 

@@ -58,6 +58,8 @@ final class ReactivePageConfiguration {
 		return new SimpleUrlHandlerMapping(
 				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
 						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
+						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
+						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
 						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs))),
 				WorkhorsePage.MAPPING_ORDER);
 	}
@@ -76,11 +78,36 @@ final class ReactivePageConfiguration {
 	}
 
 	private static WebHandler digest(PageAnswers answers) {
-		return (exchange) -> DataBufferUtils.join(exchange.getRequest().getBody())
-			.map(ReactiveBodyFilter::bytes)
-			.publishOn(Schedulers.boundedElastic())
-			.map(answers::digest)
-			.flatMap((json) -> write(exchange.getResponse(), json));
+		return (exchange) -> {
+			String header = exchange.getRequest().getHeaders().getFirst(PageAnswers.LOOKUP_HEADER);
+			return DataBufferUtils.join(exchange.getRequest().getBody())
+				.map(ReactiveBodyFilter::bytes)
+				.defaultIfEmpty(new byte[0])
+				.publishOn(Schedulers.boundedElastic())
+				.map((body) -> (header != null) ? answers.digestOfHeader(header) : answers.digest(body))
+				.flatMap((json) -> write(exchange.getResponse(), json));
+		};
+	}
+
+	private static WebHandler access() {
+		return (exchange) -> {
+			exchange.getResponse().setStatusCode(HttpStatus.NO_CONTENT);
+			return exchange.getResponse().setComplete();
+		};
+	}
+
+	private static WebHandler libraries(PageLibraries libraries) {
+		return (exchange) -> Mono.fromSupplier(libraries::script)
+			.subscribeOn(Schedulers.boundedElastic())
+			.flatMap((script) -> {
+				ServerHttpResponse response = exchange.getResponse();
+				response.getHeaders().setCacheControl(CacheControl.noCache().cachePrivate());
+				if (exchange.checkNotModified(libraries.etag())) {
+					return response.setComplete();
+				}
+				response.getHeaders().setContentType(MediaType.valueOf(PageLibraries.CONTENT_TYPE));
+				return response.writeWith(Mono.just(response.bufferFactory().wrap(script)));
+			});
 	}
 
 	private static Mono<Void> write(ServerHttpResponse response, byte[] json) {

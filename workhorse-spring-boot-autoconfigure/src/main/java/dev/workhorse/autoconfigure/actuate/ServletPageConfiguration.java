@@ -22,6 +22,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.web.HttpRequestHandler;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 
@@ -57,6 +58,8 @@ final class ServletPageConfiguration {
 		return new SimpleUrlHandlerMapping(
 				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
 						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
+						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
+						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
 						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs))),
 				WorkhorsePage.MAPPING_ORDER);
 	}
@@ -75,7 +78,25 @@ final class ServletPageConfiguration {
 	}
 
 	private static HttpRequestHandler digest(PageAnswers answers) {
-		return (request, response) -> write(response, answers.digest(request.getInputStream().readAllBytes()));
+		return (request, response) -> {
+			String header = request.getHeader(PageAnswers.LOOKUP_HEADER);
+			write(response, (header != null) ? answers.digestOfHeader(header)
+					: answers.digest(request.getInputStream().readAllBytes()));
+		};
+	}
+
+	private static HttpRequestHandler access() {
+		return (request, response) -> response.setStatus(HttpStatus.NO_CONTENT.value());
+	}
+
+	private static HttpRequestHandler libraries(PageLibraries libraries) {
+		return (request, response) -> {
+			response.setHeader(HttpHeaders.CACHE_CONTROL, CacheControl.noCache().cachePrivate().getHeaderValue());
+			if (!new ServletWebRequest(request, response).checkNotModified(libraries.etag())) {
+				response.setContentType(PageLibraries.CONTENT_TYPE);
+				response.getOutputStream().write(libraries.script());
+			}
+		};
 	}
 
 	private static void write(HttpServletResponse response, byte[] json) throws IOException {

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -27,7 +28,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * One tab of a Chromium without a window, driven over its DevTools protocol.
@@ -37,6 +41,8 @@ final class Browser implements AutoCloseable {
 	private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
 
 	private static final ObjectMapper json = new ObjectMapper();
+
+	private static Browser shared;
 
 	private final Path profile;
 
@@ -67,6 +73,17 @@ final class Browser implements AutoCloseable {
 	 */
 	static boolean isPresent() {
 		return executable().isPresent() || Boolean.parseBoolean(System.getenv("CI"));
+	}
+
+	/**
+	 * The browser that the tests of this JVM share. Do not close it.
+	 */
+	static synchronized Browser shared() throws Exception {
+		if (shared == null) {
+			shared = new Browser();
+			Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
+		}
+		return shared;
 	}
 
 	private static Optional<String> executable() {
@@ -121,7 +138,10 @@ final class Browser implements AutoCloseable {
 	 * Wait until the text of the page contains something.
 	 */
 	String awaitText(String text) {
-		return Polling.await("the page to say '" + text + "'").until(this::text, (shown) -> shown.contains(text));
+		return Polling.await("the page to say '" + text + "'")
+			.failFast(
+					() -> assertThat(this.complaints).noneMatch((complaint) -> complaint.contains("exceptionDetails")))
+			.until(this::text, (shown) -> shown.contains(text));
 	}
 
 	String text() {
@@ -135,18 +155,22 @@ final class Browser implements AutoCloseable {
 	}
 
 	/**
-	 * Click the first link or button whose text begins so.
+	 * Click the first visible link or button whose text begins so. An open dialog covers
+	 * the others.
 	 */
 	void click(String text) throws Exception {
 		Polling.await("a button '" + text + "'").until(() -> {
 			try {
-				return run("""
-						(() => {
-						  const found = [...document.querySelectorAll('a, button, summary')]
-						    .find((element) => element.innerText.trim().startsWith(%s));
-						  found?.click();
-						  return Boolean(found);
-						})()""".formatted(json.writeValueAsString(text))).asBoolean();
+				return run(
+						"""
+								(() => {
+								  const found = [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('a, button, summary')]
+								    .find((element) => element.checkVisibility() && !element.disabled && element.innerText.trim().startsWith(%s));
+								  found?.click();
+								  return Boolean(found);
+								})()"""
+							.formatted(json.writeValueAsString(text)))
+					.asBoolean();
 			}
 			catch (Exception ex) {
 				return false;
@@ -158,6 +182,50 @@ final class Browser implements AutoCloseable {
 		run("document.querySelector('[name=\"%s\"]').focus()".formatted(field));
 		run("document.activeElement.select?.()");
 		call("Input.insertText", Map.of("text", text));
+	}
+
+	/**
+	 * Replace the text of the visible field whose label begins with the given text.
+	 */
+	void fill(String label, String text) throws Exception {
+		focus(label);
+		run("document.activeElement.select()");
+		call("Input.insertText", Map.of("text", text));
+	}
+
+	/**
+	 * Choose an option, by its text, in the visible list whose label begins with the
+	 * given text.
+	 */
+	void choose(String label, String option) throws Exception {
+		focus(label);
+		run("""
+				[...document.activeElement.options].find(({ text }) => text === %s).selected = true;
+				document.activeElement.dispatchEvent(new Event('change', { bubbles: true }))"""
+			.formatted(json.writeValueAsString(option)));
+	}
+
+	private void focus(String label) throws Exception {
+		String script = """
+				[...(document.querySelector('dialog[open]') ?? document).querySelectorAll('label')]
+				  .filter((label) => label.checkVisibility() && label.innerText.trim().startsWith(%s))
+				  .some(({ control }) => (control.focus(), control === document.activeElement))"""
+			.formatted(json.writeValueAsString(label));
+		Polling.await("a field '" + label + "'").until(() -> run(script).asBoolean());
+	}
+
+	/**
+	 * Assert that axe-core finds nothing in the page as it is now.
+	 */
+	void assertAccessible() throws Exception {
+		if (!run("'axe' in window").asBoolean()) {
+			run(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8) + ";0");
+		}
+		assertThat(run("""
+				axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations
+				  .map(({ id, nodes: [node] }) => `${id}: ${node.html} ${node.failureSummary}`))"""))
+			.as("findings of axe-core")
+			.isEmpty();
 	}
 
 	void look(int width, int height, boolean dark) throws Exception {

@@ -10,9 +10,9 @@ class Refusal extends Error {
   }
 }
 
-export async function get(path, filter = {}) {
+export async function get(path, filter = {}, headers = {}) {
   // Not stored, because the browser would show the JSON in place of the page when somebody comes back to it.
-  const response = await fetch(address(path, filter), { headers: { Accept: 'application/json' }, cache: 'no-store' });
+  const response = await fetch(address(path, filter), { headers: { Accept: 'application/json', ...headers }, cache: 'no-store' });
   return content(response);
 }
 

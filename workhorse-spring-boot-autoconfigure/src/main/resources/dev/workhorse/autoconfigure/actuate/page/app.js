@@ -1,7 +1,7 @@
 // Shows the view that the address names, and keeps it up to date.
 
 import { html, render, useEffect, useRef, useState } from './preact.js';
-import { currentRoute, link } from './route.js';
+import { currentRoute, link, showAddress } from './route.js';
 import { number, time } from './format.js';
 import { Question } from './question.js';
 import { refreshes } from './refresh.js';
@@ -29,6 +29,7 @@ function useLiveView() {
       clearTimeout(timer);
       const turn = ++latest;
       const route = currentRoute();
+      showAddress(route);
       const view = views[route.view];
       const began = Date.now();
       let next;
@@ -53,12 +54,12 @@ function useLiveView() {
       }
     }
     load();
-    addEventListener('hashchange', load);
+    addEventListener('popstate', load);
     refreshes.addEventListener('refresh', load);
     return () => {
       latest = Infinity;
       clearTimeout(timer);
-      removeEventListener('hashchange', load);
+      removeEventListener('popstate', load);
       refreshes.removeEventListener('refresh', load);
     };
   }, [paused]);

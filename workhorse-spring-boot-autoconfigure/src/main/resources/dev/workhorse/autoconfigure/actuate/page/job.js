@@ -88,9 +88,9 @@ function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, erro
       ${isOpen && !dismissed && html`<${Dismiss} run=${recover} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="It is due at once instead of at its time." run=${run('run-now')} />`}
-      ${isLive && html`<${Act} label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
+      ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} run=${run('cancel')} />`}
-      ${state === 'running' && html`<${Act} label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
+      ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
         text="The thread of its handler is interrupted." run=${run('cancel', { interrupt: true })} />`}
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
     </div>

@@ -1,6 +1,7 @@
 // Held keys and the jobs that hold them. A key is typed in, hashed on the server, and never shown.
 
 import { html, useState } from './preact.js';
+import { isDenied } from './access.js';
 import { get, post } from './api.js';
 import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
@@ -11,7 +12,7 @@ export const title = () => 'Keys';
 export const load = ({ filter }) => get('keys', filter);
 
 export const Release = ({ path, digest, label = 'Release…' }) => html`
-  <${Act} label=${label} title="Release the key?" confirm="Release" text="The next request with it is accepted as new. The job that holds it goes on."
+  <${Act} danger label=${label} title="Release the key?" confirm="Release" text="The next request with it is accepted as new. The job that holds it goes on."
     run=${async (audit) => {
       const { outcome } = await post(path, { action: 'release-key', digest, ...audit });
       return outcome === 'released' ? 'The key is free.' : 'The key was free already.';
@@ -26,13 +27,17 @@ const columns = [
   { name: '', kind: 'buttons', cell: ({ jobId }) => html`<${Release} path=${`jobs/${jobId}`} />` },
 ];
 
+/** Prefers the body, since some proxies log headers. */
+const digestOf = (lookup) => post('page/digest', lookup).catch((error) => (isDenied(error)
+  ? get('page/digest', {}, { 'Workhorse-Key-Lookup': encodeURIComponent(JSON.stringify(lookup)) }) : Promise.reject(error)));
+
 function Lookup() {
   const [error, setError] = useState(null);
   async function find(event) {
     event.preventDefault();
     const { scope, key } = Object.fromEntries(new FormData(event.target));
     try {
-      const answer = await post('page/digest', { scope, key });
+      const answer = await digestOf({ scope, key });
       setError(answer.error);
       if (answer.digest) {
         location.hash = link('keys', null, { digest: answer.digest });
@@ -48,7 +53,7 @@ function Lookup() {
       <button class="primary">Who holds it?</button>
       ${error && html`<p role="alert">${error}</p>`}
     </form>
-    <p class="hint">The key is sent in the body of a request, hashed, and forgotten.</p>`;
+    <p class="hint">The key is hashed and discarded. It never appears in a URL.</p>`;
 }
 
 export const View = ({ route: { filter }, data }) => html`

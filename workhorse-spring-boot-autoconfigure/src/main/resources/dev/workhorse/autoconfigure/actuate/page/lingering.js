@@ -16,7 +16,7 @@ const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped
 
 /** @param {{ jobId: string }} props */
 const FreePlace = ({ jobId }) => html`
-  <${Act} label="Free its place…" title="Free the handler’s place?" confirm="Free the place"
+  <${Act} danger label="Free its place…" title="Free the handler’s place?" confirm="Free the place"
     text="Jobs that wait for this handler can start."
     warning="The handler keeps running. Other jobs will run concurrently with it, whatever their limits or order. To stop it, restart its node."
     run=${async (/** @type {import('./recover.js').Audit} */ audit) => {

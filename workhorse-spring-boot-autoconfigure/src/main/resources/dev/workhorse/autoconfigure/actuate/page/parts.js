@@ -2,13 +2,22 @@
 
 import { html } from './preact.js';
 import { fullTime, time } from './format.js';
-import { link } from './route.js';
+import { jobAddress, link } from './route.js';
 
 export const Time = ({ at }) => (at ? html`<time datetime=${at} title=${fullTime(at)}>${time(at)}</time>` : '–');
 
 export const State = ({ state }) => html`<span class="state ${state}">${state}</span>`;
 
-export const JobLink = ({ id, children }) => html`<a href=${link('job', id)}>${children ?? html`<code>${id.slice(-12)}</code>`}</a>`;
+/** A plain click opens the job without reloading the page. */
+const openJob = (id) => (event) => {
+  if (!(event.ctrlKey || event.metaKey || event.shiftKey)) {
+    event.preventDefault();
+    location.hash = link('job', id);
+  }
+};
+
+export const JobLink = ({ id, children }) => html`
+  <a href=${jobAddress(id)} onClick=${openJob(id)}>${children ?? html`<code>${id.slice(-12)}</code>`}</a>`;
 
 export const Tags = ({ tags }) => tags.map((tag) => html` <a class="tag" href=${link('jobs', null, { tag })}>${tag}</a>`);
 
@@ -16,10 +25,11 @@ export const Tags = ({ tags }) => tags.map((tag) => html` <a class="tag" href=${
 export const Table = ({ label, columns, rows, empty }) => (rows.length ? html`
   <div class="table" role="region" aria-label=${label} tabindex="0">
     <table>
-      <thead><tr>${columns.map((column) => html`<th class=${column.kind} scope="col">${column.name}</th>`)}</tr></thead>
+      <thead><tr>${columns.map((column) => html`
+        <th class=${column.kind} scope="col">${column.name || html`<span class="unseen">${column.kind === 'pick' ? 'select' : 'actions'}</span>`}</th>`)}</tr></thead>
       <tbody>
         ${rows.map((row) => html`
-          <tr key=${row.key}>${columns.map((column) => html`<td class=${column.kind}>${column.cell(row)}</td>`)}</tr>`)}
+          <tr key=${row.key}>${columns.map((column) => html`<td class=${column.kind} data-name=${column.name}>${column.cell(row)}</td>`)}</tr>`)}
       </tbody>
     </table>
   </div>` : html`<p class="empty">${empty}</p>`);

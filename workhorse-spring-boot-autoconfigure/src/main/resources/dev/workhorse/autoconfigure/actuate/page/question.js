@@ -1,28 +1,28 @@
 // Asks who does something and why, once, then does it and says what became of it.
 
-import { html, useEffect, useRef, useState } from './preact.js';
+import { html, useLayoutEffect, useRef, useState } from './preact.js';
+import { actionsEnabled, mayAct } from './access.js';
 import { refresh } from './refresh.js';
 
-const { actions, who } = document.body.dataset;
+const { who } = document.body.dataset;
 
-/** Whether the endpoint may change something. */
-export const mayAct = actions === 'true';
+export { mayAct };
 
 let ask;
 
 /**
  * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
- * button, and run({ by, reason }), which does it and returns a message.
+ * button, and run({ by, reason }), which does it and returns a message. Set danger if it cannot be undone.
  */
 export const act = (action) => ask(action);
 
 /** A button that asks before it acts; where nothing can be changed there is none. */
 export const Act = ({ label, primary, ...action }) => mayAct && html`
-  <button class=${primary ? 'primary' : ''} onClick=${() => act(action)}>${label}</button>`;
+  <button class=${action.danger ? 'danger' : primary ? 'primary' : ''} onClick=${() => act(action)}>${label}</button>`;
 
 /** Says how to allow actions, where there would be some. */
-export const HowToAct = () => !mayAct && html`
-  <p class="hint">To act from here, set <code>management.endpoint.workhorse.access=unrestricted</code>.</p>`;
+export const HowToAct = () => !mayAct && (actionsEnabled ? html`<p class="hint">You have read-only access.</p>` : html`
+  <p class="hint">To act from here, set <code>management.endpoint.workhorse.access=unrestricted</code>.</p>`);
 
 /** The dialog, and the message of the last action. */
 export function Question() {
@@ -30,7 +30,7 @@ export function Question() {
   const [message, setMessage] = useState(null);
   const dialog = useRef();
   ask = setAction;
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (action) {
       dialog.current.showModal();
     }
@@ -60,14 +60,15 @@ export function Question() {
         <form onSubmit=${run}>
           <h2 id="question">${action.title}</h2>
           <p>${action.text}</p>
+          ${action.danger && html`<p class="danger">This cannot be undone.</p>`}
           ${action.warning && html`<p class="warning">${action.warning}</p>`}
           ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
           <label>Why?<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
           <p class="hint">Kept in the timeline${who && `, with your name ${who}`}.</p>
-          <menu>
+          <div class="buttons">
             <button type="button" onClick=${() => dialog.current.close()}>Never mind</button>
-            <button class="primary">${action.confirm}</button>
-          </menu>
+            <button class=${action.danger ? 'primary danger' : 'primary'}>${action.confirm}</button>
+          </div>
         </form>
       </dialog>`}`;
 }

@@ -22,7 +22,7 @@ export const RunAgain = ({ jobs, run }) => html`
 
 /** @param {{ jobs?: number, run: Run }} props */
 export const StartOver = ({ jobs, run }) => html`
-  <${Act} label="Start over…" title=${`Start ${subject(jobs)} over?`} confirm="Start over"
+  <${Act} danger label="Start over…" title=${`Start ${subject(jobs)} over?`} confirm="Start over"
     text="A new job with a new id repeats every step and every child, including those that succeeded."
     warning="Payments, emails and other effects can happen twice. To continue at the failed step, choose “Run again”."
     run=${(/** @type {Audit} */ audit) => run('redrive', audit)} />`;

@@ -1,0 +1,115 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An application with its own database, seen in the shared browser. Actions are allowed
+ * and values are shown. A test fails if the browser logs an error.
+ */
+final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+
+	private final Class<?> application;
+
+	private final String[] properties;
+
+	private TestDatabase database;
+
+	private ConfigurableApplicationContext context;
+
+	private Browser browser;
+
+	PageFixture(Class<?> application, String... properties) {
+		this.application = application;
+		this.properties = properties;
+	}
+
+	@Override
+	public void beforeAll(ExtensionContext test) throws Exception {
+		Assumptions.assumeTrue(Browser.isPresent(), "There is no Chromium to look at the page with");
+		this.browser = Browser.shared();
+		this.browser.takeComplaints();
+		this.database = TestJobStore.migratedDatabase();
+		this.context = new SpringApplicationBuilder(this.application).properties(TestJobStore.properties(this.database))
+			.properties("server.port=0", "spring.application.name=shop", "spring.main.banner-mode=off",
+					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
+					"management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.access=unrestricted",
+					"management.endpoint.workhorse.show-values=always", "workhorse.worker.shutdown-grace=0s")
+			.properties(this.properties)
+			.run();
+	}
+
+	@Override
+	public void afterEach(ExtensionContext test) throws Exception {
+		this.browser.open("about:blank");
+		assertThat(this.browser.takeComplaints()).isEmpty();
+	}
+
+	@Override
+	public void afterAll(ExtensionContext test) {
+		if (this.context != null) {
+			this.context.close();
+		}
+		if (this.database != null) {
+			this.database.close();
+		}
+	}
+
+	ConfigurableApplicationContext context() {
+		return this.context;
+	}
+
+	<T> T bean(Class<T> type) {
+		return this.context.getBean(type);
+	}
+
+	/**
+	 * Open a view, such as {@code overview} or {@code job/<id>}.
+	 */
+	Browser open(String view) throws Exception {
+		this.browser.look(1280, 900, false);
+		this.browser.open(WorkhorsePageIntegrationTests.address(this.context, view));
+		return this.browser;
+	}
+
+	/**
+	 * Answer the open dialog as "ada" with the reason "ticket 4711".
+	 */
+	void confirm(String button) throws Exception {
+		this.browser.fill("Who are you?", "ada");
+		this.browser.fill("Why?", "ticket 4711");
+		this.browser.click(button);
+	}
+
+	/**
+	 * Assert that the view is accessible and fits a phone, and save pictures in
+	 * {@code target/screenshots}.
+	 */
+	void inspect(String name) throws Exception {
+		Path pictures = Files.createDirectories(Path.of("target", "screenshots"));
+		this.browser.look(390, 900, true);
+		this.browser.picture(pictures.resolve(name + "-390.png"));
+		assertThat(this.browser.run("""
+				[...document.querySelectorAll('html, nav, .table')]
+				  .filter((part) => part.scrollWidth > Math.min(390, part.clientWidth))
+				  .map((part) => part.ariaLabel ?? part.tagName)""")).as("parts that are cut off at 390 px").isEmpty();
+		this.browser.look(1280, 900, false);
+		this.browser.picture(pictures.resolve(name + "-1280.png"));
+		this.browser.assertAccessible();
+	}
+
+}
