@@ -95,23 +95,43 @@ final class KeyDecider {
 			// one insert that nothing can refuse needs no savepoint
 			return decide(session, requests, this.statements.acceptAll(session, requests));
 		}
-		return session.allOrNothing(() -> {
-			for (int round = 0; round < Rounds.MOST; round++) {
-				boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
-				List<Answer> answers = bounded(session, requests, () -> (held)
-						? this.statements.decideHeld(session, requests) : this.statements.acceptAll(session, requests));
-				List<Decision> decisions = decide(session, requests, answers);
-				if (!decisions.isEmpty()) {
-					List<Decision> all = batch.expand(decisions);
-					for (int i = 0; i < all.size(); i++) {
-						refuseConflict(all.get(i), i);
-					}
-					return all;
+		return session.allOrNothing(() -> decideWithinSavepoint(session, batch));
+	}
+
+	/**
+	 * Decide a batch as the first work of the caller's {@link Session#allOrNothing}.
+	 */
+	List<Decision> decideWithinSavepoint(Session session, RequestBatch batch) {
+		List<JobRequest> requests = batch.distinct();
+		for (int round = 0; round < Rounds.MOST; round++) {
+			boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
+			List<Answer> answers = bounded(session, requests, () -> (held)
+					? this.statements.decideHeld(session, requests) : this.statements.acceptAll(session, requests));
+			List<Decision> decisions = decide(session, requests, answers);
+			if (!decisions.isEmpty()) {
+				List<Decision> all = batch.expand(decisions);
+				for (int i = 0; i < all.size(); i++) {
+					refuseConflict(all.get(i), i);
 				}
-				session.undo();
+				return all;
 			}
-			throw undecided(requests);
-		});
+			session.undo();
+		}
+		throw undecided(requests);
+	}
+
+	/**
+	 * Answer a request whose key is held, without locking or writing anything.
+	 * @return the decision, {@code null} if the key is free
+	 */
+	@Nullable Decision findRepeat(Session session, JobRequest request) {
+		Answer held = this.statements.findHolder(session, request);
+		List<Decision> decisions = (held != null) ? decide(session, List.of(request), List.of(held)) : List.of();
+		if (decisions.isEmpty()) {
+			return null;
+		}
+		refuseConflict(decisions.get(0), null);
+		return decisions.get(0);
 	}
 
 	private static void refuseConflict(Decision decision, @Nullable Integer index) {

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -87,13 +88,11 @@ final class PostgresRequests {
 	 * @return the answers in the order of the requests
 	 */
 	List<Answer> acceptAll(Session session, List<JobRequest> requests) {
-		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session).addValue("wait_ms",
-				(requests.size() == 1) ? SINGLE_WAIT_MILLIS : BATCH_WAIT_MILLIS);
-		List<Accepted> accepted = session.jdbc().query(ACCEPT_JOBS, values, Accepted::read);
+		List<Accepted> accepted = insertFree(session, requests);
 		Map<UUID, Answer> answers = new HashMap<>();
 		accepted.forEach((job) -> answers.put(job.id(),
 				Answer.of(new Decision(RequestOutcome.ACCEPTED, job.id(), job.dueMillis()))));
-		List<UUID> waited = accepted.stream().filter(Accepted::waited).map(Accepted::id).toList();
+
 		List<JobRequest> held = requests.stream().filter((request) -> !answers.containsKey(request.id())).toList();
 		if (!held.isEmpty()) {
 			List<Answer> decided = decideHeld(session, held, (accepted.isEmpty()) ? null : accepted.get(0).at());
@@ -101,10 +100,25 @@ final class PostgresRequests {
 				answers.put(held.get(i).id(), decided.get(i));
 			}
 		}
-		if (!waited.isEmpty()) {
-			restart(session, waited);
+		if (accepted.stream().anyMatch(Accepted::waited)) {
+			restart(session, accepted.stream().map(Accepted::id).toList());
 		}
 		return requests.stream().map((request) -> Objects.requireNonNull(answers.get(request.id()))).toList();
+	}
+
+	/**
+	 * Insert the jobs whose keys are free. All slices get one time, so that the jobs keep
+	 * the order of the list.
+	 */
+	private List<Accepted> insertFree(Session session, List<JobRequest> requests) {
+		List<Accepted> accepted = new ArrayList<>();
+		for (List<JobRequest> slice : RequestSlices.of(requests)) {
+			MapSqlParameterSource values = bounded(RequestColumn.parameters(slice), session)
+				.addValue("batch_at", (accepted.isEmpty()) ? null : accepted.get(0).at().toString(), Types.VARCHAR)
+				.addValue("wait_ms", (requests.size() == 1) ? SINGLE_WAIT_MILLIS : BATCH_WAIT_MILLIS);
+			accepted.addAll(session.jdbc().query(ACCEPT_JOBS, values, Accepted::read));
+		}
+		return accepted;
 	}
 
 	/**
@@ -133,6 +147,19 @@ final class PostgresRequests {
 	}
 
 	private List<Answer> decideHeld(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
+		List<List<JobRequest>> slices = RequestSlices.of(requests);
+		Instant at = (batchAcceptedAt == null && slices.size() > 1) ? session.jdbc().now() : batchAcceptedAt;
+		Map<UUID, Answer> answers = new HashMap<>();
+		for (List<JobRequest> slice : slices) {
+			List<Answer> decided = decideSlice(session, slice, at);
+			for (int i = 0; i < slice.size(); i++) {
+				answers.put(slice.get(i).id(), decided.get(i));
+			}
+		}
+		return requests.stream().map((request) -> Objects.requireNonNull(answers.get(request.id()))).toList();
+	}
+
+	private List<Answer> decideSlice(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session)
 			.addValue("batch_at", Objects.toString(batchAcceptedAt, null), Types.VARCHAR)
 			.addValue("succeeded_ms", this.retention.succeeded().toMillis())

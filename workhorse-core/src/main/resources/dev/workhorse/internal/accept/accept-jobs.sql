@@ -6,8 +6,8 @@ with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 ),
 moment as materialized (
-  select workhorse.clock() as at
-  from bound
+  select clock.at as began_at, coalesce(cast(:batch_at as timestamptz), clock.at) as at
+  from (select workhorse.clock() as at from bound) as clock
 ),
 request as materialized (
   select *
@@ -64,6 +64,6 @@ run as (
 )
 select
   accepted.id, accepted.created_at,
-  workhorse.clock() - accepted.created_at > make_interval(secs => :wait_ms / 1000.0) as waited,
+  workhorse.clock() - (select moment.began_at from moment) > make_interval(secs => :wait_ms / 1000.0) as waited,
   extract(epoch from accepted.run_at - accepted.created_at) * 1000 as delay_ms
 from accepted
