@@ -35,7 +35,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class SteppedWorker {
 
-	private final Workhorse workhorse;
+	private final Object store;
 
 	private final WorkerPool pool;
 
@@ -44,8 +44,8 @@ final class SteppedWorker {
 	private final ManualTimer timer = new ManualTimer();
 
 	SteppedWorker(Workhorse workhorse) {
-		this.workhorse = workhorse;
-		this.pool = part(workhorse, WorkerPool.class);
+		this.store = Objects.requireNonNull(get(workhorse, "store"));
+		this.pool = part(this.store, WorkerPool.class);
 		this.runner = part(this.pool, AttemptRunner.class);
 		set(this.runner, "timer", this.timer);
 		heartbeat();
@@ -105,7 +105,7 @@ final class SteppedWorker {
 	}
 
 	void maintain() {
-		part(this.workhorse, Maintenance.class).run();
+		part(this.store, Maintenance.class).run();
 	}
 
 	private static <T> T part(Object owner, Class<T> type) {
