@@ -1,0 +1,30 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    name: Full-size tests on PostgreSQL ${{ matrix.postgres }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        postgres: [15.19.0, 16.15.0, 17.11.0, 18.6.0]
+    env:
+      # The tests would take the runner's Docker instead of this version
+      WORKHORSE_TEST_DOCKER: 'false'
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/run -Dworkhorse.test.full=true -Dpostgres.binaries.version=${{ matrix.postgres }}
