@@ -78,6 +78,14 @@ final class KnownProperties {
 				return "%s[%s].%s".formatted(QUEUES, queue, setting);
 			}
 		}
+		// a setting in the wrong place is likelier than a misspelling of another one
+		List<ConfigurationPropertyName> sameSetting = names().stream()
+			.filter((known) -> known.getLastElement(Form.UNIFORM).equals(name.getLastElement(Form.UNIFORM)))
+			.filter((known) -> name.getParent().isAncestorOf(known))
+			.toList();
+		if (sameSetting.size() == 1 || (!sameSetting.isEmpty() && QUEUES.isAncestorOf(sameSetting.get(0)))) {
+			return sameSetting.get(0).toString();
+		}
 		return names().stream()
 			.map(Object::toString)
 			.min(Comparator.comparingInt((known) -> editDistance(known, name.toString())))

@@ -33,6 +33,10 @@ class PropertyCheckTests {
 	@ParameterizedTest
 	@CsvSource(textBlock = """
 			workhorse.workers.enabled, workhorse.worker.enabled
+			workhorse.worker.concurrency, workhorse.worker.queues.default.concurrency
+			WORKHORSE_CONCURRENCY, workhorse.worker.queues.default.concurrency
+			workhorse.worker.rateLimit, workhorse.worker.queues.default.rate-limit
+			workhorse.pepper, workhorse.keys.pepper
 			workhorse.keys.peper, workhorse.keys.pepper
 			workhorse.worker.poll.interval, workhorse.worker.poll-interval
 			workhorse.worker.queues.mail.concurency, workhorse.worker.queues.mail.concurrency
