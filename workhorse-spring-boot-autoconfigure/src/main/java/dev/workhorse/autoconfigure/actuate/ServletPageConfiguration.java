@@ -7,7 +7,6 @@ import java.util.Map;
 import dev.workhorse.operations.Jobs;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
@@ -36,11 +35,6 @@ import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
 @ConditionalOnBean(WorkhorseEndpointWebExtension.class)
 @ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
 final class ServletPageConfiguration {
-
-	@Bean
-	ServletBodyFilter workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
-		return new ServletBodyFilter(new RequestBodies(endpoints::getObject));
-	}
 
 	@Bean
 	ResourceHttpRequestHandler workhorsePageFiles() {
