@@ -2,6 +2,7 @@ package dev.workhorse.payload;
 
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.jsontype.impl.AsPropertyTypeSerializer;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
@@ -27,8 +29,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
  * declared type from Jackson, as in a payload {@code List<Shape>} or
- * {@code Envelope<Shape>}. Wrappers are not added: they would move the members that a
- * handler of untyped JSON reads. They cause a warning instead.
+ * {@code Envelope<Shape>}, under the name that {@link TypeIds} gives it. Wrappers are not
+ * added: they would move the members that a handler of untyped JSON reads. They cause a
+ * warning instead.
  */
 final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
@@ -61,6 +64,17 @@ final class Jackson2ErasedTypes extends BeanSerializerModifier {
 							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
 					type.getRawClass().getName());
 		}
+	}
+
+	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
+			return typeId;
+		}
+		Set<String> written = new HashSet<>();
+		bean.properties().forEachRemaining((property) -> written.add(property.getName()));
+		String name = typeId.getPropertyName();
+		return (!written.contains(name))
+				? new AsPropertyTypeSerializer(typeId.getTypeIdResolver(), null, TypeIds.storedName(name)) : null;
 	}
 
 	private static boolean isErased(@Nullable BeanProperty property) {
@@ -102,7 +116,7 @@ final class Jackson2ErasedTypes extends BeanSerializerModifier {
 				throws JsonMappingException {
 			JsonSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type, context.findTypeSerializer(this.type));
+				return new TypedSerializer(bean, this.type, prefixed(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}

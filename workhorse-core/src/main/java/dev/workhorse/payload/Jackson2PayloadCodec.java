@@ -71,7 +71,8 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		// Workhorse checked its own bounds when it accepted the JSON
 		copy.getFactory()
 			.setStreamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build());
-		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes()));
+		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes())
+			.setDeserializerModifier(new Jackson2Decimals()));
 		copy.addHandler(new Jackson2Spellings());
 		this.mapper = copy;
 		this.orderKeeping = copy.copy()
@@ -128,12 +129,12 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
-		return read(this.mapper, json, type);
+		return TypeIds.read(json, type, (plain) -> read(this.mapper, plain, type));
 	}
 
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
-		return read(this.orderKeeping, json, type);
+		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
 	}
 
 	private static @Nullable Object read(ObjectMapper mapper, String json, Type type) {

@@ -1,11 +1,13 @@
 package dev.workhorse.autoconfigure;
 
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.jsontype.impl.AsPropertyTypeSerializer;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.util.NameTransformer;
@@ -24,8 +27,9 @@ import tools.jackson.databind.util.NameTransformer;
 /**
  * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
  * declared type from Jackson, as in a payload {@code List<Shape>} or
- * {@code Envelope<Shape>}. Wrappers are not added: they would move the members that a
- * handler of untyped JSON reads. They cause a warning instead.
+ * {@code Envelope<Shape>}, under the name that {@link TypeIds} gives it. Wrappers are not
+ * added: they would move the members that a handler of untyped JSON reads. They cause a
+ * warning instead.
  */
 final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
@@ -58,6 +62,17 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
 					type.getRawClass().getName());
 		}
+	}
+
+	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
+		if (typeId == null || typeId.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
+			return typeId;
+		}
+		Set<String> written = new HashSet<>();
+		bean.properties().forEachRemaining((property) -> written.add(property.getName()));
+		String name = typeId.getPropertyName();
+		return (!written.contains(name))
+				? new AsPropertyTypeSerializer(typeId.getTypeIdResolver(), null, TypeIds.storedName(name)) : null;
 	}
 
 	private static boolean isErased(@Nullable BeanProperty property) {
@@ -97,7 +112,7 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
 			ValueSerializer<?> contextual = this.plain.createContextual(context, property);
 			if (isErased(property) && contextual instanceof BeanSerializerBase bean) {
-				return new TypedSerializer(bean, this.type, context.findTypeSerializer(this.type));
+				return new TypedSerializer(bean, this.type, prefixed(bean, context.findTypeSerializer(this.type)));
 			}
 			return contextual;
 		}

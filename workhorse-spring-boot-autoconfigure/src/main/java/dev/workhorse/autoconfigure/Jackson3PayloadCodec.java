@@ -13,6 +13,7 @@ import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -73,7 +74,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
 			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
 					adjustsToOwnZone(mapper.deserializationConfig()))
-			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes()))
+			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes())
+				.setDeserializerModifier(new Jackson3Decimals()))
 			.addHandler(new Jackson3Spellings())
 			.build();
 		this.orderKeeping = this.mapper.rebuild()
@@ -144,12 +146,12 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
-		return read(this.mapper, json, type);
+		return TypeIds.read(json, type, (plain) -> read(this.mapper, plain, type));
 	}
 
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
-		return read(this.orderKeeping, json, type);
+		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
 	}
 
 	private @Nullable Object read(JsonMapper mapper, String json, Type type) {

@@ -88,6 +88,53 @@ class PayloadRoundTripTests {
 	}
 
 	@Test
+	void untypedReaderGetsNoAddedTypeIds() throws IOException {
+		String json = this.codec.write(List.of(new Circle(1), new Dot()));
+		assertThat(this.codec.read(json, new ParameterizedTypeReference<List<Map<String, Long>>>() {
+		}.getType())).isEqualTo(List.of(Map.of("size", 1L), Map.of()));
+		// declared type ids stay, and so does text that quotes an added one
+		List<Object> mixed = List.of(new Group(List.of(new Dot())), json, Map.of(json, 1), "@workhorse:kind");
+		ObjectMapper plain = new ObjectMapper();
+		assertThat(this.codec.read(this.codec.write(mixed), Object.class))
+			.isEqualTo(plain.readValue(plain.writeValueAsString(mixed), Object.class));
+	}
+
+	@Test
+	void subtypeDoesNotTurnIntoTheDefaultOne() {
+		assertThat(this.codec.read(this.codec.write(Map.of("pets", List.of(new Dog(1)))), Home.class))
+			.isEqualTo(new Home(List.of(new Dog(1))));
+	}
+
+	@Test
+	void typePropertyThatAClassWritesItselfIsNotAdded() {
+		assertThat(this.codec.write(List.of(new Cat("cat")))).isEqualTo("[{\"kind\":\"cat\"}]");
+	}
+
+	@Test
+	void lostDigitsAreReportedOnceWithoutTheValue(CapturedOutput output) {
+		BigDecimal amount = new BigDecimal("12345678901234567.89");
+		assertArrives(new Untyped(List.of(0.1 + 0.2, 1, 1L << 40)), new ParameterizedTypeReference<Untyped>() {
+		});
+		assertArrives(Map.of("exact", amount), new ParameterizedTypeReference<Map<String, BigDecimal>>() {
+		});
+		assertThat(output).doesNotContain("loses digits");
+		for (int i = 0; i < 2; i++) {
+			assertThat(this.codec.read(this.codec.write(new Untyped(amount)), Untyped.class))
+				.isEqualTo(new Untyped(amount.doubleValue()));
+			this.codec.read(this.codec.write(List.of(Map.of("total", amount))), Object.class);
+		}
+		assertThat(output).containsOnlyOnce("'value' loses digits")
+			.containsOnlyOnce("'total' loses digits")
+			.doesNotContain("2345678");
+	}
+
+	@Test
+	void deepestJsonIsReadableUntyped() {
+		assertThat(this.codec.read("{\"a\":".repeat(1_000) + "1" + "}".repeat(1_000), Object.class))
+			.isInstanceOf(Map.class);
+	}
+
+	@Test
 	void declaredTypesAreWrittenAsJacksonWritesThem() throws IOException {
 		for (Object value : List.of(new Circle(1), new Group(List.of(new Dot())), new Untyped(new Circle(1)))) {
 			assertThat(this.codec.write(value)).isEqualTo(new ObjectMapper().writeValueAsString(value));
@@ -246,6 +293,21 @@ class PayloadRoundTripTests {
 
 	record Meeting(ZonedDateTime start, @JsonFormat(with = JsonFormat.Feature.WRITE_DATES_WITH_ZONE_ID,
 			without = JsonFormat.Feature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE) ZonedDateTime end) {
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind", defaultImpl = Cat.class)
+	@JsonSubTypes({ @JsonSubTypes.Type(value = Cat.class, name = "cat"), @JsonSubTypes.Type(Dog.class) })
+	sealed interface Pet {
+
+	}
+
+	record Cat(String kind) implements Pet {
+	}
+
+	record Dog(int age) implements Pet {
+	}
+
+	record Home(List<Pet> pets) {
 	}
 
 	record Untyped(Object value) {

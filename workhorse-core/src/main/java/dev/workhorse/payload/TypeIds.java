@@ -1,0 +1,115 @@
+package dev.workhorse.payload;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Lets a {@link PayloadCodec} store the type ids that Jackson omits inside generic values
+ * such as {@code List<Shape>}. They are stored under a prefixed name, so that a reader
+ * that does not need them gets the JSON without them.
+ */
+public final class TypeIds {
+
+	private static final String PREFIX = "@workhorse:";
+
+	private static final String REST_OF_STRING = "(?:[^\"\\\\]++|\\\\.)*+\"";
+
+	private static final String MEMBER = "\\s*+\"" + PREFIX + REST_OF_STRING + "\\s*+:\\s*+\"" + REST_OF_STRING;
+
+	private static final Pattern WITH_COMMA = Pattern.compile("," + MEMBER + "|(?<=\\{)" + MEMBER + "\\s*+,?");
+
+	private static final Pattern NAME = Pattern.compile("(?<!\\\\)\"" + PREFIX + "(?=" + REST_OF_STRING + "\\s*+:)");
+
+	private TypeIds() {
+	}
+
+	/**
+	 * Return the name under which to store a type id that Jackson would omit.
+	 * @param property the name of the type property
+	 * @return the prefixed name
+	 */
+	public static String storedName(String property) {
+		return PREFIX + property;
+	}
+
+	/**
+	 * Remove the prefixed type ids.
+	 * @param json the JSON text
+	 * @return the JSON as Jackson alone writes it
+	 */
+	public static String remove(String json) {
+		return (json.contains(PREFIX)) ? WITH_COMMA.matcher(json).replaceAll("") : json;
+	}
+
+	/**
+	 * Read JSON with its prefixed type ids restored if the type needs them, and removed
+	 * otherwise.
+	 * @param json the stored JSON text
+	 * @param type the declared type
+	 * @param reader reads plain JSON as that type
+	 * @return the value
+	 * @throws PayloadException if the reader accepts neither form
+	 */
+	public static @Nullable Object read(String json, Type type, Function<String, @Nullable Object> reader) {
+		if (!json.contains(PREFIX)) {
+			return reader.apply(json);
+		}
+		List<JsonTypeInfo> declared = new ArrayList<>();
+		collect(ResolvableType.forType(type), new HashSet<>(), declared);
+		try {
+			return reader.apply((declared.isEmpty()) ? remove(json) : restore(json));
+		}
+		catch (PayloadException ex) {
+			if (declared.stream().anyMatch((info) -> info.defaultImpl() != JsonTypeInfo.class)) {
+				// without their ids, all subtypes would be read as the default one
+				throw ex;
+			}
+			try {
+				// a mix-in may need the ids, or the annotation may belong to other values
+				return reader.apply((declared.isEmpty()) ? restore(json) : remove(json));
+			}
+			catch (PayloadException second) {
+				ex.addSuppressed(second);
+				throw ex;
+			}
+		}
+	}
+
+	private static String restore(String json) {
+		return NAME.matcher(json).replaceAll("\"");
+	}
+
+	private static void collect(ResolvableType type, Set<Type> visited, List<JsonTypeInfo> found) {
+		Class<?> raw = type.resolve();
+		if (raw == null || !visited.add(type.getType())) {
+			return;
+		}
+		collect(type.getComponentType(), visited, found);
+		for (ResolvableType argument : type.getGenerics()) {
+			collect(argument, visited, found);
+		}
+		if (!raw.getName().startsWith("java.")) {
+			JsonTypeInfo info = AnnotatedElementUtils.findMergedAnnotation(raw, JsonTypeInfo.class);
+			if (info != null) {
+				found.add(info);
+			}
+			collect(type.getSuperType(), visited, found);
+			ReflectionUtils.doWithFields(raw, (field) -> collect(ResolvableType.forField(field), visited, found),
+					(field) -> !Modifier.isStatic(field.getModifiers()));
+		}
+	}
+
+}
