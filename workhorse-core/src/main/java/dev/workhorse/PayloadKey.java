@@ -49,9 +49,8 @@ final class PayloadKey {
 	/** The parts by the names of their properties. */
 	private final SortedMap<String, KeyPart> parts = new TreeMap<>();
 
-	PayloadKey(Class<?> type, Set<Class<?>> supertypes) {
+	PayloadKey(Class<?> type, Set<Class<?>> supertypes, boolean proxy) {
 		this.type = type;
-		boolean proxy = supertypes.stream().map(Class::getName).anyMatch(PROXIES::contains);
 		ReflectionUtils.doWithFields(type, (field) -> addField(field, proxy),
 				(field) -> field.isAnnotationPresent(JobKey.class));
 		ReflectionUtils.doWithMethods(type, this::addMethod, PayloadKey::isMarked);
@@ -69,6 +68,10 @@ final class PayloadKey {
 					"{} declares its own @JobKey, so {} is not part of its key. To include it, annotate it in the class, too",
 					type.getName(), inherited.stream().map(Method::getName).toList());
 		}
+	}
+
+	static boolean isProxy(Set<Class<?>> supertypes) {
+		return supertypes.stream().map(Class::getName).anyMatch(PROXIES::contains);
 	}
 
 	private static boolean isMarked(Method method) {

@@ -42,6 +42,9 @@ public final class PayloadType {
 
 	private final PayloadKey key;
 
+	/** For a proxy, the key in its own fields, which earlier releases read. */
+	private final @Nullable PayloadKey earlierKey;
+
 	private PayloadType(Class<?> type) {
 		this.type = type;
 		Set<Class<?>> hierarchy = new LinkedHashSet<>();
@@ -65,7 +68,9 @@ public final class PayloadType {
 			logger.warn("The name '{}' in @JobType on {} is used as written. To configure a job type, "
 					+ "name it in @JobHandler and pass it to enqueue", this.jobType, type.getName());
 		}
-		this.key = new PayloadKey(type, hierarchy);
+		boolean proxy = PayloadKey.isProxy(hierarchy);
+		this.key = new PayloadKey(type, hierarchy, proxy);
+		this.earlierKey = (proxy) ? new PayloadKey(type, Set.of(), false) : null;
 	}
 
 	private static boolean hasPlaceholder(String text) {
@@ -157,6 +162,24 @@ public final class PayloadType {
 	 */
 	public @Nullable String key(Object payload) {
 		return this.key.read(payload);
+	}
+
+	/**
+	 * The key that earlier releases read from a payload that is a proxy.
+	 * @param key the current key of the payload
+	 * @param payload an instance of the class
+	 * @return the key, {@code null} if they read the same one or none
+	 */
+	public @Nullable EnqueueKey earlierKey(EnqueueKey key, Object payload) {
+		try {
+			String value = (this.earlierKey != null) ? this.earlierKey.read(payload) : null;
+			return (value != null && !value.equals(key.value())) ? new EnqueueKey(key.scope(), value, key.owner())
+					: null;
+		}
+		catch (InvalidRequestException ex) {
+			// they refused the payload, so they stored no key
+			return null;
+		}
 	}
 
 }

@@ -20,6 +20,7 @@ import dev.workhorse.internal.accept.Children;
 import dev.workhorse.internal.accept.Occurrences;
 import dev.workhorse.internal.accept.PostgresConductor;
 import dev.workhorse.internal.accept.PostgresQueue;
+import dev.workhorse.internal.accept.ReleasedRequests;
 import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.durable.DurableExecution;
@@ -119,6 +120,8 @@ final class StoreRuntime {
 
 	private final String schemaName;
 
+	private volatile Map<String, HandlerDefinition> handlers = Map.of();
+
 	private volatile @Nullable WorkerPool pool;
 
 	// Takes everything out of the builder, which may change before a start.
@@ -147,7 +150,7 @@ final class StoreRuntime {
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
 		KeyHasher hasher = new KeyHasher(this.keySecret);
 		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
-				configuration.placeholders);
+				configuration.placeholders, new ReleasedRequests(transaction, codec, () -> this.handlers));
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
 				this.wakeUps, interceptor);
 		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);
@@ -230,6 +233,7 @@ final class StoreRuntime {
 			this.warnings.log();
 			this.keySecret.check();
 		}
+		this.handlers = node.handlers();
 		this.subscriptions.declare(node.handlers().values());
 		WorkerPool started = this.newPool.apply(node);
 		if (this.workerEnabled || this.manual) {

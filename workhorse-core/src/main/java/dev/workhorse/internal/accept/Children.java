@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.internal.accept.Acceptance.Door;
+import dev.workhorse.internal.json.CallMemory;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -48,8 +49,13 @@ public final class Children {
 	 * @return its job, or {@code null} if the parent's attempt has lost its lease
 	 */
 	public @Nullable UUID start(Child child) {
+		List<Decision> decisions = CallMemory.within(() -> accept(child));
+		return (decisions.isEmpty()) ? null : decisions.get(0).jobId();
+	}
+
+	private List<Decision> accept(Child child) {
 		JobRequest request = this.reader.read(child.type(), child.payload(), child.options().given());
-		List<Decision> decisions = this.acceptance.accept(List.of(request), this.door, (requests) -> {
+		return this.acceptance.accept(List.of(request), this.door, (requests) -> {
 			MapSqlParameterSource values = RequestColumn.parameters(requests.get(0))
 				.addValue("parent_id", child.parentId())
 				.addValue("fence", child.fence())
@@ -61,7 +67,6 @@ public final class Children {
 				return session.jdbc().query(ACCEPT_CHILD, values, (row, index) -> decision(row));
 			});
 		});
-		return (decisions.isEmpty()) ? null : decisions.get(0).jobId();
 	}
 
 	private static Decision decision(ResultSet row) throws SQLException {

@@ -12,6 +12,7 @@ import dev.workhorse.conductor.InvokeResult;
 import dev.workhorse.internal.accept.Acceptance.Door;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.job.JobReader;
+import dev.workhorse.internal.json.CallMemory;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.UntakenRequests;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -65,7 +66,8 @@ public final class PostgresConductor implements Conductor {
 
 	private Decision decide(String task, @Nullable Object payload, InvokeOptions options) {
 		this.transaction.requireWritable("invoke");
-		return this.acceptance.accept(this.reader.read(new InvokeRequest(task, payload, options)), this.door);
+		return CallMemory.within(
+				() -> this.acceptance.accept(this.reader.read(new InvokeRequest(task, payload, options)), this.door));
 	}
 
 	@Override
@@ -74,8 +76,10 @@ public final class PostgresConductor implements Conductor {
 			return List.of();
 		}
 		this.transaction.requireWritable("invoke");
-		List<JobRequest> read = JobReader.readAll(requests, this.reader::read, JobRequest::definition);
-		return this.acceptance.acceptAll(read, this.door).stream().map(PostgresConductor::result).toList();
+		return CallMemory.within(() -> {
+			List<JobRequest> read = JobReader.readAll(requests, this.reader::read, JobRequest::definition);
+			return this.acceptance.acceptAll(read, this.door).stream().map(PostgresConductor::result).toList();
+		});
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import dev.workhorse.NonReplaceableReason;
 import dev.workhorse.Queue;
 import dev.workhorse.internal.accept.Acceptance.Door;
 import dev.workhorse.internal.job.JobReader;
+import dev.workhorse.internal.json.CallMemory;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.UntakenRequests;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -61,7 +62,7 @@ public final class PostgresQueue implements Queue {
 
 	private Decision decide(String type, @Nullable Object payload, EnqueueOptions options) {
 		this.transaction.requireWritable("enqueue");
-		return this.acceptance.accept(this.reader.read(type, payload, options), this.door);
+		return CallMemory.within(() -> this.acceptance.accept(this.reader.read(type, payload, options), this.door));
 	}
 
 	@Override
@@ -70,10 +71,12 @@ public final class PostgresQueue implements Queue {
 			return List.of();
 		}
 		this.transaction.requireWritable("enqueue");
-		List<JobRequest> read = JobReader.readAll(requests,
-				(request) -> this.reader.read(request.type(), request.payload(), request.options()),
-				JobRequest::definition);
-		return this.acceptance.acceptAll(read, this.door).stream().map(PostgresQueue::result).toList();
+		return CallMemory.within(() -> {
+			List<JobRequest> read = JobReader.readAll(requests,
+					(request) -> this.reader.read(request.type(), request.payload(), request.options()),
+					JobRequest::definition);
+			return this.acceptance.acceptAll(read, this.door).stream().map(PostgresQueue::result).toList();
+		});
 	}
 
 	private static EnqueueResult result(Decision decision) {

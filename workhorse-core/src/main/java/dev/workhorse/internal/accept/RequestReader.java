@@ -54,14 +54,18 @@ public final class RequestReader {
 
 	private final UnaryOperator<String> placeholders;
 
+	private final @Nullable ReleasedRequests released;
+
 	private final TimeOrderedIds ids = new TimeOrderedIds();
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher) {
-		this(settings, codec, hasher, (key) -> null, UnaryOperator.identity());
+		this(settings, codec, hasher, (key) -> null, UnaryOperator.identity(), null);
 	}
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher,
-			Function<EnqueueKey, @Nullable KeyOrigin> origins, UnaryOperator<String> placeholders) {
+			Function<EnqueueKey, @Nullable KeyOrigin> origins, UnaryOperator<String> placeholders,
+			@Nullable ReleasedRequests released) {
+		this.released = released;
 		this.placeholders = placeholders;
 		this.origins = origins;
 		this.settings = settings;
@@ -77,14 +81,27 @@ public final class RequestReader {
 	JobRequest read(String type, @Nullable Object payload, EnqueueOptions options) {
 		KeyUse use = options.key(type, payload);
 		KeyOrigin origin = (use instanceof Idempotency) ? this.origins.apply(use.key()) : null;
-		JobDefinition job = withResource(this.jobs.read(type, payload, options.given(), use), origin);
+		JobDefinition job = withResource(define(type, payload, options.given(), use), origin);
 		if (use == null) {
-			return request(job, null, null);
+			return request(payload, job, null, null);
 		}
 		long window = window(use, defaultTtl(type, payload, options)).toMillis();
 		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
 				(stored) -> this.equivalence.matches(payload, job.payload(), stored));
-		return request(job, key(use, window, (origin != null) ? origin.keyWait() : null), content);
+		Duration keyWait = (origin != null) ? origin.keyWait() : null;
+		Object keySource = (options.key(type, null) == null) ? payload : null;
+		return request(payload, job, heldKey(use.key(), keySource, job, (key) -> key(use, key, window, keyWait)),
+				content);
+	}
+
+	private JobDefinition define(String type, @Nullable Object payload, GivenOptions given, @Nullable KeyUse use) {
+		JobDefinition job = this.jobs.define(type, payload, given, use);
+		return (this.released != null) ? this.released.withoutUnusedTypeIds(job) : job;
+	}
+
+	private RequestKey heldKey(EnqueueKey key, @Nullable Object source, JobDefinition job,
+			Function<EnqueueKey, RequestKey> stored) {
+		return stored.apply((this.released != null) ? this.released.heldKey(key, source, job.payload(), stored) : key);
 	}
 
 	private JobDefinition withResource(JobDefinition job, @Nullable KeyOrigin origin) {
@@ -100,15 +117,21 @@ public final class RequestReader {
 	 * Read an invoke.
 	 */
 	JobRequest read(InvokeRequest request) {
-		JobDefinition job = this.jobs.read(request.task(), request.payload(), request.options().given(), null);
-		return request(job, key(job, request.options().identity(request.payload())), null);
+		JobDefinition job = define(request.task(), request.payload(), request.options().given(), null);
+		Identity identity = request.options().identity(request.payload());
+		EnqueueKey given = identity.dedupeKey();
+		Object keySource = (request.options().identity().ofPayload()) ? request.payload() : null;
+		RequestKey key = (given != null)
+				? heldKey(given, keySource, job, (held) -> Objects.requireNonNull(key(job, identity, held)))
+				: key(job, identity, null);
+		return request(request.payload(), job, key, null);
 	}
 
 	/**
 	 * Read a request whose key the caller cannot choose.
 	 */
 	JobRequest read(String type, @Nullable Object payload, GivenOptions options) {
-		return request(this.jobs.read(type, payload, options, null), null, null);
+		return request(payload, define(type, payload, options, null), null, null);
 	}
 
 	/**
@@ -120,16 +143,19 @@ public final class RequestReader {
 		return new JobRequest(this.ids.next(), job, null, null, null, occurrence);
 	}
 
-	private JobRequest request(JobDefinition job, @Nullable RequestKey key, @Nullable RequestContent content) {
+	private JobRequest request(@Nullable Object payload, JobDefinition job, @Nullable RequestKey key,
+			@Nullable RequestContent content) {
+		this.jobs.checkRoundTrip(payload, job,
+				() -> key != null && this.released != null && this.released.holdsEmptyPayload(key));
 		return new JobRequest(this.ids.next(), job, key, content, null, null);
 	}
 
-	private RequestKey key(KeyUse use, long window, @Nullable Duration keyWait) {
+	private RequestKey key(KeyUse use, EnqueueKey key, long window, @Nullable Duration keyWait) {
 		Duration maxDelay = (use instanceof Debounce.Reset reset) ? reset.maxDelay() : null;
 		Timing timing = new Timing(window, (maxDelay != null) ? (Long) maxDelay.toMillis() : null,
 				use instanceof Debounce.Preserve, (keyWait != null) ? Bounds.window("keyWait", keyWait) : null);
-		return new RequestKey(this.hasher.digest(KeySpace.ENQUEUE, use.key()), RequestMode.valueOf(use.mode().name()),
-				use.key(), timing, use instanceof Debounce debounce && debounce.isFollowUp());
+		return new RequestKey(this.hasher.digest(KeySpace.ENQUEUE, key), RequestMode.valueOf(use.mode().name()), key,
+				timing, use instanceof Debounce debounce && debounce.isFollowUp());
 	}
 
 	private Duration defaultTtl(String type, @Nullable Object payload, EnqueueOptions options) {
@@ -146,8 +172,7 @@ public final class RequestReader {
 		return (use instanceof Throttle throttle) ? throttle.window() : ((Debounce) use).window();
 	}
 
-	private @Nullable RequestKey key(JobDefinition job, Identity identity) {
-		EnqueueKey key = identity.dedupeKey();
+	private @Nullable RequestKey key(JobDefinition job, Identity identity, @Nullable EnqueueKey key) {
 		Slot slot = identity.slot();
 		if (slot == null) {
 			return (key != null) ? new RequestKey(this.hasher.dedupe(job.type(), job.queue(), key), RequestMode.DEDUPE,

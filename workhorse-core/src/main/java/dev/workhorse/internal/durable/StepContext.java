@@ -23,6 +23,7 @@ import dev.workhorse.internal.accept.Children.Child;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.durable.WaitRequest.WaitStep;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
+import dev.workhorse.internal.json.KotlinFailures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -93,6 +94,7 @@ public abstract class StepContext implements JobContext {
 			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
 		T value = run(work);
+		KotlinFailures.refuse(what, value);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
 		this.durable.storeCheckpoint(this.lease, checkpoint, type);
 		this.record.add(checkpoint);

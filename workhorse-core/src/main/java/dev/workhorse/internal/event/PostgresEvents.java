@@ -14,10 +14,13 @@ import dev.workhorse.EnqueueKey;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.PayloadText;
+import dev.workhorse.internal.json.CallMemory;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeyHolders;
 import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.key.ReceivedTimes;
 import dev.workhorse.internal.key.Rounds;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.TraceContext;
@@ -52,6 +55,8 @@ public final class PostgresEvents {
 
 	private final KeyWait keyWait;
 
+	private final KeyHolders holders;
+
 	private final Duration dedupeRetention;
 
 	private final KeyHasher hasher;
@@ -78,6 +83,7 @@ public final class PostgresEvents {
 		this.keyWait = new KeyWait(settings.keyWait());
 		this.dedupeRetention = dedupeRetention;
 		this.hasher = hasher;
+		this.holders = new KeyHolders(transaction);
 		this.wakeUps = wakeUps;
 		this.listeners = listeners;
 		this.interceptor = interceptor;
@@ -104,11 +110,16 @@ public final class PostgresEvents {
 	 * @return the event's id, or that of the event that holds the key
 	 */
 	public UUID emit(String event, @Nullable Object payload, EmitOptions options, Consumer<Session> condition) {
+		return CallMemory.within(() -> store(event, payload, options, condition));
+	}
+
+	private UUID store(String event, @Nullable Object payload, EmitOptions options, Consumer<Session> condition) {
 		this.transaction.requireWritable("emit");
 		Bounds.event(event);
-		String json = this.payloads.writeChecked(payload);
+		String json = this.payloads.writeStorable(payload);
 		EnqueueKey given = options.dedupeKey();
-		EnqueueKey key = (given != null) ? new EnqueueKey(event, given.value()) : null;
+		EnqueueKey key = (given != null) ? heldKey(new EnqueueKey(event, given.value())) : null;
+		this.payloads.checkRoundTrip(payload, json, () -> key != null && heldPayload(key) != null);
 		List<KeyDigest> digests = (key != null) ? List.of(this.hasher.digest(KeySpace.EVENT, key)) : List.of();
 		MapSqlParameterSource values = new MapSqlParameterSource("id", this.ids.next())
 			.addValue("name", event, Types.VARCHAR)
@@ -128,6 +139,18 @@ public final class PostgresEvents {
 			this.transaction.afterCommit(() -> announce(decided));
 			return decided.eventId();
 		});
+	}
+
+	/**
+	 * Choose the form that earlier releases gave a key, if only that is held.
+	 */
+	private EnqueueKey heldKey(EnqueueKey key) {
+		EnqueueKey utc = ReceivedTimes.inUtc(key);
+		return (!utc.equals(key) && heldPayload(utc) != null && heldPayload(key) == null) ? utc : key;
+	}
+
+	private @Nullable String heldPayload(EnqueueKey key) {
+		return this.holders.eventPayload(this.hasher.digest(KeySpace.EVENT, key), this.dedupeRetention);
 	}
 
 	private EmitDecided decide(Session session, String event, MapSqlParameterSource values, List<KeyDigest> keys,

@@ -45,6 +45,11 @@ public record JobDefinition(String queue, String type, String payload, int prior
 				this.tags, this.options);
 	}
 
+	public JobDefinition withPayload(String payload) {
+		return new JobDefinition(this.queue, this.type, payload, this.priority, this.concurrencyKey, this.runAt,
+				this.tags, this.options);
+	}
+
 	public JobDefinition with(RunOptions options) {
 		return new JobDefinition(this.queue, this.type, this.payload, this.priority, this.concurrencyKey, this.runAt,
 				this.tags, options);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import dev.workhorse.Bounds;
@@ -70,8 +71,22 @@ public final class JobReader {
 	 * to be checked when it is brought into its canonical form
 	 */
 	public JobDefinition read(String type, @Nullable Object payload, GivenOptions given, @Nullable KeyUse key) {
+		JobDefinition job = define(type, payload, given, key);
+		checkRoundTrip(payload, job, () -> false);
+		return job;
+	}
+
+	public void checkRoundTrip(@Nullable Object payload, JobDefinition job, BooleanSupplier accepted) {
+		this.payloads.checkRoundTrip(payload, job.payload(), accepted);
+	}
+
+	/**
+	 * Like {@link #read}, but the caller calls {@link #checkRoundTrip} once it has the
+	 * key.
+	 */
+	public JobDefinition define(String type, @Nullable Object payload, GivenOptions given, @Nullable KeyUse key) {
 		Bounds.name("type", type);
-		String json = (key != null) ? this.payloads.write(payload) : this.payloads.writeChecked(payload);
+		String json = (key != null) ? this.payloads.write(payload) : this.payloads.writeStorable(payload);
 		return new JobDefinition(
 				Objects.requireNonNullElse(given.get(JobField.QUEUE, String.class), JobOptions.DEFAULT_QUEUE), type,
 				json,

@@ -1,5 +1,7 @@
 package dev.workhorse.internal.job;
 
+import java.util.function.BooleanSupplier;
+
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.JsonCanonicalizer;
@@ -34,9 +36,7 @@ public final class PayloadText {
 	 */
 	String write(@Nullable Object payload) {
 		try {
-			String json = BoundedJson.of(this.codec, "payload", payload, this.maxBytes);
-			this.roundTrip.checkPayload(payload, json);
-			return json;
+			return BoundedJson.of(this.codec, "payload", payload, this.maxBytes);
 		}
 		catch (PayloadTooDeepException ex) {
 			InvalidRequestException invalid = new InvalidRequestException("payload",
@@ -53,9 +53,27 @@ public final class PayloadText {
 	 * @throws InvalidRequestException if PostgreSQL cannot carry it, or it is too large
 	 */
 	public String writeChecked(@Nullable Object payload) {
+		String json = writeStorable(payload);
+		this.roundTrip.checkPayload(payload, json);
+		return json;
+	}
+
+	/**
+	 * Like {@link #writeChecked}, but leave {@link #checkRoundTrip} to the caller.
+	 */
+	public String writeStorable(@Nullable Object payload) {
 		String json = write(payload);
 		this.canonicalizer.check(json);
 		return json;
+	}
+
+	/**
+	 * Report what the JSON of a payload loses.
+	 * @param accepted whether an earlier release has stored this request with an empty
+	 * payload
+	 */
+	public void checkRoundTrip(@Nullable Object payload, String json, BooleanSupplier accepted) {
+		this.roundTrip.checkPayload(payload, json, accepted);
 	}
 
 }

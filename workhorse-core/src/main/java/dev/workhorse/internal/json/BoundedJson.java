@@ -10,6 +10,8 @@ import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.TransientDataAccessResourceException;
+
 /**
  * Collects the JSON of a value, and stops the codec once the text is far too long.
  * {@link JsonCanonicalizer} checks the exact size afterwards.
@@ -25,6 +27,8 @@ public final class BoundedJson extends Writer {
 	private final List<String> pieces = new ArrayList<>(1);
 
 	private long remaining;
+
+	private @Nullable TransientDataAccessResourceException noMemory;
 
 	private BoundedJson(int maxBytes) {
 		this.remaining = (long) maxBytes + MARGIN;
@@ -62,6 +66,9 @@ public final class BoundedJson extends Writer {
 	}
 
 	private void refuseOverflow(String field, int maxBytes) {
+		if (this.noMemory != null) {
+			throw this.noMemory;
+		}
 		if (this.remaining < 0) {
 			throw new InvalidRequestException(field, "at most %,d bytes of JSON".formatted(maxBytes),
 					"more than %,d bytes".formatted((long) maxBytes + MARGIN));
@@ -84,6 +91,13 @@ public final class BoundedJson extends Writer {
 		this.remaining -= length;
 		if (this.remaining < 0) {
 			throw new IOException("The JSON is too long");
+		}
+		try {
+			CallMemory.add(length);
+		}
+		catch (TransientDataAccessResourceException ex) {
+			this.noMemory = ex;
+			throw new IOException("No memory for the JSON", ex);
 		}
 	}
 

@@ -11,6 +11,9 @@ public final class HeapShare {
 	/** Bytes that one call sends or receives. PostgreSQL's messages end at 1 GiB. */
 	public static final int CALL = of(10, 900 * MIB);
 
+	/** Characters that concurrent calls share, besides one call of any allowed size. */
+	static final int CONCURRENT_CALLS = of(64, Integer.MAX_VALUE);
+
 	/** Results that wait to be recorded, at two bytes for each character. */
 	public static final int UNRECORDED_RESULTS = of(16, 512 * MIB);
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public final class JsonEquivalence {
 				.distinct()
 				.anyMatch((form) -> matches(form, stored) || matchesInUtc(form, stored))
 			// an iterator is empty after its first use
-					&& this.codec.write(payload).equals(written);
+					&& TypeIds.remove(this.codec.write(payload)).equals(TypeIds.remove(written));
 		}
 		catch (PayloadException ex) {
 			// a stream can be written only once, so the difference stands

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 import dev.workhorse.internal.json.LostProperties.Kind;
 import dev.workhorse.internal.json.LostProperties.Loss;
@@ -35,6 +36,8 @@ public final class RoundTripCheck {
 
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
+	private final KotlinFailures failures = new KotlinFailures();
+
 	private final PayloadCodec codec;
 
 	public RoundTripCheck(PayloadCodec codec) {
@@ -46,15 +49,22 @@ public final class RoundTripCheck {
 	 * @throws PayloadException if it has accessors, but nothing of it is stored
 	 */
 	public void checkPayload(@Nullable Object payload, String json) {
+		checkPayload(payload, json, () -> false);
+	}
+
+	/**
+	 * Check a payload, but only warn if an earlier release has already accepted it.
+	 */
+	public void checkPayload(@Nullable Object payload, String json, BooleanSupplier accepted) {
 		if (payload != null && (json.equals("{}") || json.equals("{ }"))) {
-			refuseLostAccessors(payload, json);
+			refuseLostAccessors(payload, json, accepted);
 		}
 		if (json.length() <= MAX_SAMPLE_LENGTH) {
 			warnOnce(payload);
 		}
 	}
 
-	private void refuseLostAccessors(Object payload, String json) {
+	private void refuseLostAccessors(Object payload, String json, BooleanSupplier accepted) {
 		if (!StateField.hasFluentAccessors(payload.getClass())) {
 			return;
 		}
@@ -71,7 +81,7 @@ public final class RoundTripCheck {
 			.filter((loss) -> loss.kind() == Kind.FLUENT_VALUE)
 			.map(Loss::path)
 			.toList();
-		if (!lost.isEmpty()) {
+		if (!lost.isEmpty() && !accepted.getAsBoolean()) {
 			throw new PayloadException("%s is written as {}, so its handler would not get %s. %s"
 				.formatted(payload.getClass().getName(), lost, CURE), null);
 		}
@@ -82,6 +92,7 @@ public final class RoundTripCheck {
 	 * check the class of its first element.
 	 */
 	public void warnOnce(@Nullable Object value) {
+		this.failures.warnOnce(value);
 		Object sample = (value instanceof Map<?, ?> map) ? map.values() : value;
 		if (sample instanceof Collection<?> elements) {
 			Iterator<?> iterator = elements.iterator();

@@ -1,10 +1,15 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
@@ -51,6 +56,7 @@ public final class BoundsJvm {
 	public static void main(String[] args) {
 		BoundsJvm jvm = new BoundsJvm(args[0]);
 		jvm.requests();
+		jvm.concurrentCalls();
 		jvm.results();
 		jvm.steps();
 		jvm.recurring();
@@ -67,12 +73,28 @@ public final class BoundsJvm {
 		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(1_000, LARGE)))
 			.withMessageContaining("batches of at most %,d bytes".formatted(HeapShare.CALL));
 		int fitting = HeapShare.CALL / MIB;
+		Counted counted = new Counted(new AtomicInteger());
+		assertThatIllegalArgumentException().isThrownBy(() -> queue.enqueueAll(batch(100, counted)));
+		assertThat(counted.writes()).hasValue(fitting + 1);
 		assertThat(queue.enqueueAll(batch(fitting, LARGE))).hasSize(fitting);
 		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
 			.isThrownBy(() -> queue.enqueueAll(batch(fitting, "small")));
 	}
 
-	private static List<EnqueueRequest> batch(int size, String payload) {
+	private void concurrentCalls() {
+		Queue queue = this.client.queue();
+		List<EnqueueRequest> batch = Collections.nCopies(HeapShare.CALL / MIB,
+				new EnqueueRequest("stored", LARGE, EnqueueOptions.defaults()));
+		List<Runnable> calls = new ArrayList<>();
+		calls.addAll(Collections.nCopies(4, () -> queue.enqueueAll(batch)));
+		calls.addAll(Collections.nCopies(30, () -> queue.enqueue("stored", LARGE)));
+		calls.stream()
+			.map((call) -> CompletableFuture.runAsync(call, (task) -> new Thread(task).start()))
+			.toList()
+			.forEach(CompletableFuture::join);
+	}
+
+	private static List<EnqueueRequest> batch(int size, Object payload) {
 		return IntStream.range(0, size)
 			.mapToObj((i) -> new EnqueueRequest("stored", payload,
 					EnqueueOptions.idempotency(Idempotency.key("key-" + i))))
@@ -137,6 +159,16 @@ public final class BoundsJvm {
 		finally {
 			worker.stop(Duration.ZERO);
 		}
+	}
+
+	record Counted(@JsonIgnore AtomicInteger writes) {
+
+		@JsonValue
+		String json() {
+			this.writes.incrementAndGet();
+			return LARGE;
+		}
+
 	}
 
 }

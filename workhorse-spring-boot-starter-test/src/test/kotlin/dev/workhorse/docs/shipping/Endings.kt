@@ -21,6 +21,8 @@ private suspend fun end(how: String): String {
 	return how
 }
 
+data class Parsed(val number: Result<Int>)
+
 data class Refused(val reason: String)
 
 @Component
@@ -46,6 +48,16 @@ class PlainEndings(private val jdbc: JdbcTemplate) {
 
 	@JobHandler("plain.long")
 	fun parseLong(text: String): Long = text.toLong()
+
+	@JobHandler("plain.checkpoint")
+	fun checkpoint(where: String, job: JobContext) {
+		val failed = runCatching { where.toInt() }
+		val values = mapOf<String, Any>("alone" to failed, "list" to listOf(Result.success(1), failed), "class" to Parsed(failed))
+		job.checkpoint("parse", Any::class.java) { values.getValue(where) }
+	}
+
+	@JobHandler("plain.list")
+	fun parseAll(text: String): List<Result<Int>> = text.split(",").map { runCatching { it.toInt() } }
 
 	@JobHandler("plain.nap")
 	suspend fun nap(job: JobContext): Result<Unit> = runCatching {

@@ -16,6 +16,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.CsvSource
 import org.junit.jupiter.params.provider.ValueSource
@@ -25,6 +26,8 @@ import org.springframework.boot.SpringBootConfiguration
 import org.springframework.boot.autoconfigure.AutoConfigurations
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest
 import org.springframework.boot.test.context.runner.ApplicationContextRunner
+import org.springframework.boot.test.system.CapturedOutput
+import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.context.ApplicationContext
 import org.springframework.context.annotation.Import
 import org.springframework.jdbc.core.JdbcTemplate
@@ -81,6 +84,21 @@ class KotlinIntegrationTests @Autowired constructor(
 	@CsvSource("ubyte,128", "ushort,65535", "uint,7", "uint,4000000000", "ulong,18446744073709551615", "long,-1")
 	fun `returned number keeps its sign`(type: String, number: String) {
 		assertThat(resultOf("plain.$type", number)).isEqualTo(number)
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = ["alone", "list", "class"])
+	fun `failed Result in a checkpoint fails the attempt`(where: String) {
+		assertThatThrownBy { resultOf("plain.checkpoint", where) }.hasCauseInstanceOf(NumberFormatException::class.java)
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension::class)
+	fun `failed Result in a returned list is reported`(output: CapturedOutput) {
+		resultOf("plain.list", "1,2")
+		assertThat(output.all).doesNotContain("failed Result")
+		resultOf("plain.list", "1,two")
+		assertThat(output.all).contains("contains a failed Result")
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.durable.Suspension;
+import dev.workhorse.internal.key.ReceivedTimes;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.PayloadCodec;
@@ -95,6 +96,7 @@ public final class HandlerRunner {
 
 	@SuppressWarnings("NullAway") // a job without a payload has null for any type
 	private AttemptResult handle(Attempt attempt, long start) throws Exception {
+		ReceivedTimes.begin();
 		try {
 			Object payload = payload(attempt);
 			attempt.handlerCalled();
@@ -118,12 +120,15 @@ public final class HandlerRunner {
 			logger.debug("Suspended by step '{}': {}", PrintableText.of(suspension.request().name()), attempt);
 			return AttemptResult.suspended(attempt, suspension.request(), since(start));
 		}
+		finally {
+			ReceivedTimes.end();
+		}
 	}
 
 	private @Nullable Object payload(Attempt attempt) {
 		attempt.fetchPayload(this.attempts);
 		try {
-			return this.codec.read(attempt.takePayload(), attempt.definition().payloadType());
+			return this.codec.read(ReceivedTimes.note(attempt.takePayload()), attempt.definition().payloadType());
 		}
 		catch (RuntimeException ex) {
 			// logged at the first attempt: only another version of the handler can help

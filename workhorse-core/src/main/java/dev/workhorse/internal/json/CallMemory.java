@@ -1,0 +1,146 @@
+package dev.workhorse.internal.json;
+
+import java.time.Duration;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.TransientDataAccessResourceException;
+
+/**
+ * Bounds the JSON that the calls of a JVM hold at the same time. A call learns its size
+ * only while it writes, so one call at a time may exceed the shared budget. Otherwise all
+ * calls could wait for each other halfway.
+ */
+public final class CallMemory {
+
+	/** Characters that a call may write before it reserves them. */
+	private static final int UNRESERVED = 64 * 1024;
+
+	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(30));
+
+	private static final ThreadLocal<@Nullable Call> OF_THREAD = new ThreadLocal<>();
+
+	private final ReentrantLock lock = new ReentrantLock(true);
+
+	private final Condition released = this.lock.newCondition();
+
+	private final int budget;
+
+	private final Duration maxWait;
+
+	private long used;
+
+	private @Nullable Call exceeding;
+
+	CallMemory(int budget, Duration maxWait) {
+		this.budget = budget;
+		this.maxWait = maxWait;
+	}
+
+	/**
+	 * Run a call, and count the JSON that it writes until it returns.
+	 */
+	public static <T> T within(Supplier<T> work) {
+		return SHARED.run(work);
+	}
+
+	<T> T run(Supplier<T> work) {
+		if (OF_THREAD.get() != null) {
+			// a call from a listener or interceptor must not wait for its own thread
+			return work.get();
+		}
+		Call call = new Call();
+		OF_THREAD.set(call);
+		try {
+			return work.get();
+		}
+		finally {
+			OF_THREAD.remove();
+			if (call.large) {
+				release(call);
+			}
+		}
+	}
+
+	/**
+	 * Count characters for the call on this thread, if there is one. May wait.
+	 */
+	static void add(int characters) {
+		Call call = OF_THREAD.get();
+		if (call != null) {
+			call.add(characters);
+		}
+	}
+
+	private void reserve(Call call, long characters) {
+		this.lock.lock();
+		try {
+			long nanos = this.maxWait.toNanos();
+			while (this.exceeding != call) {
+				if (this.used + characters <= this.budget) {
+					this.used += characters;
+					call.reserved += characters;
+					return;
+				}
+				if (this.exceeding == null) {
+					this.exceeding = call;
+				}
+				else if (nanos > 0) {
+					nanos = this.released.awaitNanos(nanos);
+				}
+				else {
+					// the other call may be waiting for this thread's transaction
+					throw new TransientDataAccessResourceException(
+							("Waited %d s for other calls that hold more than %,d "
+									+ "characters of payloads; try again, send smaller batches, or raise the max heap")
+								.formatted(this.maxWait.toSeconds(), this.budget));
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new TransientDataAccessResourceException("Interrupted while waiting for other large calls", ex);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void release(Call call) {
+		this.lock.lock();
+		try {
+			this.used -= call.reserved;
+			if (this.exceeding == call) {
+				this.exceeding = null;
+			}
+			this.released.signalAll();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private final class Call {
+
+		private long unreserved;
+
+		private long reserved;
+
+		private boolean large;
+
+		void add(int characters) {
+			this.unreserved += characters;
+			if (this.unreserved > UNRESERVED) {
+				this.large = true;
+				long due = this.unreserved;
+				this.unreserved = 0;
+				reserve(this, due);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,116 @@
+package dev.workhorse.internal.json;
+
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.KotlinDetector;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds a failed Kotlin {@code Result} in a value, because JSON would turn it into a
+ * successful one. Searches collections, maps, arrays and Kotlin classes.
+ */
+public final class KotlinFailures {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private static final String CURE = "Call getOrThrow(), or convert it to a class of your own";
+
+	/** Kotlin's own wrappers, whose fields {@link StateField} skips. */
+	private static final Set<String> WRAPPERS = Set.of("kotlin.Result", "kotlin.Pair", "kotlin.Triple");
+
+	/** Ends the search in a value that is far too large to store. */
+	private static final int MAX_VALUES = 1_000_000;
+
+	private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Throw the exception of a failed result, so that its work does not count as done.
+	 */
+	public static void refuse(String what, @Nullable Object value) {
+		Throwable failure = find(value);
+		// these may suspend the job or decide about its retries
+		if (failure instanceof RuntimeException || failure instanceof Error) {
+			ReflectionUtils.rethrowRuntimeException(failure);
+		}
+		if (failure != null) {
+			throw new PayloadException("Cannot store a failed Result in %s. %s".formatted(what, CURE), failure);
+		}
+	}
+
+	void warnOnce(@Nullable Object value) {
+		if (value != null && find(value) != null && this.reported.add(value.getClass())) {
+			logger.warn(
+					"{} contains a failed Result, which does not fail the job and cannot be read back as a failure. {}",
+					value.getClass().getName(), CURE);
+		}
+	}
+
+	private static @Nullable Throwable find(@Nullable Object root) {
+		if (root == null || !KotlinDetector.isKotlinPresent()) {
+			return null;
+		}
+		Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+		Deque<Object> pending = new ArrayDeque<>(List.of(root));
+		int seen = 0;
+		while (!pending.isEmpty()) {
+			Object value = pending.remove();
+			if (value.getClass().getName().equals("kotlin.Result$Failure")) {
+				return (Throwable) fields(value).get(0);
+			}
+			for (Object part : parts(value)) {
+				if (++seen > MAX_VALUES) {
+					return null;
+				}
+				if (part != null && !(part instanceof String || part instanceof Number) && visited.add(part)) {
+					pending.add(part);
+				}
+			}
+		}
+		return null;
+	}
+
+	private static Collection<?> parts(Object value) {
+		if (value instanceof Object[] array) {
+			return Arrays.asList(array);
+		}
+		// iterating a collection of another library could load it from a database
+		String name = value.getClass().getName();
+		boolean standard = name.startsWith("java.") || name.startsWith("kotlin.");
+		if (standard && value instanceof Collection<?> elements) {
+			return elements;
+		}
+		if (standard && value instanceof Map<?, ?> map) {
+			return map.values();
+		}
+		if (WRAPPERS.contains(name)) {
+			return fields(value);
+		}
+		return (KotlinDetector.isKotlinType(value.getClass()))
+				? StateField.of(value.getClass()).stream().map((field) -> field.read(value)).toList() : List.of();
+	}
+
+	private static List<Object> fields(Object wrapper) {
+		List<Object> values = new ArrayList<>();
+		ReflectionUtils.doWithFields(wrapper.getClass(), (field) -> values.add(field.get(wrapper)),
+				(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+		return values;
+	}
+
+}

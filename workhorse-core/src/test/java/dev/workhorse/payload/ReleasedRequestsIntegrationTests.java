@@ -1,0 +1,188 @@
+package dev.workhorse.payload;
+
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Idempotency;
+import dev.workhorse.JobKey;
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Circle;
+import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Shape;
+import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Square;
+import dev.workhorse.runtime.Workhorse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.core.ParameterizedTypeReference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Repeats of requests that earlier releases stored in another form. Each test first
+ * stores that form explicitly.
+ */
+class ReleasedRequestsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private final String type = database.unique("type");
+
+	private final EnqueueOptions once = EnqueueOptions.idempotencyKey(this.type);
+
+	private final Queue queue = database.queue();
+
+	private final Conductor conductor = database.conductor();
+
+	@Test
+	void fluentPayloadIsRefusedUnlessItRepeatsAStoredRequest() {
+		List<Function<Object, UUID>> calls = List.of((payload) -> this.queue.enqueue(this.type, payload, this.once),
+				(payload) -> this.queue
+					.enqueueAll(List.of(new EnqueueRequest(this.type, payload, EnqueueOptions.idempotencyKey("batch"))))
+					.get(0)
+					.jobId(),
+				(payload) -> this.conductor.invoke(this.type, payload, InvokeOptions.dedupeKey("k")),
+				(payload) -> this.conductor.emit(this.type, payload, EmitOptions.dedupeKey("k")));
+		for (Function<Object, UUID> call : calls) {
+			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> call.apply(new Fluent().id(7)));
+			UUID stored = call.apply(Map.of());
+			assertThat(call.apply(new Fluent().id(7))).isEqualTo(stored);
+		}
+	}
+
+	@Test
+	void keyFromTheEmptyFieldOfAProxyAnswersOnlyItsOwnRequest() {
+		UUID stored = this.queue.enqueue(this.type, Map.of("id", 7), keyInScope("0"));
+		assertThat(this.queue.enqueue(this.type, proxy(7))).isEqualTo(stored);
+		assertThat(this.queue.enqueue(this.type, proxy(8))).isNotEqualTo(stored)
+			.isEqualTo(this.queue.enqueue(this.type, new Order(8)));
+	}
+
+	@Test
+	void keyWithAReceivedTimeFindsItsFormInUtc() {
+		OffsetDateTime time = OffsetDateTime.parse("2027-01-01T00:30+01:00");
+		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));
+		List<List<UUID>> answers = new ArrayList<>();
+		run(time, HandlerDefinition.of(this.type, OffsetDateTime.class, (received, job) -> {
+			answers.add(passOn(received));
+			answers.add(passOn(received.withOffsetSameInstant(ZoneOffset.ofHours(2))));
+			return null;
+		}));
+		assertThat(answers.get(0)).isEqualTo(stored);
+		assertThat(answers.get(1)).doesNotContainAnyElementsOf(stored);
+		assertThat(passOn(time)).as("outside the handler").doesNotContainAnyElementsOf(stored);
+	}
+
+	private List<UUID> passOn(OffsetDateTime time) {
+		return List.of(this.queue.enqueue("remind", new Reminder(time)),
+				this.queue.enqueue("remind", "x", keyInScope("at-" + time.toZonedDateTime())),
+				this.conductor.invoke("remind", new Reminder(time)), this.conductor.emit("due", time,
+						EmitOptions.dedupeKey(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time))));
+	}
+
+	@Test
+	void listForAHandlerOfMapsIsStoredAsEarlierReleasesStoreIt() {
+		List<Map<String, Long>> seen = new ArrayList<>();
+		UUID stored = run(List.of(new Circle(1)),
+				HandlerDefinition.of(this.type, new ParameterizedTypeReference<List<Map<String, Long>>>() {
+				}, (maps, job) -> seen.addAll(maps)));
+		assertThat(seen).containsExactly(Map.of("size", 1L));
+		assertThat(database.payload(stored)).isEqualToIgnoringWhitespace("[{\"size\":1}]");
+		assertThat(this.queue.enqueue(this.type, List.of(new Circle(1)), this.once)).isEqualTo(stored);
+	}
+
+	@Test
+	void listFromANodeWithoutTheHandlerIsReadableAsMaps() {
+		List<Map<String, Long>> seen = new ArrayList<>();
+		UUID stored = this.queue.enqueue(this.type, List.of(new Circle(1)), this.once);
+		assertThat(run(List.of(new Circle(1)),
+				HandlerDefinition.of(this.type, new ParameterizedTypeReference<List<Map<String, Long>>>() {
+				}, (maps, job) -> seen.addAll(maps))))
+			.isEqualTo(stored);
+		assertThat(seen).containsExactly(Map.of("size", 1L));
+	}
+
+	@Test
+	void listForAHandlerOfShapesArrivesWhole() {
+		List<Shape> seen = new ArrayList<>();
+		run(List.of(new Circle(1), new Square(1)),
+				HandlerDefinition.of(this.type, new ParameterizedTypeReference<List<Shape>>() {
+				}, (shapes, job) -> seen.addAll(shapes)));
+		assertThat(seen).containsExactly(new Circle(1), new Square(1));
+	}
+
+	private UUID run(Object payload, HandlerDefinition handler) {
+		Workhorse workhorse = database.builder().manual().handler(handler).build();
+		workhorse.start();
+		try {
+			UUID job = workhorse.queue().enqueue(this.type, payload, this.once);
+			workhorse.runNext();
+			return job;
+		}
+		finally {
+			workhorse.stop(Duration.ZERO);
+		}
+	}
+
+	private EnqueueOptions keyInScope(String key) {
+		return EnqueueOptions.idempotency(Idempotency.key(key).scope(this.type));
+	}
+
+	private static Object proxy(long id) {
+		ProxyFactory factory = new ProxyFactory(new Order(id));
+		factory.setOpaque(true);
+		return factory.getProxy();
+	}
+
+	record Reminder(@JobKey OffsetDateTime at) {
+	}
+
+	@JsonIncludeProperties("id")
+	public static class Order {
+
+		@JobKey
+		private final long id;
+
+		Order(long id) {
+			this.id = id;
+		}
+
+		public long getId() {
+			return this.id;
+		}
+
+	}
+
+	static class Fluent {
+
+		private long id;
+
+		long id() {
+			return this.id;
+		}
+
+		Fluent id(long id) {
+			this.id = id;
+			return this;
+		}
+
+	}
+
+}
