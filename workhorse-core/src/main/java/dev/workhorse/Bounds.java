@@ -41,6 +41,12 @@ public final class Bounds {
 	/** Maximum number of requests in a batch. */
 	public static final int MAX_BATCH = 1_000;
 
+	/** The max number of prerequisites of a dependent job. */
+	public static final int MAX_PREREQUISITES = 1_000;
+
+	/** The max number of members of a group. */
+	public static final int MAX_MEMBERS = 100_000;
+
 	/** Maximum number of entries on a page. */
 	public static final int MAX_PAGE = 1_000;
 

@@ -2,8 +2,10 @@ package dev.workhorse;
 
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,16 @@ public final class GivenOptions {
 	 */
 	public <T> @Nullable T get(JobField field, Class<T> type) {
 		return type.cast(this.values.get(field));
+	}
+
+	/**
+	 * The prerequisites that the caller gave.
+	 * @param field {@link JobField#AFTER} or {@link JobField#AFTER_END}
+	 * @return the ids in the order given, empty for none
+	 */
+	@SuppressWarnings("unchecked")
+	public List<UUID> jobIds(JobField field) {
+		return (List<UUID>) this.values.getOrDefault(field, List.of());
 	}
 
 	/**

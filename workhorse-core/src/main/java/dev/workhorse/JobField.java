@@ -1,8 +1,7 @@
 package dev.workhorse;
 
 /**
- * The fields in which requests can differ, in alphabetical order, which is also the order
- * of hashing.
+ * The fields in which requests can differ, in the order of hashing.
  */
 public enum JobField {
 
@@ -49,7 +48,16 @@ public enum JobField {
 	TYPE("type"),
 
 	/** How long a throttled or debounced key is held. */
-	WINDOW("window");
+	WINDOW("window"),
+
+	/** The jobs that must succeed first. */
+	AFTER("after"),
+
+	/** The jobs that must end first. */
+	AFTER_END("afterEnd"),
+
+	/** The members of a group. */
+	MEMBERS("members");
 
 	private final String label;
 

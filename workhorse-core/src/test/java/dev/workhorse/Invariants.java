@@ -80,18 +80,32 @@ public final class Invariants {
 				      )
 				  )
 				""");
-		VIOLATIONS.put("a job behind another waits until that ends, or its end is noted", """
+		VIOLATIONS.put("a job behind another waits until that ends, or its end is noted",
+				"""
+						select job_id
+						from workhorse.job_run as behind
+						where after_id is not null
+						  and not (
+						    state = 'waiting'
+						    and coalesce(
+						      case when after_id = job_id then schedule is not null or job_id in (select job_id from workhorse.job_waiter) end,
+						      (select next_id = behind.job_id from workhorse.job_run as before where job_id = behind.after_id),
+						      exists (select from workhorse.follow_up where job_id = behind.job_id and kind = 'wake')
+						    )
+						  )
+						""");
+		VIOLATIONS.put("a held waiter is due for a check, or will learn when the job that it watches ends", """
 				select job_id
-				from workhorse.job_run as behind
-				where after_id is not null
-				  and not (
-				    state = 'waiting'
-				    and coalesce(
-				      case when after_id = job_id then schedule is not null end,
-				      (select next_id = behind.job_id from workhorse.job_run as before where job_id = behind.after_id),
-				      exists (select from workhorse.follow_up where job_id = behind.job_id and kind = 'wake')
+				from workhorse.job_waiter as waiter
+				join workhorse.job_run using (job_id)
+				where not released
+				  and (
+				    after_id = job_id and (
+				      (watched_id is null and check_at is not null)
+				      or exists (select from workhorse.job_run where job_id = waiter.watched_id and watched)
+				      or exists (select from workhorse.link_notice where job_id = waiter.watched_id)
 				    )
-				  )
+				  ) is not true
 				""");
 		VIOLATIONS.put("a job that is followed has one behind it", """
 				select job_id

@@ -83,6 +83,16 @@ public interface WorkhorseListener {
 	}
 
 	/**
+	 * This node ended the wait of a dependent job or of the callback of a group.
+	 * @param jobId the job that waited
+	 * @param queue its queue
+	 * @param type its type
+	 * @param outcome whether it may run
+	 */
+	default void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
+	}
+
+	/**
 	 * A batch of jobs was claimed.
 	 * @param queue the queue
 	 * @param jobs how many jobs were claimed, at least one

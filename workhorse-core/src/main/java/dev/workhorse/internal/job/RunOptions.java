@@ -3,6 +3,7 @@ package dev.workhorse.internal.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -88,6 +89,9 @@ public final class RunOptions {
 	private static String text(@Nullable Object value) {
 		if (value instanceof Duration duration) {
 			return Long.toString(duration.toMillis());
+		}
+		if (value instanceof List<?> prerequisites) {
+			return SetDigest.of(prerequisites);
 		}
 		return (value instanceof RetryPolicy policy) ? policy.text() : String.valueOf(value);
 	}
@@ -182,6 +186,15 @@ public final class RunOptions {
 	 */
 	public @Nullable String resource() {
 		return this.options.path(RESOURCE).textValue();
+	}
+
+	/**
+	 * Mark the callback of a group, whose members have the given digest.
+	 */
+	public RunOptions withMembers(String digest) {
+		ObjectNode changed = this.options.deepCopy();
+		changed.put(JobField.MEMBERS.label(), digest).withArrayProperty(GIVEN).add(JobField.MEMBERS.label());
+		return new RunOptions(changed, changed.toString());
 	}
 
 	public RunOptions withResource(String hash) {

@@ -15,6 +15,7 @@ import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.key.Rounds;
+import dev.workhorse.internal.link.Waiters;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.TimeOrderedIds;
@@ -111,6 +112,7 @@ final class Redrives {
 				}
 				if (answer.queue() != null) {
 					RecoveredOccurrences.hold(jdbc, List.of(answer.job()));
+					new Waiters(jdbc).holdRedriven(jobId, answer.job());
 				}
 				return answer;
 			}

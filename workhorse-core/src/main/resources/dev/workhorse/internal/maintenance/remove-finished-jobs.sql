@@ -16,7 +16,7 @@ expired as materialized (
       < moment.at - make_interval(secs => cast(cast(:retentions_ms as jsonb) ->> outcome.state as bigint) / 1000.0)
   )
 ),
-old as materialized (
+locked as materialized (
   select job.id, expired.state
   from expired
   cross join lateral (
@@ -47,6 +47,11 @@ old as materialized (
       )
     for update skip locked
   ) as job
+),
+old as materialized (
+  select *
+  from locked
+  where locked.id not in (select workhorse.needed_by_waiters(array(select id from locked)))
 ),
 -- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
 orphan as (

@@ -61,6 +61,8 @@ freed as (
   from removed
   where job.id = removed.job_id
     and job.key_hash is not null
+    -- a group keeps its key, or a repeat would run its members again
+    and job.options ->> 'members' is null
     and ((removed.unstarted and job.key_mode <> 'dedupe') or exists (select from before))
   returning job.id
 ),

@@ -10,7 +10,7 @@ with moment as materialized (
 ),
 held as materialized (
   select
-    run.place, run.job_id, run.attempt, run.started_at, run.next_id,
+    run.place, run.job_id, run.attempt, run.started_at, run.next_id, run.watched,
     given.attempts, cast(given.result as jsonb) as result, given.delay_ms, ending.name as ending,
     case when ending.name = 'cancelled' then run.cancel_request else cast(given.error as jsonb) end as error,
     case ending.name
@@ -30,7 +30,7 @@ held as materialized (
   cross join lateral (
     select
       job_run.ctid as place, job_run.job_id, job_run.attempt, job_run.started_at, job_run.cancel_request,
-      job_run.next_id
+      job_run.next_id, job_run.watched
     from workhorse.job_run
     where job_run.job_id = given.job_id
       and job_run.fence = given.fence
@@ -122,4 +122,4 @@ event as (
   cross join moment
   where finished.ending = 'superseded'
 )
-select job_id, fence, ending, next_id is not null and ending <> 'released' as followed from recorded
+select job_id, fence, ending, (next_id is not null or watched) and ending <> 'released' as followed from recorded

@@ -18,7 +18,8 @@ finished as (
   ) as run
   where job_run.ctid = run.place
   returning
-    given.job_id, given.fence, job_run.attempt, job_run.started_at, job_run.next_id, given.result, given.retention_ms
+    given.job_id, given.fence, job_run.attempt, job_run.started_at, job_run.next_id, given.result, given.retention_ms,
+    job_run.watched
 ),
 outcome as (
   insert into workhorse.job_outcome (job_id, state, attempt, result, started_at, finished_at, keep_until)
@@ -34,4 +35,4 @@ follow_up as (
   from finished
   where finished.next_id is not null
 )
-select job_id, fence, 'succeeded' as ending, next_id is not null as followed from finished
+select job_id, fence, 'succeeded' as ending, next_id is not null or watched as followed from finished

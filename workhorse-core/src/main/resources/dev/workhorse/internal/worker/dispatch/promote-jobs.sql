@@ -104,6 +104,10 @@ select
       and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
       and recurring_job.zone <> all (:unknown_zones)
   ) as next_occurrence_ms,
+  case when (select min(link_notice.id) from workhorse.link_notice) is not null then 0 else (
+    select ceil(extract(epoch from min(job_waiter.check_at) - (select moment.at from moment)) * 1000)
+    from workhorse.job_waiter
+  ) end as next_link_check_ms,
   exists (
     select
     from workhorse.follow_up

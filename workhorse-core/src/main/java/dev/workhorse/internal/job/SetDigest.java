@@ -1,0 +1,47 @@
+package dev.workhorse.internal.job;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * Hashes texts whose order does not matter, so that a long list can be compared without
+ * being stored. Digests are stored: their form must not change.
+ */
+public final class SetDigest {
+
+	private final MessageDigest sha256 = sha256();
+
+	private final List<byte[]> elements = new ArrayList<>();
+
+	static String of(Collection<?> elements) {
+		SetDigest digest = new SetDigest();
+		elements.forEach((element) -> digest.add(element.toString()));
+		return digest.finish();
+	}
+
+	public void add(String element) {
+		this.elements.add(this.sha256.digest(element.getBytes(StandardCharsets.UTF_8)));
+	}
+
+	public String finish() {
+		this.elements.sort(Arrays::compareUnsigned);
+		this.elements.forEach(this.sha256::update);
+		return HexFormat.of().formatHex(this.sha256.digest());
+	}
+
+	private static MessageDigest sha256() {
+		try {
+			return MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform has SHA-256", ex);
+		}
+	}
+
+}

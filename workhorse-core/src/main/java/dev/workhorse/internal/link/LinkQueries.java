@@ -1,0 +1,157 @@
+package dev.workhorse.internal.link;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.Labeled;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.workflow.GroupProgress;
+import dev.workhorse.workflow.LinkKind;
+import dev.workhorse.workflow.LinkedJob;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reads the links of a job. Streams fetch one page at a time and hold no connection.
+ */
+public final class LinkQueries {
+
+	private static final SqlStatement COUNT_LINKS = SqlStatement.load(LinkQueries.class, "count-links.sql");
+
+	private static final SqlStatement FIND_LINKED_JOB = SqlStatement.load(LinkQueries.class, "find-linked-job.sql");
+
+	private static final SqlStatement LIST_PREREQUISITES = SqlStatement.load(LinkQueries.class,
+			"list-prerequisites.sql");
+
+	private static final SqlStatement LIST_DEPENDENTS = SqlStatement.load(LinkQueries.class, "list-dependents.sql");
+
+	private static final SqlStatement FIND_LINKED_RESULT = SqlStatement.load(LinkQueries.class,
+			"find-linked-result.sql");
+
+	private static final int PAGE_SIZE = 250;
+
+	private static final int MAX_LISTED_RESULT_BYTES = 4_096;
+
+	private final CallerTransaction transaction;
+
+	private final PayloadCodec codec;
+
+	public LinkQueries(CallerTransaction transaction, PayloadCodec codec) {
+		this.transaction = transaction;
+		this.codec = codec;
+	}
+
+	public GroupProgress progress(UUID jobId) {
+		return find(COUNT_LINKS, jobId,
+				(row, index) -> new GroupProgress(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
+						row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
+			.orElseThrow(() -> unknown(jobId));
+	}
+
+	public void requireGroup(UUID groupId) {
+		if (!isCallback(groupId).orElse(false)) {
+			throw new InvalidRequestException("groupId", "the id of a stored group, as enqueueGroup returns it",
+					String.valueOf(groupId));
+		}
+	}
+
+	public Stream<LinkedJob> prerequisites(UUID jobId, boolean withSucceeded) {
+		return stream(LIST_PREREQUISITES, jobId,
+				new MapSqlParameterSource("after", 0).addValue("with_succeeded", withSucceeded)
+					.addValue("max_bytes", MAX_LISTED_RESULT_BYTES));
+	}
+
+	public Stream<LinkedJob> dependents(UUID jobId) {
+		return stream(LIST_DEPENDENTS, jobId, new MapSqlParameterSource("after", new UUID(0, 0)));
+	}
+
+	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
+		List<Row> first = this.transaction.query(statement, values.addValue("id", jobId).addValue("most", PAGE_SIZE),
+				this::read);
+		if (first.isEmpty() && isCallback(jobId).isEmpty()) {
+			throw unknown(jobId);
+		}
+		return Stream.iterate(first, (page) -> !page.isEmpty(), (page) -> nextPage(statement, values, page))
+			.flatMap(List::stream)
+			.map(Row::job);
+	}
+
+	private List<Row> nextPage(SqlStatement statement, MapSqlParameterSource values, List<Row> page) {
+		if (page.size() < PAGE_SIZE) {
+			return List.of();
+		}
+		return this.transaction.query(statement, values.addValue("after", page.get(PAGE_SIZE - 1).position()),
+				this::read);
+	}
+
+	private Row read(ResultSet row, int index) throws SQLException {
+		UUID jobId = row.getObject("job_id", UUID.class);
+		String state = row.getString("state");
+		String listed = row.getString("result");
+		boolean hasResult = row.getBoolean("has_result");
+		return new Row(row.getObject("position"), new Listed(jobId, Labeled.of(LinkKind.class, row.getString("kind")),
+				row.getString("type"), (state.equals("removed")) ? null : JobState.of(state), row.getString("error"),
+				(type) -> (hasResult) ? this.codec.read((listed != null) ? listed : fetchResult(jobId), type) : null));
+	}
+
+	private String fetchResult(UUID jobId) {
+		return find(FIND_LINKED_RESULT, jobId, (row, index) -> row.getString("result")).orElseThrow(() -> gone(jobId));
+	}
+
+	private Optional<Boolean> isCallback(UUID jobId) {
+		return find(FIND_LINKED_JOB, jobId, (row, index) -> row.getBoolean("callback"));
+	}
+
+	private <T> Optional<T> find(SqlStatement statement, UUID jobId, RowMapper<T> mapper) {
+		return this.transaction.query(statement, new MapSqlParameterSource("id", jobId), mapper).stream().findFirst();
+	}
+
+	private static InvalidRequestException unknown(UUID jobId) {
+		return new InvalidRequestException("jobId", "the id of a stored job", String.valueOf(jobId));
+	}
+
+	private static IllegalStateException gone(UUID jobId) {
+		return new IllegalStateException(
+				"Job %s is no longer stored; read its result before its dependents finish, or keep it longer"
+					.formatted(jobId));
+	}
+
+	private record Row(Object position, LinkedJob job) {
+	}
+
+	private record Listed(UUID jobId, LinkKind kind, @Nullable String type, @Nullable JobState state,
+			@Nullable String error, Function<Class<?>, @Nullable Object> reader) implements LinkedJob {
+
+		@Override
+		@SuppressWarnings("unchecked") // Class.cast refuses primitive classes
+		public <T> @Nullable T result(Class<T> resultType) {
+			if (this.state != JobState.SUCCEEDED) {
+				throw new IllegalStateException(
+						"Job %s has not succeeded, so it has no result; check state() first".formatted(this.jobId));
+			}
+			if (this.type == null) {
+				throw gone(this.jobId);
+			}
+			return (T) this.reader.apply(resultType);
+		}
+
+		@Override
+		public String toString() {
+			return "LinkedJob[jobId=%s, kind=%s, type=%s, state=%s]".formatted(this.jobId, this.kind, this.type,
+					this.state);
+		}
+
+	}
+
+}

@@ -1,0 +1,4 @@
+-- Tells whether a job is the callback of a group. Returns no row for an unknown job. Locks nothing. Index: job_pk.
+select job.options ->> 'members' is not null as callback
+from workhorse.job
+where job.id = :id

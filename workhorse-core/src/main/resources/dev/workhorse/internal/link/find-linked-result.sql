@@ -1,0 +1,5 @@
+-- Reads a result that a list left out. Locks nothing. Index: job_outcome_pk.
+select cast(result as text) as result
+from workhorse.job_outcome
+where job_id = :id
+  and result is not null

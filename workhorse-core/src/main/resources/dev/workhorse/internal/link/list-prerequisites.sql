@@ -1,0 +1,25 @@
+-- Lists the next prerequisites of a job in the order given, with their results if these are small. Locks nothing.
+-- Indexes: job_link_pk, job_pk, job_outcome_pk, job_run_pk.
+select
+  link.place as position, link.job_id, link.kind, link.state, outcome.*,
+  (select job.type from workhorse.job where job.id = link.job_id)
+from (
+  select *
+  from workhorse.links_of(:id)
+  where place > cast(:after as integer)
+    and (:with_succeeded or state <> 'succeeded')
+  order by place
+  limit :most
+) as link
+left join lateral (
+  select
+    coalesce(error ->> 'message', error ->> 'reason', error_type) as error, result is not null as has_result,
+    -- The stored size comes first, because it is known without reading a large result.
+    case when pg_column_size(result) <= :max_bytes then
+      case when octet_length(cast(result as text)) <= :max_bytes then cast(result as text) end
+    end as result
+  from workhorse.job_outcome
+  where job_outcome.job_id = link.job_id
+  limit 1
+) as outcome on true
+order by link.place
