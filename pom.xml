@@ -83,6 +83,9 @@
 		<!-- Reproducible jars -->
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+		<!-- Test JVMs per module; each has its own PostgreSQL -->
+		<forkCount>2</forkCount>
+
 		<!-- A module that is published sets this one to false -->
 		<internal>true</internal>
 		<flatten.skip>${internal}</flatten.skip>
@@ -301,8 +304,6 @@
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>
-						<!-- Many tests wait for leases and polls; each JVM has its own PostgreSQL -->
-						<forkCount>2</forkCount>
 						<redirectTestOutputToFile>true</redirectTestOutputToFile>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
@@ -457,26 +458,6 @@
 					</execution>
 				</executions>
 			</plugin>
-			<plugin>
-				<!-- One for each published jar, not one for all: a repository keeps it beside the jar that it describes -->
-				<groupId>org.cyclonedx</groupId>
-				<artifactId>cyclonedx-maven-plugin</artifactId>
-				<version>2.9.3</version>
-				<configuration>
-					<outputFormat>json</outputFormat>
-					<outputName>${project.artifactId}-cyclonedx</outputName>
-					<includeBomSerialNumber>false</includeBomSerialNumber>
-				</configuration>
-				<executions>
-					<execution>
-						<id>sbom</id>
-						<phase>package</phase>
-						<goals>
-							<goal>makeBom</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
 		</plugins>
 	</build>
 
@@ -507,6 +488,26 @@
 								<id>javadoc</id>
 								<goals>
 									<goal>jar</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<!-- One for each published jar, not one for all: a repository keeps it beside the jar that it describes -->
+						<groupId>org.cyclonedx</groupId>
+						<artifactId>cyclonedx-maven-plugin</artifactId>
+						<version>2.9.3</version>
+						<configuration>
+							<outputFormat>json</outputFormat>
+							<outputName>${project.artifactId}-cyclonedx</outputName>
+							<includeBomSerialNumber>false</includeBomSerialNumber>
+						</configuration>
+						<executions>
+							<execution>
+								<id>sbom</id>
+								<phase>package</phase>
+								<goals>
+									<goal>makeBom</goal>
 								</goals>
 							</execution>
 						</executions>
