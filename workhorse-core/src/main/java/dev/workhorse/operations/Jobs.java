@@ -61,6 +61,69 @@ public interface Jobs {
 	Page<JobSummary> list(JobFilter filter, @Nullable String after, int most);
 
 	/**
+	 * Take one step of a search, newest jobs first. A step scans at most 10,000 jobs, so
+	 * continue until {@link SearchStep#next()} is {@code null} or you have enough.
+	 * @param search the criteria
+	 * @param after the cursor of the previous step, or {@code null} to begin
+	 * @param max the maximum number of hits, 1 to 1,000
+	 * @return the hits and the next cursor
+	 */
+	default SearchStep search(JobSearch search, @Nullable String after, int max) {
+		throw notImplemented("search");
+	}
+
+	/**
+	 * Count and remember the jobs of a search that an action applies to. No job changes
+	 * until you call {@link #proceed} or {@link #complete}, on any node, within 24 hours.
+	 * @param action the action
+	 * @param search the criteria
+	 * @return the count and the id of the prepared action
+	 */
+	default BulkProgress prepare(BulkAction action, JobSearch search) {
+		throw notImplemented("prepare");
+	}
+
+	/**
+	 * Apply a prepared action to its next jobs, at most 200, in one transaction. Each job
+	 * is handled once, even if you repeat a call that failed.
+	 * @param actionId the id from {@link #prepare}
+	 * @param audit the actor and the reason, kept in the timeline of each job
+	 * @return the progress
+	 * @throws dev.workhorse.InvalidRequestException if the action has expired or was
+	 * discarded
+	 */
+	default BulkProgress proceed(UUID actionId, Audit audit) {
+		throw notImplemented("proceed");
+	}
+
+	/**
+	 * Apply a prepared action to all its remaining jobs. Call this outside a transaction,
+	 * so that each step commits and releases its locks.
+	 * @param actionId the id from {@link #prepare}
+	 * @param audit the actor and the reason, kept in the timeline of each job
+	 * @return the progress
+	 * @throws dev.workhorse.InvalidRequestException if the action has expired or was
+	 * discarded
+	 */
+	default BulkProgress complete(UUID actionId, Audit audit) {
+		BulkProgress progress;
+		do {
+			progress = proceed(actionId, audit);
+		}
+		while (!progress.isDone());
+		return progress;
+	}
+
+	/**
+	 * Abandon a prepared action. The jobs that it has already changed stay changed.
+	 * @param actionId the id from {@link #prepare}
+	 * @return whether there was such an action
+	 */
+	default boolean discard(UUID actionId) {
+		throw notImplemented("discard");
+	}
+
+	/**
 	 * Return how many jobs were accepted, succeeded and failed in the last hour.
 	 * @return the numbers of each minute, for all nodes together
 	 */
@@ -272,6 +335,39 @@ public interface Jobs {
 	 * @return whether it was paused
 	 */
 	boolean resume(String queue);
+
+	/**
+	 * Read the configured limits of a queue and their override.
+	 * @param queue the queue
+	 * @return the limits
+	 */
+	default QueueTuning limits(String queue) {
+		throw notImplemented("limits");
+	}
+
+	/**
+	 * Override the limits of a queue on all nodes that work on it, until you reset them.
+	 * Nodes apply the change when they are notified, or with their next poll. Running
+	 * handlers finish, and jobs that are claimed ahead are released.
+	 * @param queue the queue
+	 * @param limits replaces any earlier override; limits that are not set are as
+	 * configured
+	 * @param audit the actor and the reason
+	 * @return whether the override changed
+	 */
+	default boolean overrideLimits(String queue, QueueLimits limits, Audit audit) {
+		throw notImplemented("overrideLimits");
+	}
+
+	/**
+	 * Return a queue to its configured limits.
+	 * @param queue the queue
+	 * @param audit the actor and the reason
+	 * @return whether there was an override
+	 */
+	default boolean resetLimits(String queue, Audit audit) {
+		return overrideLimits(queue, QueueLimits.none(), audit);
+	}
 
 	/**
 	 * List the handlers on live nodes that still run although their attempt has ended.

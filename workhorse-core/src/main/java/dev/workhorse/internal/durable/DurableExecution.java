@@ -208,7 +208,7 @@ public final class DurableExecution {
 	 * Emit an event unless the attempt has lost its lease.
 	 */
 	UUID emit(Lease lease, String event, @Nullable Object payload, EmitOptions options) {
-		return this.events.emit(event, payload, options, (session) -> {
+		return this.events.emit(event, payload, options, lease.jobId(), (session) -> {
 			session.begin();
 			session.prepareLock(lease.jobId());
 			if (!session.jdbc().queryOne(MAY_WRITE_STEP, lease.values(), (row, index) -> row.getBoolean(1))) {

@@ -97,7 +97,7 @@ public final class PostgresEvents {
 	 * @return the event's id, or that of the event that holds the key
 	 */
 	public UUID emit(String event, @Nullable Object payload, EmitOptions options) {
-		return emit(event, payload, options, (session) -> {
+		return emit(event, payload, options, null, (session) -> {
 		});
 	}
 
@@ -106,14 +106,19 @@ public final class PostgresEvents {
 	 * @param event the event's name
 	 * @param payload the payload for subscribers
 	 * @param options the dedupe key
+	 * @param emittedBy the emitting job, if any
 	 * @param condition throws if nothing may be emitted, first thing in the transaction
 	 * @return the event's id, or that of the event that holds the key
 	 */
-	public UUID emit(String event, @Nullable Object payload, EmitOptions options, Consumer<Session> condition) {
-		return CallMemory.within(() -> store(event, payload, options, condition));
+
+	public UUID emit(String event, @Nullable Object payload, EmitOptions options, @Nullable UUID emittedBy,
+			Consumer<Session> condition) {
+		return CallMemory.within(() -> store(event, payload, options, emittedBy, condition));
 	}
 
-	private UUID store(String event, @Nullable Object payload, EmitOptions options, Consumer<Session> condition) {
+	private UUID store(String event, @Nullable Object payload, EmitOptions options, @Nullable UUID emittedBy,
+			Consumer<Session> condition) {
+
 		this.transaction.requireWritable("emit");
 		Bounds.event(event);
 		String json = this.payloads.writeStorable(payload);
@@ -124,6 +129,7 @@ public final class PostgresEvents {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", this.ids.next())
 			.addValue("name", event, Types.VARCHAR)
 			.addValue("payload", json, Types.VARCHAR)
+			.addValue("emitted_by", emittedBy, Types.OTHER)
 			.addValue("retention_ms", this.dedupeRetention.toMillis())
 			.addValue("key_hash", (key != null) ? digests.get(0).bytes() : null, Types.BINARY)
 			.addValue("key_preview", (key != null) ? DisplayText.of(key.preview()) : null, Types.VARCHAR)

@@ -6,6 +6,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -81,8 +82,12 @@ final class DeadLetters {
 	boolean dismiss(UUID jobId, Audit audit) {
 		return this.transaction.write("dismiss a dead letter", (session) -> {
 			RecoveryLock.acquire(session, jobId);
-			return session.jdbc().update(DISMISS_JOB, AuditValues.of(audit).addValue("id", jobId)) > 0;
+			return dismissLocked(session.jdbc(), jobId, audit);
 		});
+	}
+
+	static boolean dismissLocked(SchemaJdbc jdbc, UUID jobId, Audit audit) {
+		return jdbc.update(DISMISS_JOB, AuditValues.of(audit).addValue("id", jobId)) > 0;
 	}
 
 	long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {

@@ -12,16 +12,20 @@ import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.search.JobScanner;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.KeyExplanation;
@@ -29,8 +33,11 @@ import dev.workhorse.operations.LingeringHandler;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.QueueCount;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
 import dev.workhorse.operations.Redrive;
 import dev.workhorse.operations.Retry;
+import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +47,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * {@link Jobs} on PostgreSQL.
  */
 public final class PostgresJobs extends JobQueries {
-
-	private static final SqlStatement RUN_JOB_NOW = SqlStatement.load(PostgresJobs.class, "run-job-now.sql");
 
 	private static final SqlStatement PAUSE_QUEUE = SqlStatement.load(PostgresJobs.class, "pause-queue.sql");
 
@@ -56,6 +61,14 @@ public final class PostgresJobs extends JobQueries {
 	private final DeadLetters deadLetters;
 
 	private final Retries retries;
+
+	private final QueueOverrides overrides;
+
+	private final JobScanner scanner;
+
+	private final BulkSelection bulkSelection;
+
+	private final BulkSteps bulkSteps;
 
 	private final Redrives redrives;
 
@@ -78,6 +91,10 @@ public final class PostgresJobs extends JobQueries {
 		this.keys = new KeyControl(transaction, hasher);
 		this.deadLetters = new DeadLetters(transaction);
 		this.retries = new Retries(transaction, hasher, wakeUps);
+		this.overrides = new QueueOverrides(transaction, wakeUps);
+		this.scanner = new JobScanner(transaction, hasher);
+		this.bulkSelection = new BulkSelection(transaction, this.scanner);
+		this.bulkSteps = new BulkSteps(transaction, this.retries, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
 		this.lingeringHandlers = new LingeringHandlerControl(transaction, wakeUps);
 		this.counts = new JobCounts(transaction);
@@ -189,10 +206,40 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public boolean runNow(UUID jobId, Audit audit) {
-		List<String> queues = this.transaction.write("run a job now", RUN_JOB_NOW,
-				AuditValues.of(audit).addValue("id", jobId), (row, index) -> row.getString("queue"));
+		List<String> queues = this.transaction.write("run a job now",
+				(session) -> DueTimes.runNow(session.jdbc(), jobId, audit));
 		queues.forEach(this::wake);
 		return !queues.isEmpty();
+	}
+
+	@Override
+	public SearchStep search(JobSearch search, @Nullable String after, int max) {
+		return this.scanner.search(search, after, max);
+	}
+
+	@Override
+	public BulkProgress prepare(BulkAction action, JobSearch search) {
+		return this.bulkSelection.prepare(action, search);
+	}
+
+	@Override
+	public BulkProgress proceed(UUID actionId, Audit audit) {
+		return this.bulkSteps.proceed(actionId, audit);
+	}
+
+	@Override
+	public boolean discard(UUID actionId) {
+		return this.bulkSelection.discard(actionId);
+	}
+
+	@Override
+	public QueueTuning limits(String queue) {
+		return this.overrides.find(queue);
+	}
+
+	@Override
+	public boolean overrideLimits(String queue, QueueLimits limits, Audit audit) {
+		return this.overrides.override(queue, limits, audit);
 	}
 
 	private void recall() {

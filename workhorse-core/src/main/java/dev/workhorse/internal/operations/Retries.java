@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.internal.key.KeyHasher;
@@ -88,7 +89,23 @@ final class Retries {
 		});
 	}
 
-	private Request request(String requestId, Audit audit) {
+	/**
+	 * Retry a dead letter that the caller has locked.
+	 * @param jdbc the transaction
+	 * @param jobId the job
+	 * @param request the request
+	 * @param readyQueues takes the queues to wake after the commit
+	 * @return whether this request has retried the job, now or together with a relative
+	 */
+	static boolean retryLocked(SchemaJdbc jdbc, UUID jobId, Request request, Consumer<String> readyQueues) {
+		State state = state(jdbc, jobId, request);
+		if (state.isOpen()) {
+			retryGroup(jdbc, jobId, request).queues().forEach(readyQueues);
+		}
+		return state.isOpen() || state.repeated();
+	}
+
+	Request request(String requestId, Audit audit) {
 		List<String> parts = List.of("retry", Bounds.key("requestId", requestId));
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
@@ -110,7 +127,7 @@ final class Retries {
 		return jdbc.queryOne(FIND_RETRY_STATE, request.values().addValue("id", jobId), State::read);
 	}
 
-	private static List<UUID> group(SchemaJdbc jdbc, UUID jobId) {
+	static List<UUID> group(SchemaJdbc jdbc, UUID jobId) {
 		return jdbc.query(FIND_RETRY_GROUP, new MapSqlParameterSource("id", jobId),
 				(row, index) -> row.getObject("id", UUID.class));
 	}
@@ -135,7 +152,13 @@ final class Retries {
 		return retried;
 	}
 
-	private record Request(String digest, Audit audit) {
+	/**
+	 * A request to retry.
+	 *
+	 * @param digest the hash of its id
+	 * @param audit the actor and the reason
+	 */
+	record Request(String digest, Audit audit) {
 
 		MapSqlParameterSource values() {
 			return AuditValues.of(this.audit).addValue("request", this.digest);

@@ -13,10 +13,12 @@ held as materialized (
   where event.key_hash = :key_hash
 ),
 emitted as (
-  insert into workhorse.event (id, name, payload, emitted_at, key_hash, key_preview, key_length, trace_context)
+  insert into workhorse.event (
+    id, name, payload, emitted_at, key_hash, key_preview, key_length, trace_context, emitted_by
+  )
   select
     :id, :name, cast(:payload as jsonb), workhorse.clock(), :key_hash, :key_preview, :key_length,
-    cast(:trace_context as jsonb)
+    cast(:trace_context as jsonb), cast(:emitted_by as uuid)
   from bound
   where not exists (select from held)
   on conflict (key_hash) where key_hash is not null do nothing

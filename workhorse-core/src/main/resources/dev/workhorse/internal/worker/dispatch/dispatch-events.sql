@@ -7,7 +7,8 @@ with moment as materialized (
   select workhorse.clock() as at
 ),
 picked as materialized (
-  select event.id, event.name, event.payload, event.emitted_at, event.dispatched_to, event.trace_context
+  select event.id, event.name, event.payload, event.emitted_at, event.dispatched_to, event.trace_context,
+    event.emitted_by
   from workhorse.event
   where event.dispatched_at is null
   order by event.emitted_at
@@ -52,7 +53,7 @@ made as (
       'id', picked.id,
       'name', picked.name,
       'emittedAt', to_char(picked.emitted_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')
-    ),
+    ) || jsonb_strip_nulls(jsonb_build_object('emittedBy', picked.emitted_by)),
     picked.trace_context
   from subscriber
   join picked on picked.id = subscriber.event_id

@@ -1,0 +1,197 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.Labeled;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.SearchHit;
+import dev.workhorse.operations.SearchStep;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Decides which jobs a search selects, for lists and bulk actions alike.
+ */
+public final class JobScanner {
+
+	private static final SqlStatement SCAN_JOBS = SqlStatement.load(JobScanner.class, "scan-jobs.sql");
+
+	private static final SqlStatement DESCRIBE_HITS = SqlStatement.load(JobScanner.class, "describe-hits.sql");
+
+	private static final int MAX_JOBS = 10_000;
+
+	private static final long MAX_SEARCHED_BYTES = 8 * 1024 * 1024;
+
+	private static final int MAX_SHOWN_BYTES = 16 * 1024;
+
+	/** With fewer matches in a step, reading all jobs of a tag beats scanning on. */
+	private static final int RARE_TAG = 100;
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	public JobScanner(CallerTransaction transaction, KeyHasher hasher) {
+		this.transaction = transaction;
+		this.hasher = hasher;
+	}
+
+	public SearchStep search(JobSearch search, @Nullable String after, int max) {
+		Bounds.page(max);
+		JobState state = search.filter().state();
+		boolean live = search.isRetrying() || (state != null && !state.isFinished());
+		Scan scan = scan(search, (live) ? Source.LIVE : Source.ALL, cursor(after));
+		List<UUID> ids = scan.ids().stream().limit(max).toList();
+		UUID next = (scan.ids().size() > max) ? ids.get(max - 1) : scan.lastId();
+		List<SearchHit> hits = this.transaction.query(DESCRIBE_HITS,
+				new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_bytes", MAX_SHOWN_BYTES),
+				(row, index) -> FoundHit.read(row, scan.matches()));
+		return new Result(hits, (next != null) ? next.toString() : null, scan.scanned());
+	}
+
+	/**
+	 * Scan to the end.
+	 * @param search the criteria
+	 * @param source the jobs that must be covered; others may be found too
+	 * @param action takes the matches of each step
+	 */
+	public void forEachStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
+		UUID after = null;
+		do {
+			Scan scan = scan(search, source, after);
+			action.accept(scan.ids());
+			after = scan.lastId();
+		}
+		while (after != null);
+	}
+
+	private Scan scan(JobSearch search, Source source, @Nullable UUID after) {
+		Scan scan = candidates(search, source, after);
+		String text = search.text();
+		if (text == null || scan.ids().isEmpty()) {
+			return scan;
+		}
+		Map<UUID, String> matches = new TextMatcher(this.transaction, this.hasher,
+				new SearchText(text, search.searchableValues()))
+			.match(scan.ids());
+		return new Scan(scan.ids().stream().filter(matches::containsKey).toList(), matches, scan.scanned(),
+				scan.lastId());
+	}
+
+	private Scan candidates(JobSearch search, Source source, @Nullable UUID after) {
+		if (search.ids() != null) {
+			return read(search, Source.GIVEN, after);
+		}
+		if (search.parentId() != null) {
+			return read(search, Source.CHILDREN, after);
+		}
+		Scan scan = read(search, source, after);
+		boolean rareTag = search.filter().tag() != null && scan.lastId() != null && scan.ids().size() < RARE_TAG;
+		return (rareTag && source == Source.ALL) ? read(search, Source.TAGGED, after) : scan;
+	}
+
+	private Scan read(JobSearch search, Source source, @Nullable UUID after) {
+		JobFilter filter = search.filter();
+		JobState state = filter.state();
+
+		boolean readsPayloads = search.text() != null && search.searchableValues() != null;
+		MapSqlParameterSource values = new MapSqlParameterSource("source", source.label())
+			.addValue("before_id", (after != null) ? after : firstId(filter.acceptedUntil(), new UUID(-1, -1)))
+			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
+			.addValue("ids", SqlArrays.uuid(Objects.requireNonNullElse(search.ids(), Set.of())))
+			.addValue("queue", filter.queue(), Types.VARCHAR)
+			.addValue("type", filter.type(), Types.VARCHAR)
+			.addValue("tag", filter.tag(), Types.VARCHAR)
+			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
+			.addValue("parent_id", search.parentId(), Types.OTHER)
+			.addValue("retrying", search.isRetrying())
+			.addValue("error", search.error(), Types.VARCHAR)
+			.addValue("max_jobs", MAX_JOBS)
+			.addValue("max_bytes", (readsPayloads) ? MAX_SEARCHED_BYTES : Long.MAX_VALUE);
+		return this.transaction.query(SCAN_JOBS, values, Scan::read).get(0);
+	}
+
+	// Ids begin with the time of acceptance.
+	private static UUID firstId(@Nullable Instant at, UUID unbounded) {
+		return (at != null) ? new UUID(Math.max(0, at.toEpochMilli()) << 16, 0) : unbounded;
+	}
+
+	private static @Nullable UUID cursor(@Nullable String after) {
+		try {
+			return (after != null) ? UUID.fromString(after) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidRequestException("after", "the 'next' of a step of the same search", "something else");
+		}
+	}
+
+	/**
+	 * The jobs that a scan goes through.
+	 */
+	public enum Source implements Labeled {
+
+		/** Every job. */
+		ALL,
+
+		/** Jobs that have not finished. */
+		LIVE,
+
+		/** Failed jobs. */
+		DEAD_LETTERS,
+
+		/** Jobs with the tag of the search. */
+		TAGGED,
+
+		/** Children of the parent of the search. */
+		CHILDREN,
+
+		/** Jobs with the ids of the search. */
+		GIVEN
+
+	}
+
+	private record Scan(List<UUID> ids, Map<UUID, String> matches, int scanned, @Nullable UUID lastId) {
+		static Scan read(ResultSet row, int index) throws SQLException {
+			return new Scan(List.of((UUID[]) row.getArray("ids").getArray()), Map.of(), row.getInt("scanned"),
+					row.getObject("last_id", UUID.class));
+		}
+	}
+
+	private record Result(List<SearchHit> hits, @Nullable String next, int scanned) implements SearchStep {
+	}
+
+	private record FoundHit(UUID id, String queue, String type, JobState state, int priority, int attempt,
+			List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant finishedAt,
+			@Nullable String matchedBy, @Nullable UUID originId, @Nullable String name, @Nullable String payload,
+			@Nullable String errorType, boolean isDismissed) implements SearchHit {
+		static SearchHit read(ResultSet row, Map<UUID, String> matches) throws SQLException {
+			UUID id = row.getObject("id", UUID.class);
+			return new FoundHit(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
+					row.getInt("priority"), row.getInt("attempt"), SqlValues.texts(row, "tags"),
+					SqlValues.instant(row, "created_at"), SqlValues.instantOrNull(row, "run_at"),
+					SqlValues.instantOrNull(row, "finished_at"), matches.get(id),
+					row.getObject("origin_id", UUID.class), row.getString("name"), row.getString("payload"),
+					row.getString("error_type"), row.getBoolean("dismissed"));
+		}
+	}
+
+}

@@ -1,0 +1,117 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.Labeled;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An action on the jobs of a search, see {@link Jobs#prepare}.
+ */
+public final class BulkAction {
+
+	private final Kind kind;
+
+	private final @Nullable Instant runAt;
+
+	private BulkAction(Kind kind, @Nullable Instant runAt) {
+		this.kind = kind;
+		this.runAt = runAt;
+	}
+
+	/**
+	 * Cancel live jobs like {@link Jobs#cancel(UUID, Audit)}. This cannot be undone.
+	 * @return the action
+	 */
+	public static BulkAction cancel() {
+		return new BulkAction(Kind.CANCEL, null);
+	}
+
+	/**
+	 * Remove jobs that are not running like {@link Jobs#purge(String, Audit)}. This
+	 * cannot be undone.
+	 * @return the action
+	 */
+	public static BulkAction purge() {
+		return new BulkAction(Kind.PURGE, null);
+	}
+
+	/**
+	 * Make scheduled jobs due, including those that wait for their next attempt. Jobs
+	 * that sleep or wait for an event or another job keep waiting.
+	 * @return the action
+	 */
+	public static BulkAction runNow() {
+		return new BulkAction(Kind.RUN_NOW, null);
+	}
+
+	/**
+	 * Move scheduled and ready jobs to another time. Jobs with a concurrency key become
+	 * due microseconds apart, which keeps their order. Skips claimed and debounced jobs,
+	 * recovered occurrences, and jobs that would miss their deadline.
+	 * @param runAt a time in the future
+	 * @return the action
+	 */
+	public static BulkAction rescheduleTo(Instant runAt) {
+		return new BulkAction(Kind.RESCHEDULE, Bounds.time("runAt", runAt));
+	}
+
+	/**
+	 * Retry dead letters like {@link Jobs#retryAll}.
+	 * @return the action
+	 */
+	public static BulkAction retry() {
+		return new BulkAction(Kind.RETRY, null);
+	}
+
+	/**
+	 * Dismiss dead letters like {@link Jobs#dismissAll}.
+	 * @return the action
+	 */
+	public static BulkAction dismiss() {
+		return new BulkAction(Kind.DISMISS, null);
+	}
+
+	/**
+	 * The kind of action.
+	 * @return the kind
+	 */
+	public Kind kind() {
+		return this.kind;
+	}
+
+	/**
+	 * The time to reschedule to.
+	 * @return the time, or {@code null} for other actions
+	 */
+	public @Nullable Instant runAt() {
+		return this.runAt;
+	}
+
+	/**
+	 * The kinds of action. Later versions may add more.
+	 */
+	public enum Kind implements Labeled {
+
+		/** See {@link BulkAction#cancel}. */
+		CANCEL,
+
+		/** See {@link BulkAction#purge}. */
+		PURGE,
+
+		/** See {@link BulkAction#runNow}. */
+		RUN_NOW,
+
+		/** See {@link BulkAction#rescheduleTo}. */
+		RESCHEDULE,
+
+		/** See {@link BulkAction#retry}. */
+		RETRY,
+
+		/** See {@link BulkAction#dismiss}. */
+		DISMISS
+
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.workhorse.operations;
+
+import java.util.UUID;
+
+/**
+ * The count and the progress of a prepared {@link BulkAction}. Do not implement this
+ * interface: later versions may add methods.
+ */
+public interface BulkProgress {
+
+	/**
+	 * Identifies the prepared action on all nodes, for a day.
+	 * @return the id
+	 */
+	UUID id();
+
+	/**
+	 * The kind of action.
+	 * @return the kind
+	 */
+	BulkAction.Kind kind();
+
+	/**
+	 * How many jobs were selected. No job joins them later.
+	 * @return the count
+	 */
+	long total();
+
+	/**
+	 * How many other jobs were bound to the selected ones at the time of the count:
+	 * descendants that are cancelled with them, or relatives that are retried with them.
+	 * @return the count
+	 */
+	long relatives();
+
+	/**
+	 * How many of the selected jobs the action has been applied to.
+	 * @return the count
+	 */
+	long applied();
+
+	/**
+	 * How many of the selected jobs were left alone, because they were replaced or the
+	 * action no longer applied to them.
+	 * @return the count
+	 */
+	long skipped();
+
+	/**
+	 * Whether all selected jobs have been handled.
+	 * @return true if nothing is left to do
+	 */
+	default boolean isDone() {
+		return applied() + skipped() >= total();
+	}
+
+}

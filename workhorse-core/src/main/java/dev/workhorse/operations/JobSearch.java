@@ -1,0 +1,203 @@
+package dev.workhorse.operations;
+
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects jobs for {@link Jobs#search} and {@link Jobs#prepare}. A job must meet all
+ * criteria. Instances are immutable.
+ */
+public final class JobSearch {
+
+	private final JobFilter filter;
+
+	private boolean retrying;
+
+	private @Nullable String error;
+
+	private @Nullable UUID parentId;
+
+	private @Nullable Set<UUID> ids;
+
+	private @Nullable String text;
+
+	private @Nullable BiPredicate<String, Object> searchableValues;
+
+	private JobSearch(JobFilter filter) {
+		this.filter = filter;
+	}
+
+	/**
+	 * Search all jobs.
+	 * @return the search
+	 */
+	public static JobSearch all() {
+		return of(JobFilter.all());
+	}
+
+	/**
+	 * Search the jobs of a filter. A job that is claimed ahead matches both {@code READY}
+	 * and {@code RUNNING}, because only its node knows whether it has begun.
+	 * @param filter the filter
+	 * @return the search
+	 */
+	public static JobSearch of(JobFilter filter) {
+		return new JobSearch(Objects.requireNonNull(filter, "filter"));
+	}
+
+	/**
+	 * Select live jobs whose last attempt failed.
+	 * @return the new search
+	 */
+	public JobSearch retrying() {
+		JobSearch copy = copy();
+		copy.retrying = true;
+		return copy;
+	}
+
+	/**
+	 * Select failed and retrying jobs by their last error.
+	 * @param name the full or simple class name of the exception, or the simple name of
+	 * its root cause
+	 * @return the new search
+	 */
+	public JobSearch withError(String name) {
+		JobSearch copy = copy();
+		copy.error = Bounds.key("errorType", name);
+		return copy;
+	}
+
+	/**
+	 * Select the direct children of a job.
+	 * @param parentId the parent
+	 * @return the new search
+	 */
+	public JobSearch childrenOf(UUID parentId) {
+		JobSearch copy = copy();
+		copy.parentId = Objects.requireNonNull(parentId, "parentId");
+		return copy;
+	}
+
+	/**
+	 * Select among the given jobs.
+	 * @param ids at most 1,000 job ids
+	 * @return the new search
+	 */
+	public JobSearch among(Collection<UUID> ids) {
+		if (ids.size() > Bounds.MAX_PAGE) {
+			throw new InvalidRequestException("ids", "at most " + Bounds.MAX_PAGE + " ids", ids.size() + " ids");
+		}
+		JobSearch copy = copy();
+		copy.ids = Set.copyOf(ids);
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that a text identifies, with their descendants and the jobs of the
+	 * events that they emitted. The text is a job id or its last 12 characters, an event
+	 * id, a key that the job still holds (without an owner) or its digest, or whole words
+	 * of a tag or a concurrency key, ignoring case.
+	 * @param text 1 to 512 UTF-8 bytes
+	 * @return the new search
+	 */
+	public JobSearch matching(String text) {
+		JobSearch copy = copy();
+		copy.text = Bounds.key("text", text);
+		return copy;
+	}
+
+	/**
+	 * Also look for the text as whole words in the values of payloads.
+	 * @return the new search
+	 */
+	public JobSearch inPayloads() {
+		return inPayloads((path, value) -> true);
+	}
+
+	/**
+	 * Also look for the text in some values of payloads. Exclude the values that you
+	 * mask, or a search would reveal them.
+	 * @param searchable tests a path such as {@code payload.items[0].sku} and its value
+	 * @return the new search
+	 */
+	public JobSearch inPayloads(BiPredicate<String, Object> searchable) {
+		JobSearch copy = copy();
+		copy.searchableValues = Objects.requireNonNull(searchable, "searchable");
+		return copy;
+	}
+
+	/**
+	 * The filter that the search started from.
+	 * @return the filter
+	 */
+	public JobFilter filter() {
+		return this.filter;
+	}
+
+	/**
+	 * Whether only retrying jobs are selected.
+	 * @return true after {@link #retrying()}
+	 */
+	public boolean isRetrying() {
+		return this.retrying;
+	}
+
+	/**
+	 * The name of the last error.
+	 * @return the name, or {@code null} for any
+	 */
+	public @Nullable String error() {
+		return this.error;
+	}
+
+	/**
+	 * The parent of the jobs.
+	 * @return its id, or {@code null} for any
+	 */
+	public @Nullable UUID parentId() {
+		return this.parentId;
+	}
+
+	/**
+	 * The jobs to select among.
+	 * @return their ids, or {@code null} for all
+	 */
+	public @Nullable Set<UUID> ids() {
+		return this.ids;
+	}
+
+	/**
+	 * The text to look for. It may be a key, so do not log it.
+	 * @return the text, or {@code null} for none
+	 */
+	public @Nullable String text() {
+		return this.text;
+	}
+
+	/**
+	 * The payload values to search.
+	 * @return the test, or {@code null} if payloads are not searched
+	 */
+	public @Nullable BiPredicate<String, Object> searchableValues() {
+		return this.searchableValues;
+	}
+
+	private JobSearch copy() {
+		JobSearch copy = new JobSearch(this.filter);
+		copy.retrying = this.retrying;
+		copy.error = this.error;
+		copy.parentId = this.parentId;
+		copy.ids = this.ids;
+		copy.text = this.text;
+		copy.searchableValues = this.searchableValues;
+		return copy;
+	}
+
+}

@@ -1,0 +1,189 @@
+package dev.workhorse.operations;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits of a queue, see {@link Jobs#overrideLimits}. Instances are immutable.
+ */
+public final class QueueLimits {
+
+	private static final int MAX_JOBS = 10_000;
+
+	private static final int MAX_STARTS = 1_000_000;
+
+	private @Nullable Integer concurrency;
+
+	private @Nullable Integer totalConcurrency;
+
+	private @Nullable Integer concurrencyPerKey;
+
+	private @Nullable Rate rate;
+
+	private @Nullable Rate ratePerKey;
+
+	private QueueLimits() {
+	}
+
+	/**
+	 * Start with no limit set.
+	 * @return the limits
+	 */
+	public static QueueLimits none() {
+		return new QueueLimits();
+	}
+
+	/**
+	 * Limit the jobs that each node runs at once.
+	 * @param jobs 1 to 10,000
+	 * @return the new limits
+	 */
+	public QueueLimits withConcurrency(int jobs) {
+		QueueLimits copy = orElse(this);
+		copy.concurrency = range("concurrency", jobs, MAX_JOBS);
+		return copy;
+	}
+
+	/**
+	 * Limit the jobs that all nodes together run at once.
+	 * @param jobs 1 to 10,000
+	 * @return the new limits
+	 */
+	public QueueLimits withTotalConcurrency(int jobs) {
+		QueueLimits copy = orElse(this);
+		copy.totalConcurrency = range("totalConcurrency", jobs, MAX_JOBS);
+		return copy;
+	}
+
+	/**
+	 * Limit the jobs of one concurrency key that run at once.
+	 * @param jobs 1 to 10,000
+	 * @return the new limits
+	 */
+	public QueueLimits withConcurrencyPerKey(int jobs) {
+		QueueLimits copy = orElse(this);
+		copy.concurrencyPerKey = range("concurrencyPerKey", jobs, MAX_JOBS);
+		return copy;
+	}
+
+	/**
+	 * Limit the starts on all nodes together.
+	 * @param starts 1 to 1,000,000
+	 * @param period the span that they count in, 1 ms to 365 days
+	 * @return the new limits
+	 */
+	public QueueLimits withRate(int starts, Duration period) {
+		QueueLimits copy = orElse(this);
+		copy.rate = new Rate(range("rateLimit", starts, MAX_STARTS), Bounds.window("ratePeriod", period));
+		return copy;
+	}
+
+	/**
+	 * Limit the starts of one concurrency key.
+	 * @param starts 1 to 1,000,000
+	 * @param period the span that they count in, 1 ms to 365 days
+	 * @return the new limits
+	 */
+	public QueueLimits withRatePerKey(int starts, Duration period) {
+		QueueLimits copy = orElse(this);
+		copy.ratePerKey = new Rate(range("rateLimitPerKey", starts, MAX_STARTS),
+				Bounds.window("ratePeriodPerKey", period));
+		return copy;
+	}
+
+	/**
+	 * Fill in the limits that are not set.
+	 * @param other the limits to fall back on
+	 * @return the combined limits
+	 */
+	public QueueLimits orElse(QueueLimits other) {
+		QueueLimits both = new QueueLimits();
+		both.concurrency = (this.concurrency != null) ? this.concurrency : other.concurrency;
+		both.totalConcurrency = (this.totalConcurrency != null) ? this.totalConcurrency : other.totalConcurrency;
+		both.concurrencyPerKey = (this.concurrencyPerKey != null) ? this.concurrencyPerKey : other.concurrencyPerKey;
+		both.rate = (this.rate != null) ? this.rate : other.rate;
+		both.ratePerKey = (this.ratePerKey != null) ? this.ratePerKey : other.ratePerKey;
+		return both;
+	}
+
+	/**
+	 * The limit on the jobs that each node runs at once.
+	 * @return the limit, or {@code null} if it is not set
+	 */
+	public @Nullable Integer concurrency() {
+		return this.concurrency;
+	}
+
+	/**
+	 * The limit on the jobs that all nodes together run at once.
+	 * @return the limit, or {@code null} if it is not set
+	 */
+	public @Nullable Integer totalConcurrency() {
+		return this.totalConcurrency;
+	}
+
+	/**
+	 * The limit on the jobs of one concurrency key that run at once.
+	 * @return the limit, or {@code null} if it is not set
+	 */
+	public @Nullable Integer concurrencyPerKey() {
+		return this.concurrencyPerKey;
+	}
+
+	/**
+	 * The limit on the starts on all nodes together.
+	 * @return the limit, or {@code null} if it is not set
+	 */
+	public @Nullable Rate rate() {
+		return this.rate;
+	}
+
+	/**
+	 * The limit on the starts of one concurrency key.
+	 * @return the limit, or {@code null} if it is not set
+	 */
+	public @Nullable Rate ratePerKey() {
+		return this.ratePerKey;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof QueueLimits limits && Objects.equals(this.concurrency, limits.concurrency)
+				&& Objects.equals(this.totalConcurrency, limits.totalConcurrency)
+				&& Objects.equals(this.concurrencyPerKey, limits.concurrencyPerKey)
+				&& Objects.equals(this.rate, limits.rate) && Objects.equals(this.ratePerKey, limits.ratePerKey);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.concurrency, this.totalConcurrency, this.concurrencyPerKey, this.rate,
+				this.ratePerKey);
+	}
+
+	@Override
+	public String toString() {
+		return "QueueLimits[concurrency=%s, totalConcurrency=%s, concurrencyPerKey=%s, rate=%s, ratePerKey=%s]"
+			.formatted(this.concurrency, this.totalConcurrency, this.concurrencyPerKey, this.rate, this.ratePerKey);
+	}
+
+	private static int range(String field, int value, int max) {
+		if (value < 1 || value > max) {
+			throw new InvalidRequestException(field, "1 to " + max, Integer.toString(value));
+		}
+		return value;
+	}
+
+	/**
+	 * A limit on the starts within any span of a period.
+	 *
+	 * @param starts the maximum number of starts
+	 * @param period the length of the span
+	 */
+	public record Rate(int starts, Duration period) {
+	}
+
+}

@@ -1,0 +1,51 @@
+package dev.workhorse.operations;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job that a search has found. Do not implement this interface: later versions may add
+ * methods.
+ */
+public interface SearchHit extends JobSummary {
+
+	/**
+	 * Where the text was found: {@code id}, {@code event}, {@code key}, {@code tag},
+	 * {@code concurrency-key} or a path such as {@code payload.orderId}. A job that stems
+	 * from a match has {@code parent} or {@code emitter}.
+	 * @return the place, or {@code null} if the search has no text
+	 */
+	@Nullable String matchedBy();
+
+	/**
+	 * The job that started this one as a child, or that emitted its event.
+	 * @return its id, or {@code null} for none
+	 */
+	@Nullable UUID originId();
+
+	/**
+	 * The name of the child, event or recurring job that this job was created for.
+	 * @return the name, or {@code null} for none
+	 */
+	@Nullable String name();
+
+	/**
+	 * The payload, unmasked.
+	 * @return the JSON, or {@code null} if it is larger than 16 KiB
+	 */
+	@Nullable String payload();
+
+	/**
+	 * The last error of a failed or retrying job.
+	 * @return the class name, or {@code null} for none
+	 */
+	@Nullable String errorType();
+
+	/**
+	 * Whether an operator has dismissed this dead letter.
+	 * @return true if it needs no attention
+	 */
+	boolean isDismissed();
+
+}

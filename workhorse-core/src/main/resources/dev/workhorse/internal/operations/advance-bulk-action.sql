@@ -1,0 +1,13 @@
+-- Removes the next jobs from a bulk action and counts them. The caller has locked the action.
+-- Indexes: bulk_action_pk, bulk_action_job_pk.
+with handled as (
+  delete from workhorse.bulk_action_job
+  where ctid = any (array(
+    select ctid from workhorse.bulk_action_job where action_id = :id order by turn, place, job_id limit :handled
+  ))
+)
+update workhorse.bulk_action
+set applied = applied + :applied,
+  skipped = skipped + :handled - :applied
+where id = :id
+returning *

@@ -1,0 +1,46 @@
+-- Adds the jobs that a bulk action applies to, in the order of their places. A redriven dead letter is as old as the
+-- job that it started over. Jobs that are postponed go newest first, or later jobs of an ordered key would overtake
+-- them between two steps. Locks the action. Indexes: job_pk, job_run_pk, bulk_action_pk.
+with selected as (
+  insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)
+  select
+    :id, direction.sign * greatest(1, extract(epoch from place.due_at) * 1000000),
+    direction.sign * (
+      cast(cast('x' || left(place.hex, 16) as bit(64)) as bigint) * 1e19
+      + cast(cast('x' || substr(place.hex, 17, 15) as bit(60)) as bigint)
+    ),
+    given.id, (select job.replacements from workhorse.job where job.id = given.id)
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (
+    with recursive chain as (
+      select given.id, 0 as distance
+      union all
+      select (select link.redrive_of from workhorse.job as link where link.id = chain.id), chain.distance + 1
+      from chain
+      where chain.id is not null
+    )
+    select found.due_at, replace(cast(found.id as text), '-', '') as hex
+    from (
+      -- a wait without a timeout has no finite due time
+      select least(greatest(run_at, placed_at), '9999-12-31') as due_at, coalesce(place_id, job_id) as id
+      from workhorse.job_run
+      where job_id = given.id
+      union all
+      (
+        select workhorse.first_due_at(link.job), coalesce((link.job).place_id, chain.id)
+        from chain
+        cross join lateral (select job from workhorse.job where job.id = chain.id limit 1) as link
+        where :kind in ('retry', 'dismiss')
+        order by chain.distance desc
+        limit 1
+      )
+    ) as found
+    limit 1
+  ) as place
+  cross join lateral (select case when place.due_at <= :run_at then -1 else 1 end as sign) as direction
+  where workhorse.bulk_action_applies(:kind, given.id, :run_at)
+  returning job_id
+)
+update workhorse.bulk_action
+set total = total + (select count(*) from selected)
+where id = :id

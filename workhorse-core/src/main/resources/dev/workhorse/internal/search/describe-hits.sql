@@ -1,0 +1,17 @@
+-- Reads what a list shows of some jobs, newest first. Locks nothing.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
+select
+  job.id, job.queue, job.type, job.priority, job.tags, job.created_at, run.run_at, outcome.finished_at,
+  coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt, outcome.dismissed,
+  coalesce(job.parent_id, cast(job.event ->> 'emittedBy' as uuid)) as origin_id,
+  coalesce(job.child_name, job.event ->> 'name', job.occurrence ->> 'name') as name,
+  case
+    when pg_column_size(job.payload) > :max_bytes then null
+    when octet_length(cast(job.payload as text)) <= :max_bytes then job.payload
+  end as payload,
+  (select current.error ->> 'type' from workhorse.current_error(job.id) as current limit 1) as error_type
+from unnest(cast(:ids as uuid[])) as given (id)
+cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
+left join lateral (select * from workhorse.job_run where job_run.job_id = job.id limit 1) as run on true
+left join lateral (select * from workhorse.job_outcome where job_outcome.job_id = job.id limit 1) as outcome on true
+order by job.id desc

@@ -1,0 +1,19 @@
+-- Finds the parents and emitters that jobs stem from, up to 32 levels. Locks nothing. Index: job_pk.
+with recursive link as (
+  select cast(null as uuid) as id, given.id as origin_id, false as is_child, 0 as level
+  from unnest(cast(:ids as uuid[])) as given (id)
+  union
+  select job.id, job.origin_id, job.is_child, link.level + 1
+  from link
+  cross join lateral (
+    select
+      job.id, coalesce(job.parent_id, cast(job.event ->> 'emittedBy' as uuid)) as origin_id,
+      job.parent_id is not null as is_child
+    from workhorse.job
+    where job.id = link.origin_id
+    limit 1
+  ) as job
+  where job.origin_id is not null
+    and link.level < 32
+)
+select distinct id, origin_id, is_child from link where id is not null

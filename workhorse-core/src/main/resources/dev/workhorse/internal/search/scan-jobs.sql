@@ -1,0 +1,93 @@
+-- Scans the next jobs of one source, newest first, and returns those that meet the criteria other than the text. If
+-- payloads will be read, the step also ends after a number of bytes. Locks nothing.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk.
+with listed as materialized (
+  select job.id from workhorse.job where :source = 'tagged' and job.tags @> array[cast(:tag as text)]
+  union all
+  select job.id from workhorse.job where :source = 'children' and job.parent_id = :parent_id
+  union all
+  select unnest(cast(:ids as uuid[]))
+),
+candidate as materialized (
+  (
+    select job.id as id
+    from workhorse.job
+    where :source = 'all'
+      and job.id < :before_id
+      and job.id >= :from_id
+    order by job.id desc
+    limit :max_jobs
+  )
+  union all
+  (
+    select job_run.job_id as id
+    from workhorse.job_run
+    where :source = 'live'
+      and job_run.job_id < :before_id
+      and job_run.job_id >= :from_id
+    order by job_run.job_id desc
+    limit :max_jobs
+  )
+  union all
+  (
+    select job_outcome.job_id as id
+    from workhorse.job_outcome
+    where :source = 'dead-letters'
+      and job_outcome.state = 'failed'
+      and job_outcome.job_id < :before_id
+      and job_outcome.job_id >= :from_id
+    order by job_outcome.job_id desc
+    limit :max_jobs
+  )
+  union all
+  (select id from listed where id < :before_id and id >= :from_id order by id desc limit :max_jobs)
+),
+passing as materialized (
+  select job.id, sum(job.bytes) over (order by job.id desc) - job.bytes as bytes_before
+  from candidate
+  cross join lateral (
+    -- estimates the size without reading the payload
+    select
+      job.id,
+      pg_column_size(job.payload) * case when pg_column_compression(job.payload) is null then 1 else 20 end as bytes
+    from workhorse.job
+    where job.id = candidate.id
+      and (cast(:queue as text) is null or job.queue = :queue)
+      and (cast(:type as text) is null or job.type = :type)
+      and (cast(:tag as text) is null or :tag = any (job.tags))
+      and (cast(:parent_id as uuid) is null or job.parent_id = :parent_id)
+    limit 1
+  ) as job
+  where (
+      cast(:state as text) is null
+      or coalesce(
+        (select replace(state, 'superseded', 'failed') = :state from workhorse.job_outcome where job_id = candidate.id),
+        (
+          select state = :state or (state = 'running' and ahead and :state = 'ready')
+          from workhorse.job_run
+          where job_id = candidate.id
+        )
+      )
+    )
+    and (not :retrying or (select attempt > 0 from workhorse.job_run where job_id = candidate.id))
+    and (
+      (not :retrying and cast(:error as text) is null)
+      or (
+        select cast(:error as text) is null or workhorse.error_matches(current.error, :error)
+        from workhorse.current_error(job.id) as current
+        limit 1
+      )
+    )
+),
+last as materialized (
+  select case
+    when (select max(bytes_before) from passing) >= :max_bytes
+      then (select id from passing where bytes_before < :max_bytes order by id limit 1)
+    when (select count(*) from candidate) = :max_jobs then (select id from candidate order by id limit 1)
+  end as id
+)
+select
+  array(select id from passing where bytes_before < :max_bytes order by id desc) as ids,
+  (select count(*) from candidate where last.id is null or candidate.id >= last.id) as scanned,
+  last.id as last_id
+from last
