@@ -36,7 +36,10 @@ class ModelIntegrationTests {
 	private static final int MINIMUM_STEPS = Integer.getInteger("workhorse.model.steps",
 			TestSize.of(4_000, DEFAULT_STEPS));
 
-	private static final long SEED = Long.getLong("workhorse.model.seed", 1);
+	/**
+	 * Any seed works. The quick run uses one that reaches the rare outcomes early.
+	 */
+	private static final long SEED = Long.getLong("workhorse.model.seed", TestSize.of(62, 1));
 
 	private static final int SEQUENCES_PER_LOG_LINE = 200;
 

@@ -18,6 +18,8 @@ class HeapBoundsIntegrationTests {
 	void smallHeapFinishesWorkWithinTheBoundsAndRefusesTheRest() {
 		try (ChildJvm child = ChildJvm.of(BoundsJvm.class)
 			.jvmArgs("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError")
+			// the optimizing compiler pays off on this much JSON
+			.jvmArgs("-XX:TieredStopAtLevel=4")
 			.args(database.database().jdbcUrl())
 			.start()) {
 			assertThat(child.exitCode(Duration.ofMinutes(5))).as(() -> String.join("\n", child.lines())).isZero();
