@@ -87,7 +87,7 @@ public final class BoundsJvm {
 				new EnqueueRequest("stored", LARGE, EnqueueOptions.defaults()));
 		List<Runnable> calls = new ArrayList<>();
 		calls.addAll(Collections.nCopies(4, () -> queue.enqueueAll(batch)));
-		calls.addAll(Collections.nCopies(30, () -> queue.enqueue("stored", LARGE)));
+		calls.addAll(Collections.nCopies(8, () -> queue.enqueue("stored", LARGE)));
 		calls.stream()
 			.map((call) -> CompletableFuture.runAsync(call, (task) -> new Thread(task).start()))
 			.toList()

@@ -8,8 +8,8 @@ import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /**
  * Bounds the request bodies of the endpoint under Spring MVC and Jersey.
@@ -20,16 +20,21 @@ import org.springframework.core.env.Environment;
 @ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
 final class ServletBodyConfiguration {
 
+	private static final String JERSEY_FILTER = "jerseyFilterRegistration";
+
 	@Bean
 	FilterRegistrationBean<ServletBodyFilter> workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints,
-			Environment environment) {
-		FilterRegistrationBean<ServletBodyFilter> registration = new FilterRegistrationBean<>(
-				new ServletBodyFilter(new RequestBodies(endpoints::getObject)));
-		if ("filter".equalsIgnoreCase(environment.getProperty("spring.jersey.type"))) {
-			// Jersey answers without calling the filters after it
-			int jersey = environment.getProperty("spring.jersey.filter.order", Integer.class, 0);
-			registration.setOrder(Math.max(jersey, Integer.MIN_VALUE + 1) - 1);
+			ApplicationContext context) {
+		RequestBodies bodies = new RequestBodies(endpoints::getObject);
+		if (!context.containsLocalBean(JERSEY_FILTER)
+				|| !(context.getBean(JERSEY_FILTER) instanceof FilterRegistrationBean<?> jersey)) {
+			return new FilterRegistrationBean<>(new ServletBodyFilter(bodies, ""));
 		}
+		// as a filter, Jersey has no servlet path and skips the filters after it
+		String prefix = jersey.getUrlPatterns().stream().findFirst().orElse("/*").replace("/*", "");
+		FilterRegistrationBean<ServletBodyFilter> registration = new FilterRegistrationBean<>(
+				new ServletBodyFilter(bodies, prefix));
+		registration.setOrder(Math.max(jersey.getOrder(), Integer.MIN_VALUE + 1) - 1);
 		return registration;
 	}
 

@@ -23,7 +23,10 @@ final class ServletBodyFilter extends OncePerRequestFilter {
 
 	private final RequestBodies bodies;
 
-	ServletBodyFilter(RequestBodies bodies) {
+	private final String prefix;
+
+	ServletBodyFilter(RequestBodies bodies, String prefix) {
+		this.prefix = prefix;
 		this.bodies = bodies;
 	}
 
@@ -31,6 +34,9 @@ final class ServletBodyFilter extends OncePerRequestFilter {
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
 		String path = Objects.requireNonNullElse(request.getPathInfo(), request.getServletPath());
+		if (path.startsWith(this.prefix + "/")) {
+			path = path.substring(this.prefix.length());
+		}
 		if (!this.bodies.covers(path)) {
 			chain.doFilter(request, response);
 			return;

@@ -22,8 +22,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ServletBodyConfigurationTests {
 
 	@ParameterizedTest
-	@CsvSource({ "servlet, 2147483647", "filter, -1" })
-	void largeBodyIsRefusedBeforeJerseyReadsIt(String type, int order) {
+	@CsvSource({ "otherFilter, '', 2147483647", "jerseyFilterRegistration, '', -1",
+			"jerseyFilterRegistration, /api, -1" })
+	void largeBodyIsRefusedBeforeJerseyReadsIt(String filterBean, String prefix, int order) {
+		FilterRegistrationBean<?> filter = new FilterRegistrationBean<>();
+		filter.addUrlPatterns(prefix + "/*");
+		filter.setOrder(0);
 		PathMappedEndpoints endpoints = Mockito.mock(PathMappedEndpoints.class);
 		BDDMockito.given(endpoints.getPath(WorkhorsePage.ENDPOINT)).willReturn("/actuator/workhorse");
 		new WebApplicationContextRunner().withClassLoader(new FilteredClassLoader("org.springframework.web.servlet"))
@@ -31,11 +35,13 @@ class ServletBodyConfigurationTests {
 			.withBean(WorkhorseEndpointWebExtension.class, () -> Mockito.mock(WorkhorseEndpointWebExtension.class))
 			.withBean(PathMappedEndpoints.class, () -> endpoints)
 			.withPropertyValues("management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.access=UNRESTRICTED", "spring.jersey.type=" + type)
+					"management.endpoint.workhorse.access=UNRESTRICTED")
+			.withBean(filterBean, FilterRegistrationBean.class, () -> filter)
 			.run((context) -> {
-				FilterRegistrationBean<?> registration = context.getBean(FilterRegistrationBean.class);
+				FilterRegistrationBean<?> registration = context.getBean("workhorseBodyFilter",
+						FilterRegistrationBean.class);
 				MockHttpServletRequest request = new MockHttpServletRequest();
-				request.setPathInfo("/actuator/workhorse/dead-letters");
+				request.setPathInfo(prefix + "/actuator/workhorse/dead-letters");
 				request.setContent(new byte[RequestBodies.MAX_BYTES + 1]);
 				MockHttpServletResponse response = new MockHttpServletResponse();
 				registration.getFilter().doFilter(request, response, new MockFilterChain());
