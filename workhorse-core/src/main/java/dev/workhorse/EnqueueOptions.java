@@ -1,5 +1,9 @@
 package dev.workhorse;
 
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.UUID;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +125,44 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 			super(given);
 			this.key = key;
 			this.keyOfPayload = keyOfPayload;
+		}
+
+		/**
+		 * Run the job once other jobs have succeeded. When all have ended, one that
+		 * failed or was purged makes it a dead letter; otherwise one that was cancelled
+		 * cancels it.
+		 * @param jobIds stored jobs, added to those named before; at most 1,000 in all
+		 * @return a copy with the prerequisites
+		 */
+		public Schedulable after(UUID... jobIds) {
+			return after(Arrays.asList(jobIds));
+		}
+
+		/**
+		 * As {@link #after(UUID...)}, for a collection.
+		 * @param jobIds the prerequisites
+		 * @return a copy with the prerequisites
+		 */
+		public Schedulable after(Collection<UUID> jobIds) {
+			return with(PrerequisiteIds.add(given(), JobField.AFTER, jobIds));
+		}
+
+		/**
+		 * Run the job once other jobs have ended, in whatever state.
+		 * @param jobIds stored jobs, added to those named before; at most 1,000 in all
+		 * @return a copy with the prerequisites
+		 */
+		public Schedulable afterEnd(UUID... jobIds) {
+			return afterEnd(Arrays.asList(jobIds));
+		}
+
+		/**
+		 * As {@link #afterEnd(UUID...)}, for a collection.
+		 * @param jobIds the prerequisites
+		 * @return a copy with the prerequisites
+		 */
+		public Schedulable afterEnd(Collection<UUID> jobIds) {
+			return with(PrerequisiteIds.add(given(), JobField.AFTER_END, jobIds));
 		}
 
 		@Override

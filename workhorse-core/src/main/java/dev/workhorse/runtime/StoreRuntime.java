@@ -31,9 +31,11 @@ import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
 import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.MemberCancellation;
 import dev.workhorse.internal.operations.PostgresJobs;
 import dev.workhorse.internal.operations.UnhandledJobs;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs;
@@ -96,7 +98,7 @@ final class StoreRuntime {
 
 	private final KeySecret keySecret;
 
-	private final Queue queue;
+	private final PostgresQueue queue;
 
 	private final Conductor conductor;
 
@@ -159,7 +161,9 @@ final class StoreRuntime {
 		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
 		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
-				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners));
+				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
+				new LinkQueries(transaction, codec),
+				new PostgresWorkflows.Groups(this.queue, new MemberCancellation(transaction, this.wakeUps)));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 		this.notifications = new Notifications(workerConnections);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);

@@ -1,13 +1,19 @@
 package dev.workhorse.workflow;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -85,5 +91,69 @@ public interface Workflows {
 	 * @return the wait, or nothing if the job is not waiting for a signal
 	 */
 	Optional<SignalWait> signalWait(UUID jobId);
+
+	/**
+	 * Enqueue jobs, and a callback that runs when all of them have ended in any state.
+	 * Joins your transaction, and stores the whole group or nothing.
+	 * <p>
+	 * The callback's key is the key of the group. A repeat has members of the same types,
+	 * payloads and keys, in any order. If the key of a member is held, the existing job
+	 * becomes the member.
+	 * @param callback the job that runs last; not debounced, and without prerequisites
+	 * @param members up to 100,000 jobs that are not debounced, with 64 MiB of payloads
+	 * or a third of the heap if that is less
+	 * @return the outcome for the callback, whose id identifies the group
+	 * @throws InvalidRequestException if a request or the group breaks a bound
+	 * @throws EnqueueIdempotencyConflictException if a key is held for a different
+	 * request; its index is that of the member
+	 * @throws IllegalStateException while a node of an older version is live
+	 */
+	EnqueueResult enqueueGroup(EnqueueRequest callback, List<EnqueueRequest> members);
+
+	/**
+	 * Count the members of a group, or the prerequisites of a job, by their current
+	 * state.
+	 * @param jobId the callback or dependent job
+	 * @return the counts
+	 * @throws InvalidRequestException if there is no such job
+	 */
+	GroupProgress progress(UUID jobId);
+
+	/**
+	 * List the members of a group, or the prerequisites of a job. The stream reads one
+	 * page at a time and need not be closed.
+	 * @param jobId the callback or dependent job
+	 * @return the jobs in the order given, those of {@code after} before those of
+	 * {@code afterEnd}
+	 * @throws InvalidRequestException if there is no such job
+	 */
+	Stream<LinkedJob> prerequisites(UUID jobId);
+
+	/**
+	 * List only the {@link #prerequisites} that are pending or have ended without
+	 * success.
+	 * @param jobId the callback or dependent job
+	 * @return the jobs in the order given
+	 * @throws InvalidRequestException if there is no such job
+	 */
+	Stream<LinkedJob> unsuccessfulPrerequisites(UUID jobId);
+
+	/**
+	 * List the jobs that depend on a job, including the callbacks of its groups.
+	 * @param jobId the prerequisite or member
+	 * @return the jobs, oldest first, read one page at a time
+	 * @throws InvalidRequestException if there is no such job
+	 */
+	Stream<LinkedJob> dependents(UUID jobId);
+
+	/**
+	 * Cancel the live members that a group created. Members that existed before are left
+	 * alone, and the callback still runs. Outside a transaction, it commits in slices.
+	 * @param groupId the callback
+	 * @param audit who cancels them, and why
+	 * @return how many were cancelled or, if running, asked to stop
+	 * @throws InvalidRequestException if there is no such group
+	 */
+	long cancelMembers(UUID groupId, Audit audit);
 
 }

@@ -83,6 +83,17 @@ public final class Acceptance {
 		});
 	}
 
+	KeyDecider decider() {
+		return this.decider;
+	}
+
+	/**
+	 * Have new links checked after the commit.
+	 */
+	void announceLinks() {
+		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onLinks));
+	}
+
 	private static List<Decision> decide(List<JobRequest> requests, Door door,
 			Function<List<JobRequest>, List<Decision>> decide) {
 		try {

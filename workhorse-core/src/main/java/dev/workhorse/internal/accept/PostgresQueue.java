@@ -33,12 +33,15 @@ public final class PostgresQueue implements Queue {
 
 	private final Door door;
 
+	private final LinkedRequests linked;
+
 	public PostgresQueue(CallerTransaction transaction, RequestReader reader, Acceptance acceptance,
 			Listeners listeners) {
 		this.transaction = transaction;
 		this.reader = reader;
 		this.acceptance = acceptance;
 		this.door = new Door(Decision::outcome, (decided) -> listeners.tell((listener) -> listener.onEnqueue(decided)));
+		this.linked = new LinkedRequests(transaction, acceptance, this.door);
 	}
 
 	@Override
@@ -62,7 +65,11 @@ public final class PostgresQueue implements Queue {
 
 	private Decision decide(String type, @Nullable Object payload, EnqueueOptions options) {
 		this.transaction.requireWritable("enqueue");
-		return CallMemory.within(() -> this.acceptance.accept(this.reader.read(type, payload, options), this.door));
+		return CallMemory.within(() -> {
+			JobRequest request = this.reader.read(type, payload, options);
+			return (LinkedRequests.hasPrerequisites(options)) ? this.linked.accept(request, options)
+					: this.acceptance.accept(request, this.door);
+		});
 	}
 
 	@Override
@@ -75,8 +82,21 @@ public final class PostgresQueue implements Queue {
 			List<JobRequest> read = JobReader.readAll(requests,
 					(request) -> this.reader.read(request.type(), request.payload(), request.options()),
 					JobRequest::definition);
-			return this.acceptance.acceptAll(read, this.door).stream().map(PostgresQueue::result).toList();
+			List<EnqueueOptions> options = options(requests);
+			List<Decision> decisions = (options.stream().anyMatch(LinkedRequests::hasPrerequisites))
+					? this.linked.acceptAll(read, options) : this.acceptance.acceptAll(read, this.door);
+			return decisions.stream().map(PostgresQueue::result).toList();
 		});
+	}
+
+	public EnqueueResult enqueueGroup(EnqueueRequest callback, List<EnqueueRequest> members) {
+		this.transaction.requireWritable("enqueue");
+		return CallMemory.within(() -> result(
+				this.linked.acceptGroup(new GroupReader(this.reader).read(callback, members), options(members))));
+	}
+
+	private static List<EnqueueOptions> options(List<EnqueueRequest> requests) {
+		return requests.stream().map(EnqueueRequest::options).toList();
 	}
 
 	private static EnqueueResult result(Decision decision) {

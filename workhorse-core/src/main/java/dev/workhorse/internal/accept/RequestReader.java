@@ -25,6 +25,7 @@ import dev.workhorse.internal.accept.RequestKey.Timing;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.JobReader;
+import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.key.KeyHasher;
@@ -79,9 +80,17 @@ public final class RequestReader {
 	 * Read a request of a queue.
 	 */
 	JobRequest read(String type, @Nullable Object payload, EnqueueOptions options) {
+		return read(type, payload, options, UnaryOperator.identity());
+	}
+
+	/**
+	 * Read a request of a queue, and adapt its resolved options before they are hashed.
+	 */
+	JobRequest read(String type, @Nullable Object payload, EnqueueOptions options, UnaryOperator<RunOptions> adapt) {
 		KeyUse use = options.key(type, payload);
 		KeyOrigin origin = (use instanceof Idempotency) ? this.origins.apply(use.key()) : null;
-		JobDefinition job = withResource(define(type, payload, options.given(), use), origin);
+		JobDefinition defined = withResource(define(type, payload, options.given(), use), origin);
+		JobDefinition job = defined.with(adapt.apply(defined.options()));
 		if (use == null) {
 			return request(payload, job, null, null);
 		}
@@ -92,6 +101,10 @@ public final class RequestReader {
 		Object keySource = (options.key(type, null) == null) ? payload : null;
 		return request(payload, job, heldKey(use.key(), keySource, job, (key) -> key(use, key, window, keyWait)),
 				content);
+	}
+
+	String normalizedPayload(@Nullable Object payload, JobRequest request) {
+		return this.equivalence.normalize(payload, request.definition().payload());
 	}
 
 	private JobDefinition define(String type, @Nullable Object payload, GivenOptions given, @Nullable KeyUse use) {

@@ -26,6 +26,9 @@ public final class HeapShare {
 	/** Results of children that one wait returns to a handler. */
 	public static final int CHILD_RESULTS = of(5, Integer.MAX_VALUE);
 
+	/** Payloads of one group, which is sent in slices. */
+	public static final int GROUP = of(3, 64 * MIB);
+
 	private HeapShare() {
 	}
 

@@ -47,6 +47,40 @@ public final class JsonEquivalence {
 		}
 	}
 
+	/**
+	 * Return a text that is the same for equal payloads in every JVM. Hashes of it are
+	 * stored, so its form must not change.
+	 */
+	public String normalize(@Nullable Object payload, String written) {
+		try {
+			JsonNode json = JsonDifference.MAPPER.readTree((payload != null) ? marked(payload, written) : written);
+			Place root = new Place(false);
+			root.findSets(json);
+			return root.normalize(json);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/**
+	 * Write a payload again with all its type ids and marked sets, unless it has an
+	 * iterator or a stream, which can be written only once.
+	 */
+	private String marked(Object payload, String written) {
+		try {
+			String again = this.codec.write(payload);
+			if (!TypeIds.remove(again).equals(TypeIds.remove(written))) {
+				return written;
+			}
+			return (again.contains("[")) ? this.codec.writeEquivalents(payload).stream().findFirst().orElse(again)
+					: again;
+		}
+		catch (PayloadException ex) {
+			return written;
+		}
+	}
+
 	private static boolean matches(String marked, String stored) {
 		try {
 			JsonNode request = JsonDifference.MAPPER.readTree(marked);

@@ -45,9 +45,14 @@ public final class LinkChecker {
 
 	/**
 	 * Check the next waiters that are due.
-	 * @return how long to wait before looking for more
+	 * @param untilDue the time until the next check, {@code null} if there is none
+	 * @return how long to wait before looking for more, {@code null} for no limit
 	 */
-	public Duration check() {
+	public @Nullable Duration checkIfDue(@Nullable Duration untilDue) {
+		if (untilDue == null || untilDue.compareTo(Duration.ZERO) > 0) {
+			this.backOffMillis = 0;
+			return untilDue;
+		}
 		MapSqlParameterSource values = new MapSqlParameterSource("max_waiters", MAX_WAITERS).addValue("max_links",
 				MAX_LINKS);
 		List<Check> checks = this.jdbc.query(CHECK_WAITERS, values, Check::read);
@@ -60,13 +65,6 @@ public final class LinkChecker {
 		boolean advanced = checks.stream().anyMatch((check) -> !check.locked());
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);
-	}
-
-	/**
-	 * Note that no check is due, so none is waiting for a locked row.
-	 */
-	public void idle() {
-		this.backOffMillis = 0;
 	}
 
 	private void report(Decided job) {

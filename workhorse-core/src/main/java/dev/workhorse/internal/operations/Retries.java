@@ -3,16 +3,19 @@ package dev.workhorse.internal.operations;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.link.Waiters;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -128,17 +131,25 @@ final class Retries {
 	}
 
 	static List<UUID> group(SchemaJdbc jdbc, UUID jobId) {
+		List<UUID> family = family(jdbc, jobId);
+		return Stream.concat(family.stream(), new Waiters(jdbc).failedDependents(family).stream()).toList();
+	}
+
+	private static List<UUID> family(SchemaJdbc jdbc, UUID jobId) {
 		return jdbc.query(FIND_RETRY_GROUP, new MapSqlParameterSource("id", jobId),
 				(row, index) -> row.getObject("id", UUID.class));
 	}
 
 	private static Retried retryGroup(SchemaJdbc jdbc, UUID jobId, Request request) {
-		List<UUID> group = group(jdbc, jobId);
+		Waiters waiters = new Waiters(jdbc);
+		List<UUID> group = new ArrayList<>(family(jdbc, jobId));
+		group.addAll(waiters.lockFailedDependents(group));
 		MapSqlParameterSource values = request.values().addValue("ids", SqlArrays.uuid(group));
 		jdbc.update(RESTART_WAITS, values);
 		jdbc.update(RESUME_PARENTS, values);
 		List<String> queues = jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue"));
 		RecoveredOccurrences.hold(jdbc, group);
+		waiters.holdRetried(group);
 		return new Retried(List.copyOf(group), Set.copyOf(queues));
 	}
 

@@ -129,6 +129,13 @@ public final class WakeUps {
 			onScheduled(Duration.ZERO);
 		}
 
+		/**
+		 * Links are due for a check. As for a signal, the promoter of any node must look.
+		 */
+		default void onLinks() {
+			onSignal();
+		}
+
 	}
 
 }

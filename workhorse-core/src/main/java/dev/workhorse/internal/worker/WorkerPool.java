@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -128,7 +129,8 @@ public final class WorkerPool {
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(), this.dispatchers, this.eventDispatcher,
-				this.recurringDispatcher, new LeaseRecoverer(leases, this.heartbeat), wakeUps);
+				this.recurringDispatcher, new LeaseRecoverer(leases, this.heartbeat), wakeUps,
+				new LinkChecker(jdbc, wakeUps, listeners));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held));
 	}

@@ -1,11 +1,21 @@
 package dev.workhorse.internal.workflow;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.internal.accept.PostgresQueue;
+import dev.workhorse.internal.link.LinkQueries;
+import dev.workhorse.internal.operations.MemberCancellation;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Page;
+import dev.workhorse.workflow.GroupProgress;
+import dev.workhorse.workflow.LinkedJob;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
@@ -21,9 +31,15 @@ public final class PostgresWorkflows implements Workflows {
 
 	private final PostgresSignals signals;
 
-	public PostgresWorkflows(JobResults results, PostgresSignals signals) {
+	private final LinkQueries links;
+
+	private final Groups groups;
+
+	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, Groups groups) {
 		this.results = results;
 		this.signals = signals;
+		this.links = links;
+		this.groups = groups;
 	}
 
 	@Override
@@ -49,6 +65,46 @@ public final class PostgresWorkflows implements Workflows {
 	@Override
 	public Optional<SignalWait> signalWait(UUID jobId) {
 		return this.signals.waits().find(jobId);
+	}
+
+	@Override
+	public EnqueueResult enqueueGroup(EnqueueRequest callback, List<EnqueueRequest> members) {
+		return this.groups.queue().enqueueGroup(callback, members);
+	}
+
+	@Override
+	public GroupProgress progress(UUID jobId) {
+		return this.links.progress(jobId);
+	}
+
+	@Override
+	public Stream<LinkedJob> prerequisites(UUID jobId) {
+		return this.links.prerequisites(jobId, true);
+	}
+
+	@Override
+	public Stream<LinkedJob> unsuccessfulPrerequisites(UUID jobId) {
+		return this.links.prerequisites(jobId, false);
+	}
+
+	@Override
+	public Stream<LinkedJob> dependents(UUID jobId) {
+		return this.links.dependents(jobId);
+	}
+
+	@Override
+	public long cancelMembers(UUID groupId, Audit audit) {
+		this.links.requireGroup(groupId);
+		return this.groups.cancellation().cancel(groupId, audit);
+	}
+
+	/**
+	 * The parts that change groups.
+	 *
+	 * @param queue accepts them
+	 * @param cancellation cancels their members
+	 */
+	public record Groups(PostgresQueue queue, MemberCancellation cancellation) {
 	}
 
 }

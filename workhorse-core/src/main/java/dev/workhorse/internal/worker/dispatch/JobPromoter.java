@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.internal.durable.CancelChildren;
+import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.operations.RecoveredOccurrences;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -49,6 +50,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private final WakeUps wakeUps;
 
+	private final LinkChecker links;
+
 	/** When the last poll that succeeded began. */
 	private volatile @Nullable Long polledAt;
 
@@ -56,7 +59,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types,
 			Map<String, QueueDispatcher> dispatchers, EventDispatcher eventDispatcher,
-			RecurringDispatcher recurringDispatcher, LeaseRecoverer recoverer, WakeUps wakeUps) {
+			RecurringDispatcher recurringDispatcher, LeaseRecoverer recoverer, WakeUps wakeUps, LinkChecker links) {
 		super("job-promoter");
 		this.jdbc = jdbc;
 		this.pollInterval = pollInterval;
@@ -66,6 +69,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		this.recurringDispatcher = recurringDispatcher;
 		this.recoverer = recoverer;
 		this.wakeUps = wakeUps;
+		this.links = links;
 	}
 
 	@Override
@@ -93,6 +97,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		boolean polls = start - this.nextPoll >= 0;
 		Promoted promoted = promote(polls);
 		promoted.queues().forEach(this::wakeDispatcher);
+		Duration nextLinkCheck = this.links.checkIfDue(promoted.nextLinkCheck());
 		if (promoted.childrenToCancel()) {
 			CancelChildren.ofEndedParents(this.jdbc);
 		}
@@ -111,8 +116,11 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 			this.nextPoll = start + this.pollInterval.toNanos();
 		}
 		Duration untilPoll = Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
-		return (promoted.nextDue() != null && promoted.nextDue().compareTo(untilPoll) < 0) ? promoted.nextDue()
-				: untilPoll;
+		return sooner(promoted.nextDue(), sooner(nextLinkCheck, untilPoll));
+	}
+
+	private static Duration sooner(@Nullable Duration optional, Duration other) {
+		return (optional != null && optional.compareTo(other) < 0) ? optional : other;
 	}
 
 	private Promoted promote(boolean polls) {
@@ -151,20 +159,23 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 * scheduled
 	 * @param nextOccurrence how long until the next recurring job is due, {@code null} if
 	 * there is none
+	 * @param nextLinkCheck how long until a waiter is to be checked, {@code null} if none
+	 * is
 	 * @param childrenToCancel whether children of ended jobs are to be cancelled
 	 * @param occurrencesRecovered whether retried or redriven occurrences are live
 	 * @param eventsPending whether events wait to be dispatched
 	 * @param leasesExpired whether a lease is over, if it polls
 	 */
 	private record Promoted(List<String> queues, @Nullable Duration nextDue, @Nullable Duration nextOccurrence,
-			boolean childrenToCancel, boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired) {
+			@Nullable Duration nextLinkCheck, boolean childrenToCancel, boolean occurrencesRecovered,
+			boolean eventsPending, boolean leasesExpired) {
 
 		static Promoted of(ResultSet row) throws SQLException {
 			return new Promoted(SqlValues.texts(row, "queues"),
 					(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
-					millis(row, "next_occurrence_ms"), row.getBoolean("children_to_cancel"),
-					row.getBoolean("occurrences_recovered"), row.getBoolean("events_pending"),
-					row.getBoolean("leases_expired"));
+					millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
+					row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
+					row.getBoolean("events_pending"), row.getBoolean("leases_expired"));
 		}
 
 		private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {

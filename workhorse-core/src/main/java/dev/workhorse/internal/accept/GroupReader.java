@@ -1,0 +1,126 @@
+package dev.workhorse.internal.accept;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.job.RunOptions;
+import dev.workhorse.internal.job.SetDigest;
+import dev.workhorse.internal.json.BoundedJson;
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one group before any SQL, and makes its members part of its callback's request.
+ */
+final class GroupReader {
+
+	private final RequestReader reader;
+
+	/** Members usually have the same options, which are large compared to a payload. */
+	private final Map<String, RunOptions> sharedOptions = new HashMap<>();
+
+	private final Map<KeyDigest, JobRequest> byKey = new HashMap<>();
+
+	private long payloadBytes;
+
+	GroupReader(RequestReader reader) {
+		this.reader = reader;
+	}
+
+	/**
+	 * Return the callback, followed by the members.
+	 */
+	List<JobRequest> read(EnqueueRequest callback, List<EnqueueRequest> members) {
+		if (members.size() > Bounds.MAX_MEMBERS) {
+			throw new InvalidRequestException("members",
+					"at most %,d (for more, run a job after several groups)".formatted(Bounds.MAX_MEMBERS),
+					"%,d".formatted(members.size()));
+		}
+		boolean compared = callback.options().key(callback.type(), callback.payload()) != null;
+		SetDigest digest = new SetDigest();
+		List<JobRequest> requests = new ArrayList<>(members.size() + 1);
+		for (EnqueueRequest member : members) {
+			String name = "members[" + requests.size() + "]";
+			JobRequest request = read(name, member,
+					(options) -> this.sharedOptions.computeIfAbsent(options.json(), (json) -> options));
+			requests.add(request);
+			countBytes(request, requests.size());
+			if (isDistinct(name, request) && compared) {
+				digest.add(identity(member, request));
+			}
+		}
+		requests.add(0, readCallback(callback, digest.finish()));
+		return requests;
+	}
+
+	private JobRequest read(String name, @Nullable EnqueueRequest request, UnaryOperator<RunOptions> options) {
+		if (request == null) {
+			throw new InvalidRequestException(name, "a request", "null");
+		}
+		if (request.options() instanceof EnqueueOptions.Debounced) {
+			throw new InvalidRequestException(name + ".options", "without a key, idempotent or throttled", "debounced");
+		}
+		try {
+			return this.reader.read(request.type(), request.payload(), request.options(), options);
+		}
+		catch (InvalidRequestException ex) {
+			throw new InvalidRequestException(name + "." + ex.field(), ex.bound(), ex.found());
+		}
+		catch (PayloadException ex) {
+			throw new PayloadException(name + ": " + ex.getMessage(), ex);
+		}
+	}
+
+	private JobRequest readCallback(EnqueueRequest callback, String members) {
+		if (LinkedRequests.hasPrerequisites(callback.options())) {
+			throw new InvalidRequestException("callback.options",
+					"without after and afterEnd (give those to the members, or to a job after the group)",
+					"a dependent job");
+		}
+		JobRequest request = read("callback", callback, (options) -> options.withMembers(members));
+		if (request.key() != null && this.byKey.containsKey(request.key().digest())) {
+			throw new InvalidRequestException("callback.key", "different from the keys of the members",
+					request.key().toString());
+		}
+		return request;
+	}
+
+	private void countBytes(JobRequest member, int count) {
+		this.payloadBytes += BoundedJson.utf8Length(member.definition().payload());
+		if (this.payloadBytes > HeapShare.GROUP) {
+			throw new InvalidRequestException("members",
+					"split into groups of at most %,d bytes of payloads".formatted(HeapShare.GROUP),
+					"%,d bytes in the first %,d".formatted(this.payloadBytes, count));
+		}
+	}
+
+	/**
+	 * Whether a member does more than repeat an earlier one.
+	 */
+	private boolean isDistinct(String name, JobRequest member) {
+		JobRequest earlier = (member.key() != null) ? this.byKey.putIfAbsent(member.key().digest(), member) : null;
+		if (earlier != null && earlier.mode() != member.mode()) {
+			throw new InvalidRequestException(name + ".options",
+					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),
+					member.mode().label());
+		}
+		return earlier == null || member.repeat(earlier, earlier.id()).conflict() != null;
+	}
+
+	private String identity(EnqueueRequest member, JobRequest request) {
+		String content = member.type() + '\0' + this.reader.normalizedPayload(member.payload(), request);
+		return (request.key() != null) ? content + '\0' + HexFormat.of().formatHex(request.key().digest().bytes())
+				: content;
+	}
+
+}

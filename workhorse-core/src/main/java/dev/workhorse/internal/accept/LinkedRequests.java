@@ -1,0 +1,157 @@
+package dev.workhorse.internal.accept;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.GivenOptions;
+import dev.workhorse.JobField;
+import dev.workhorse.internal.accept.Acceptance.Door;
+import dev.workhorse.internal.link.Link;
+import dev.workhorse.internal.link.Waiters;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.observation.RequestOutcome;
+import dev.workhorse.workflow.LinkKind;
+
+/**
+ * Accepts dependent jobs and groups. Their keys are decided like any others; the jobs
+ * that turn out to be new get their links in the same transaction.
+ */
+final class LinkedRequests {
+
+	private final CallerTransaction transaction;
+
+	private final Acceptance acceptance;
+
+	private final KeyDecider decider;
+
+	private final Door door;
+
+	LinkedRequests(CallerTransaction transaction, Acceptance acceptance, Door door) {
+		this.transaction = transaction;
+		this.acceptance = acceptance;
+		this.decider = acceptance.decider();
+		this.door = door;
+	}
+
+	static boolean hasPrerequisites(EnqueueOptions options) {
+		return !options.given().jobIds(JobField.AFTER).isEmpty()
+				|| !options.given().jobIds(JobField.AFTER_END).isEmpty();
+	}
+
+	Decision accept(JobRequest request, EnqueueOptions options) {
+		return write(List.of(request), (session, traced) -> {
+			Supplier<List<Decision>> work = () -> link(session, List.of(this.decider.decide(session, traced.get(0))),
+					List.of(options));
+			// a transaction of our own rolls back whole, so it needs no savepoint
+			session.begin();
+			return (session.isOwn()) ? work.get() : session.allOrNothing(work);
+		}).get(0);
+	}
+
+	List<Decision> acceptAll(List<JobRequest> requests, List<EnqueueOptions> options) {
+		return write(requests, (session, traced) -> session.allOrNothing(
+				() -> link(session, this.decider.decideWithinSavepoint(session, new RequestBatch(traced)), options)));
+	}
+
+	/**
+	 * Accept a group whose first request is the callback, and return the decision on
+	 * that.
+	 */
+	Decision acceptGroup(List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
+		try {
+			return write(requests, (session, traced) -> {
+				Decision repeat = this.decider.findRepeat(session, traced.get(0));
+				return (repeat != null) ? List.of(repeat)
+						: session.allOrNothing(() -> decideGroup(session, traced, memberOptions));
+			}).get(0);
+		}
+		catch (EnqueueIdempotencyConflictException ex) {
+			throw withIndexOfMember(ex);
+		}
+	}
+
+	private List<Decision> decideGroup(Session session, List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
+		List<Decision> decisions = this.decider.decideWithinSavepoint(session, new RequestBatch(requests));
+		Decision callback = decisions.get(0);
+		if (!isNew(callback)) {
+			// a concurrent call has accepted the same group
+			session.undo();
+			return List.of(callback);
+		}
+		List<Decision> members = link(session, decisions.subList(1, decisions.size()), memberOptions);
+		Map<UUID, Link> links = new LinkedHashMap<>();
+		for (Decision member : members) {
+			links.putIfAbsent(member.jobId(),
+					new Link(callback.jobId(), links.size() + 1, member.jobId(), LinkKind.MEMBER, isNew(member)));
+		}
+		new Waiters(session.jdbc()).accept(List.of(callback.jobId()), links.values().stream());
+		return Stream.concat(Stream.of(held(callback)), members.stream()).toList();
+	}
+
+	private List<Decision> write(List<JobRequest> requests,
+			BiFunction<Session, List<JobRequest>, List<Decision>> decide) {
+		List<Decision> decisions = this.acceptance.accept(requests, this.door,
+				(traced) -> this.transaction.write("enqueue", (session) -> decide.apply(session, traced)));
+		if (decisions.stream().anyMatch(LinkedRequests::isNew)) {
+			this.acceptance.announceLinks();
+		}
+		return decisions;
+	}
+
+	private static List<Decision> link(Session session, List<Decision> decisions, List<EnqueueOptions> options) {
+		List<Decision> linked = new ArrayList<>(decisions);
+		Map<UUID, GivenOptions> waiters = new LinkedHashMap<>();
+		for (int i = 0; i < decisions.size(); i++) {
+			Decision decision = decisions.get(i);
+			if (isNew(decision) && hasPrerequisites(options.get(i))) {
+				waiters.put(decision.jobId(), options.get(i).given());
+				linked.set(i, held(decision));
+			}
+		}
+		if (!waiters.isEmpty()) {
+			new Waiters(session.jdbc()).accept(List.copyOf(waiters.keySet()),
+					waiters.entrySet().stream().flatMap((waiter) -> links(waiter.getKey(), waiter.getValue())));
+		}
+		return linked;
+	}
+
+	private static Stream<Link> links(UUID waiter, GivenOptions given) {
+		List<Link> links = new ArrayList<>();
+		for (UUID jobId : given.jobIds(JobField.AFTER)) {
+			links.add(new Link(waiter, links.size() + 1, jobId, LinkKind.AFTER, false));
+		}
+		for (UUID jobId : given.jobIds(JobField.AFTER_END)) {
+			links.add(new Link(waiter, links.size() + 1, jobId, LinkKind.AFTER_END, false));
+		}
+		return links.stream();
+	}
+
+	private static boolean isNew(Decision decision) {
+		return decision.outcome() == RequestOutcome.ACCEPTED;
+	}
+
+	private static Decision held(Decision accepted) {
+		return new Decision(RequestOutcome.ACCEPTED, accepted.jobId(), null);
+	}
+
+	private static EnqueueIdempotencyConflictException withIndexOfMember(EnqueueIdempotencyConflictException ex) {
+		Integer index = ex.index();
+		if (index == null) {
+			return ex;
+		}
+		Conflict conflict = new Conflict(ex.scope(), ex.keyPreview(), ex.keyDigest(), ex.keyLength(),
+				ex.existingJobId(), ex.fields(), ex.payloadPointers());
+		return new EnqueueIdempotencyConflictException(conflict, (index > 0) ? index - 1 : null);
+	}
+
+}

@@ -1,0 +1,192 @@
+package dev.workhorse.internal.link;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.workflow.GroupProgress;
+import dev.workhorse.workflow.LinkedJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+class DependenciesIntegrationTests extends AbstractLinkTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	DependenciesIntegrationTests() {
+		super(database);
+	}
+
+	@Test
+	void dependentGetsTheResultsInTheOrderGiven() {
+		String large = "x".repeat(10_000);
+		UUID finished = enqueue(large, NOW);
+		runDue();
+		UUID slow = enqueue("slow", LATER);
+		UUID join = this.queue.enqueue("join", "join", NOW.after(slow, finished, slow));
+		runDue();
+		assertThat(state(join)).isEqualTo(JobState.WAITING);
+		assertThat(this.workflows.unsuccessfulPrerequisites(join)).extracting(LinkedJob::jobId).containsExactly(slow);
+		runLater();
+		assertThat(this.ran).containsExactly(large, "slow", "join[slow, " + large + "]");
+		assertThat(this.workflows.dependents(slow).map((job) -> job.result(String.class)))
+			.containsExactly(this.ran.get(2));
+	}
+
+	@Test
+	void failureSpreadsOnceAllHaveEndedAndOutweighsCancellation() {
+		UUID cancelled = enqueue("cancelled", NOW);
+		UUID failed = enqueueBroken("failed");
+		UUID first = enqueue("first", NOW.after(cancelled, failed, enqueue("slow", LATER)));
+		UUID second = enqueue("second", NOW.after(first));
+		this.queue.enqueue("join", "cleanup", NOW.afterEnd(cancelled, second));
+		this.jobs.cancel(cancelled, AUDIT);
+		runDue();
+		assertThat(state(first)).isEqualTo(JobState.WAITING);
+		runLater();
+		assertThat(this.ran).containsExactly("slow", "cleanup[CANCELLED, FAILED]");
+		assertThat(this.jobs.deadLetters(DeadLetterFilter.all().withError("prerequisite-failed"), null, 10).items())
+			.hasSize(2);
+		LinkedJob cause = this.workflows.prerequisites(second).findFirst().orElseThrow();
+		assertThat(cause.error()).contains(failed + " failed");
+		assertThatIllegalStateException().isThrownBy(() -> cause.result(String.class))
+			.withMessageContaining("check state()");
+	}
+
+	@Test
+	void cancelledChainCanBeSentAgainUnderItsKeys() {
+		UUID first = enqueue("first", key("first"));
+		UUID second = enqueue("second", key("second").after(first));
+		this.jobs.cancel(first, AUDIT);
+		runDue();
+		assertThat(state(second)).isEqualTo(JobState.CANCELLED);
+		enqueue("second", key("second").after(enqueue("first", key("first"))));
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+	@Test
+	void purgedPrerequisiteFailsItsDependent() {
+		UUID dependent = enqueue("dependent", NOW.after(enqueue("purged", LATER.queue("other"))));
+		runDue();
+		this.jobs.purge("other", AUDIT);
+		runDue();
+		assertThat(state(dependent)).isEqualTo(JobState.FAILED);
+		assertThat(this.workflows.progress(dependent)).isEqualTo(new GroupProgress(1, 0, 0, 0, 0, 1));
+	}
+
+	@Test
+	void runNowMovesTheDueTimeButSkipsNoLink() {
+		UUID slow = enqueue("slow", LATER);
+		enqueue("delayed", LATER.after(slow));
+		this.jobs.runNow(enqueue("hurried", LATER.after(slow)), AUDIT);
+		runDue();
+		assertThat(this.ran).isEmpty();
+		this.jobs.runNow(slow, AUDIT);
+		runDue();
+		assertThat(this.ran).containsExactly("slow", "hurried");
+		runLater();
+		assertThat(this.ran).endsWith("delayed");
+	}
+
+	@Test
+	void deadlineEndsTheWaitAndARetryResumesIt() {
+		UUID dependent = enqueue("dependent", NOW.after(enqueue("slow", LATER)).deadline(START.plusSeconds(60)));
+		runDue();
+		database.clock().advance(Duration.ofSeconds(60));
+		runDue();
+		assertThat(state(dependent)).isEqualTo(JobState.FAILED);
+		this.jobs.retry(dependent, "again", AUDIT);
+		runDue();
+		runLater();
+		assertThat(this.ran).containsExactly("slow", "dependent");
+	}
+
+	@Test
+	void waiterJoinsItsOrderedKeyWhenItIsReleased() {
+		EnqueueOptions.Schedulable ordered = NOW.queue("ordered").concurrencyKey("account");
+		enqueue("dependent", ordered.priority(9).after(enqueue("slow", LATER.priority(9))));
+		enqueue("earlier", ordered);
+		enqueue("delayed", ordered.delay(Duration.ofMinutes(30)));
+		runDue();
+		runLater();
+		assertThat(this.ran).containsExactly("earlier", "slow", "delayed", "dependent");
+	}
+
+	@Test
+	void keyCoversTheSetOfPrerequisitesAndOutlivesThem() {
+		UUID a = enqueue("a", NOW);
+		UUID b = enqueue("b", NOW);
+		UUID dependent = enqueue("dependent", key("k").after(a, b));
+		runDue();
+		applyRetention();
+		assertThat(this.jobs.find(a)).isEmpty();
+		assertThat(enqueue("dependent", key("k").after(b).after(a))).isEqualTo(dependent);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> enqueue("dependent", key("k").after(a).afterEnd(b)))
+			.satisfies((ex) -> assertThat(ex.fields()).containsExactly("after", "afterEnd"));
+	}
+
+	@Test
+	void unknownPrerequisiteLeavesNothingAndTheTransactionUsable() {
+		UUID unknown = UUID.randomUUID();
+		List<Runnable> calls = List.of(() -> enqueue("refused", key("k").after(unknown)),
+				() -> this.queue
+					.enqueueAll(List.of(request("refused", NOW), request("refused", NOW.afterEnd(unknown)))),
+				() -> group(NOW, request("refused", NOW.after(unknown))), () -> this.workflows.progress(unknown),
+				() -> this.workflows.prerequisites(unknown), () -> this.workflows.dependents(unknown),
+				() -> this.workflows.cancelMembers(unknown, AUDIT));
+		Consumer<Runnable> refused = (call) -> assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(call::run)
+			.withMessageContaining(unknown.toString());
+		calls.forEach(refused);
+		database.transaction().executeWithoutResult((status) -> {
+			calls.forEach(refused);
+			enqueue("kept", key("k"));
+		});
+		assertThat(database.count("job")).isOne();
+		assertThat(database.count("job_link")).isZero();
+	}
+
+	@Test
+	void prerequisitesAreBounded() {
+		List<UUID> ids = Stream.generate(UUID::randomUUID).limit(1_000).toList();
+		EnqueueOptions.Schedulable full = NOW.after(ids);
+		assertThatIllegalArgumentException().isThrownBy(() -> full.afterEnd(UUID.randomUUID()))
+			.withMessageContaining("at most 1,000");
+		assertThatIllegalArgumentException().isThrownBy(() -> full.afterEnd(ids.get(0))).withMessageContaining("both");
+		assertThatIllegalArgumentException().isThrownBy(() -> NOW.after((UUID) null)).withMessageContaining("null");
+	}
+
+	@Test
+	void linksAreRefusedWhileAnOlderNodeIsLive() {
+		UUID first = enqueue("first", NOW);
+		database.jdbc().update("""
+				insert into workhorse.worker
+				  (id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until)
+				values (gen_random_uuid(), 'old-node', '{}', '{}', '{}', '{}', 1, now(), workhorse.clock() + '1 minute')
+				""");
+		assertThatIllegalStateException().isThrownBy(() -> enqueue("second", NOW.after(first)))
+			.withMessageContaining("old-node");
+		assertThatIllegalStateException().isThrownBy(() -> group(NOW)).withMessageContaining("old-node");
+		runLater();
+		enqueue("second", NOW.after(first));
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+}

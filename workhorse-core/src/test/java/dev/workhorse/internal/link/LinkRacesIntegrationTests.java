@@ -1,0 +1,163 @@
+package dev.workhorse.internal.link;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOutcome;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.Race;
+import dev.workhorse.workflow.GroupProgress;
+import dev.workhorse.workflow.LinkedJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LinkRacesIntegrationTests extends AbstractLinkTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	LinkRacesIntegrationTests() {
+		super(database);
+	}
+
+	@Test
+	void prerequisiteMayFinishBeforeItsDependentCommitsAndIsKept() {
+		UUID first = enqueue("first", NOW);
+		database.transaction().executeWithoutResult((status) -> {
+			this.queue.enqueue("join", "second", NOW.after(first));
+			group(NOW, request("member", NOW));
+			elsewhere(this::runDue);
+			elsewhere(this::applyRetention);
+			assertThat(this.ran).containsExactly("first");
+		});
+		runDue();
+		assertThat(this.ran).containsExactlyInAnyOrder("first", "second[first]", "member", "done[member]");
+	}
+
+	@Test
+	void lockedRowsDelayOnlyTheirOwnWaiters() {
+		UUID first = enqueue("first", LATER);
+		enqueue("second", NOW.after(first));
+		UUID locked = group(NOW).jobId();
+		group(NOW, request("free", NOW));
+		database.transaction().executeWithoutResult((status) -> {
+			this.jobs.runNow(first, AUDIT);
+			this.jobs.runNow(locked, AUDIT);
+			elsewhere(this::runDue);
+			assertThat(this.ran).containsExactly("free", "done[free]");
+		});
+		runDue();
+		assertThat(this.ran).hasSize(5).containsSubsequence("first", "second");
+	}
+
+	@Test
+	void dependentDoesNotFailWhileARetryOfItsPrerequisiteIsUncommitted() {
+		UUID first = enqueueBroken("first");
+		runDue();
+		enqueue("second", NOW.after(first));
+		this.broken.clear();
+		database.transaction().executeWithoutResult((status) -> {
+			this.jobs.retry(first, "again", AUDIT);
+			elsewhere(this::runDue);
+		});
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+	@Test
+	void groupThatLosesTheRaceForItsKeyLeavesNoMember() {
+		CompletableFuture<EnqueueResult> loser = database.transaction().execute((status) -> {
+			group(key("k"), request("member", NOW));
+			CompletableFuture<EnqueueResult> call = CompletableFuture
+				.supplyAsync(() -> group(key("k"), request("member", NOW)));
+			database.awaitLockWaiters(1);
+			return call;
+		});
+		assertThat(loser.join().outcome()).isEqualTo(EnqueueOutcome.REPLAYED);
+		assertThat(database.count("job")).isEqualTo(2);
+	}
+
+	@Test
+	void openTransactionsNamePrerequisitesInOppositeOrder() {
+		UUID a = enqueue("a", NOW);
+		UUID b = enqueue("b", NOW);
+		database.transaction().executeWithoutResult((status) -> {
+			enqueue("c", NOW.after(a, b));
+			elsewhere(() -> this.queue.enqueueAll(List.of(request("d", NOW.after(b)), request("e", NOW.after(a)))));
+		});
+		runDue();
+		assertThat(this.ran).hasSize(5);
+	}
+
+	@Test
+	void largeGroupsShareKeysInOppositeOrderAndKeepTheOrderOfTheirList() {
+		database.clock().reset();
+		List<Integer> up = IntStream.range(0, 1_500).boxed().toList();
+		List<Integer> down = up.stream().sorted(Comparator.reverseOrder()).toList();
+		Race.Outcomes<UUID> groups = Race.of(2)
+			.run((thread) -> this.workflows
+				.enqueueGroup(request("done", NOW),
+						((thread == 0) ? up : down).stream()
+							.map((number) -> request(number, key("m" + number).concurrencyKey("one")))
+							.toList())
+				.jobId());
+		assertThat(groups.failures()).isEmpty();
+		assertThat(groups.values())
+			.allSatisfy((group) -> assertThat(this.workflows.prerequisites(group).map(LinkedJob::jobId).distinct())
+				.hasSize(1_500));
+		assertThat(database.jdbc().queryForList("""
+				select cast(payload as integer)
+				from workhorse.job_run as run join workhorse.job on job.id = job_id
+				where state = 'ready'
+				order by greatest(run.run_at, placed_at), job_id
+				""", Integer.class)).isIn(List.of(up, down));
+	}
+
+	@Test
+	void twoNodesRunAChainAFanOutAndOneCallbackWithoutPolling() {
+		database.clock().reset();
+		List<Workhorse> nodes = Stream
+			.generate(() -> builder().workOn("default", 20)
+				.pollInterval(Duration.ofMinutes(1))
+				.lease(Duration.ofHours(1))
+				.build())
+			.limit(2)
+			.toList();
+		nodes.forEach(Workhorse::start);
+		try {
+			Workhorse caller = nodes.get(0);
+			UUID group = database.transaction().execute((status) -> {
+				UUID last = caller.queue().enqueue("work", "0");
+				for (int i = 1; i < 5; i++) {
+					last = caller.queue().enqueue("work", Integer.toString(i), NOW.after(last));
+				}
+				return caller.workflows()
+					.enqueueGroup(request("done", NOW), Collections.nCopies(1_100, request("member", NOW.after(last))))
+					.jobId();
+			});
+			Polling.await("callback").until(() -> state(group) == JobState.SUCCEEDED);
+			assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1_100, 0, 1_100, 0, 0, 0));
+			assertThat(this.ran).hasSize(1_106).startsWith("0", "1", "2", "3", "4").endsWith("done");
+		}
+		finally {
+			nodes.forEach((each) -> each.stop(Duration.ZERO));
+		}
+	}
+
+	private static void elsewhere(Runnable action) {
+		assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Polling.TIMEOUT);
+	}
+
+}

@@ -1,0 +1,140 @@
+package dev.workhorse.internal.link;
+
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.workflow.GroupProgress;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LinkRecoveryIntegrationTests extends AbstractLinkTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	LinkRecoveryIntegrationTests() {
+		super(database);
+	}
+
+	@Test
+	void retryRevivesTheDependentsThatFailedWithIt() {
+		UUID first = enqueueBroken("first");
+		UUID second = enqueue("second", NOW.priority(1).after(first));
+		UUID third = enqueue("third", NOW.priority(2).after(first, second));
+		UUID dismissed = enqueue("dismissed", NOW.after(first));
+		runDue();
+		this.jobs.dismiss(dismissed, AUDIT);
+		this.broken.clear();
+		assertThat(this.jobs.retryAll(DeadLetterFilter.all().withError(IllegalStateException.class.getName()), "dry",
+				AUDIT, true))
+			.isEqualTo(3);
+		assertThat(this.jobs.retry(first, "again", AUDIT).jobIds()).containsExactly(first, second, third);
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second", "third");
+	}
+
+	@Test
+	void redriveAllRevivesAChainStartingWithItsDelayedHead() {
+		this.broken.add("first");
+		UUID first = enqueue("first", LATER);
+		UUID second = this.queue.enqueue("join", "second", NOW.priority(1).after(first));
+		runLater();
+		this.broken.clear();
+		this.jobs.redriveAll(DeadLetterFilter.all(), "again", AUDIT, false);
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second[first]");
+		assertThat(database.jdbc()
+			.queryForList("select redrive_of from workhorse.job where redrive_of is not null order by id", UUID.class))
+			.containsExactly(first, second);
+	}
+
+	@Test
+	void undecidedLinksFollowARetryAndARedrive() {
+		UUID retried = enqueueBroken("retried");
+		UUID redriven = enqueueBroken("redriven");
+		runDue();
+		this.queue.enqueue("join", "join",
+				NOW.priority(9).after(retried, redriven, enqueue("slow", LATER.priority(9))));
+		runDue();
+		this.broken.clear();
+		this.jobs.retry(retried, "retry", AUDIT);
+		this.jobs.redrive(redriven, "redrive", AUDIT);
+		runLater();
+		assertThat(this.ran).containsExactly("slow", "retried", "redriven", "join[retried, redriven, slow]");
+	}
+
+	@Test
+	void recoveredMemberCausesNoSecondCallback() {
+		this.broken.add("member");
+		UUID group = group(NOW, request("member", NOW)).jobId();
+		runDue();
+		this.broken.clear();
+		this.jobs.redriveAll(DeadLetterFilter.all(), "again", AUDIT, false);
+		runDue();
+		assertThat(this.ran).containsExactly("done[FAILED]", "member");
+		assertThat(this.workflows.progress(group).succeeded()).isOne();
+	}
+
+	@Test
+	void redrivenDependentDoesNotSkipItsFailedPrerequisite() {
+		UUID dependent = enqueue("dependent", NOW.after(enqueueBroken("first")));
+		runDue();
+		UUID redrive = this.jobs.redrive(dependent, "again", AUDIT).jobId();
+		runDue();
+		assertThat(state(redrive)).isEqualTo(JobState.FAILED);
+		assertThat(this.ran).isEmpty();
+	}
+
+	@Test
+	void linkFollowsASupersededJobAndKeepsItsSuccessor() {
+		InvokeOptions latest = InvokeOptions.latest("k").maxAttempts(2);
+		this.broken.add("old");
+		UUID old = this.node.conductor().invoke("work", "old", latest);
+		this.queue.enqueue("join", "join", NOW.after(old, enqueue("slow", LATER)));
+		runDue();
+		assertThat(this.node.conductor().invoke("work", "new", latest)).isNotEqualTo(old);
+		runDue();
+		applyRetention();
+		runLater();
+		assertThat(this.ran).containsExactly("new", "slow", "join[new, slow]");
+	}
+
+	@Test
+	void retentionKeepsResultsUntilTheCallbackHasSucceededAndCountsAfterThat() {
+		this.broken.add("done[fast, slow]");
+		UUID group = group(key("k"), request("fast", NOW), request("slow", LATER)).jobId();
+		runDue();
+		applyRetention();
+		runLater();
+		applyRetention();
+		this.broken.clear();
+		this.jobs.retry(group, "again", AUDIT);
+		runDue();
+		assertThat(this.ran).endsWith("done[fast, slow]");
+		applyRetention();
+		assertThat(database.count("job")).isOne();
+		assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(2, 0, 2, 0, 0, 0));
+	}
+
+	@Test
+	void cancelledAndPurgedWaitersLeaveNothingBehind() {
+		UUID fast = enqueue("fast", NOW);
+		UUID slow = enqueue("slow", LATER);
+		UUID cancelled = enqueue("cancelled", NOW.after(fast, slow));
+		enqueue("purged", key("k").queue("other").after(fast, slow));
+		runDue();
+		this.jobs.cancel(cancelled, AUDIT);
+		this.jobs.purge("other", AUDIT);
+		applyRetention();
+		runLater();
+		assertThat(this.ran).containsExactly("fast", "slow");
+		assertThat(database.count("job")).isOne();
+		assertThat(database.count("job_link") + database.count("job_waiter") + database.count("link_notice")).isZero();
+	}
+
+}
