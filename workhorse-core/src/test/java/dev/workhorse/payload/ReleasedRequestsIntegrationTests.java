@@ -1,6 +1,7 @@
 package dev.workhorse.payload;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -41,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class ReleasedRequestsIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
 
 	private final String type = database.unique("type");
 
@@ -88,6 +89,22 @@ class ReleasedRequestsIntegrationTests {
 		assertThat(answers.get(0)).isEqualTo(stored);
 		assertThat(answers.get(1)).doesNotContainAnyElementsOf(stored);
 		assertThat(passOn(time)).as("outside the handler").doesNotContainAnyElementsOf(stored);
+	}
+
+	@Test
+	void timeFromAReplayedCheckpointCountsAsReceived() {
+		OffsetDateTime time = OffsetDateTime.parse("2028-01-01T23:30:01.5-05:00");
+		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));
+		List<UUID> answers = new ArrayList<>();
+		HandlerDefinition handler = HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+			OffsetDateTime due = job.checkpoint("due", OffsetDateTime.class, () -> time);
+			job.sleep("rest", Duration.ofMinutes(1));
+			return answers.addAll(passOn(due));
+		});
+		run("x", handler);
+		database.clock().advance(Duration.ofMinutes(1));
+		run("x", handler);
+		assertThat(answers).isEqualTo(stored);
 	}
 
 	private List<UUID> passOn(OffsetDateTime time) {

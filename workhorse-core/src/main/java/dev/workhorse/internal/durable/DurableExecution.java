@@ -25,6 +25,7 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.json.RoundTripCheck;
+import dev.workhorse.internal.key.ReceivedTimes;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -252,7 +253,7 @@ public final class DurableExecution {
 	@SuppressWarnings({ "unchecked", "NullAway", "TypeParameterUnusedInFormals" })
 	<T extends @Nullable Object> T read(String what, @Nullable String json, Type type) {
 		try {
-			return (json != null) ? (T) this.codec.read(json, type) : null;
+			return (json != null) ? (T) this.codec.read(ReceivedTimes.note(json), type) : null;
 		}
 		catch (PayloadException ex) {
 			throw new CheckpointReadException(what, type.getTypeName(), ex);
@@ -266,7 +267,7 @@ public final class DurableExecution {
 			return read(what, json, type);
 		}
 		try {
-			return (T) this.codec.readInOrder(json, type);
+			return (T) this.codec.readInOrder(ReceivedTimes.note(json), type);
 		}
 		catch (PayloadException ex) {
 			throw new CheckpointReadException(what, type.getTypeName(), ex);
