@@ -89,7 +89,11 @@ final class BenchmarkDatabase implements AutoCloseable {
 	 * @param state {@code ready}, or {@code scheduled} for those that are due in a day
 	 */
 	void fill(int jobs, String state) {
-		this.jdbc.update(FILL, state, jobs, state);
+		fill("workhorse", jobs, state);
+	}
+
+	void fill(String schema, int jobs, String state) {
+		this.jdbc.update(FILL.replace("workhorse.", schema + "."), state, jobs, state);
 	}
 
 	JdbcTemplate jdbc() {

@@ -11,7 +11,7 @@ public final class Benchmarks {
 	private static final List<Workload> WORKLOADS = List.of(new EnqueueWorkload(), new EventsWorkload(),
 			DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(), new LatencyWorkload(),
 			new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(), new LimitsWorkload(),
-			new IdleWorkload(), new MemoryWorkload(), new NodesWorkload(), new FlowWorkload());
+			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

@@ -46,6 +46,14 @@ public interface JobContext {
 	String queue();
 
 	/**
+	 * Return the job store that the job belongs to.
+	 * @return its name, or {@code null} if the application declares no stores
+	 */
+	default @Nullable String store() {
+		return null;
+	}
+
+	/**
 	 * Which attempt this is.
 	 * @return the number of the attempt, from 1
 	 */

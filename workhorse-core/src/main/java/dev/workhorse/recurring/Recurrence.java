@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.GivenOptions;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobField;
@@ -27,9 +28,12 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	private final boolean catchUp;
 
-	private Recurrence(GivenOptions given, Timetable timetable, @Nullable ZoneId zone, boolean overlap,
-			boolean catchUp) {
+	private final @Nullable String store;
+
+	private Recurrence(GivenOptions given, Timetable timetable, @Nullable ZoneId zone, boolean overlap, boolean catchUp,
+			@Nullable String store) {
 		super(given);
+		this.store = store;
 		this.timetable = timetable;
 		this.zone = zone;
 		this.overlap = overlap;
@@ -58,7 +62,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	private static Recurrence of(Timetable timetable) {
-		return new Recurrence(GivenOptions.NONE, timetable, null, false, true);
+		return new Recurrence(GivenOptions.NONE, timetable, null, false, true, null);
 	}
 
 	/**
@@ -83,7 +87,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a copy with the zone
 	 */
 	public Recurrence zone(ZoneId zone) {
-		return new Recurrence(given(), this.timetable, zone, this.overlap, this.catchUp);
+		return new Recurrence(given(), this.timetable, zone, this.overlap, this.catchUp, this.store);
 	}
 
 	/**
@@ -93,7 +97,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @see Recurring#overlap()
 	 */
 	public Recurrence overlap(boolean overlap) {
-		return new Recurrence(given(), this.timetable, this.zone, overlap, this.catchUp);
+		return new Recurrence(given(), this.timetable, this.zone, overlap, this.catchUp, this.store);
 	}
 
 	/**
@@ -103,7 +107,25 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * @return a copy that is cancelled with its parent
 	 */
 	public Recurrence catchUp(boolean catchUp) {
-		return new Recurrence(given(), this.timetable, this.zone, this.overlap, catchUp);
+		return new Recurrence(given(), this.timetable, this.zone, this.overlap, catchUp, this.store);
+	}
+
+	/**
+	 * Declare a handler's recurring job in only one of several job stores.
+	 * @param store the name of the store; default: every store
+	 * @return a changed copy
+	 */
+	public Recurrence store(String store) {
+		Bounds.name("store", store);
+		return new Recurrence(given(), this.timetable, this.zone, this.overlap, this.catchUp, store);
+	}
+
+	/**
+	 * Return the only job store in which the job recurs.
+	 * @return its name, or {@code null} for every store
+	 */
+	public @Nullable String store() {
+		return this.store;
 	}
 
 	@Override
@@ -112,7 +134,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 			throw new InvalidRequestException("deadline", "left out of a recurring job; use executionTimeout",
 					"a time that would end all later jobs");
 		}
-		return new Recurrence(given, this.timetable, this.zone, this.overlap, this.catchUp);
+		return new Recurrence(given, this.timetable, this.zone, this.overlap, this.catchUp, this.store);
 	}
 
 	/**

@@ -61,6 +61,12 @@ public @interface Recurring {
 	String queue() default "";
 
 	/**
+	 * The only job store in which the job recurs, if the application declares several.
+	 * @return the name of the store; default: every store
+	 */
+	String store() default "";
+
+	/**
 	 * Whether an occurrence runs even if the one before has not ended. Otherwise, it is
 	 * skipped while that one runs, and takes its place while that one waits to run.
 	 * @return whether occurrences may overlap

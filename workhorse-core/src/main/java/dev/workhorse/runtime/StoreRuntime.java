@@ -8,9 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Supplier;
-
-import javax.sql.DataSource;
 
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
@@ -46,10 +43,12 @@ import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.OwnConnections;
-import dev.workhorse.internal.wakeup.Notifications;
+import dev.workhorse.internal.transaction.StoreAccess;
+import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.HandlerSupport;
 import dev.workhorse.internal.worker.NodeWorker;
+import dev.workhorse.internal.worker.StoreLoops;
 import dev.workhorse.internal.worker.WorkerPool;
 import dev.workhorse.internal.worker.WorkerStore;
 import dev.workhorse.internal.worker.attempt.HandlerTransactions;
@@ -68,8 +67,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * One job store on this node: its API, its worker and its background loops.
@@ -112,7 +109,13 @@ final class StoreRuntime {
 
 	private final PostgresSubscriptions subscriptions;
 
-	private final Notifications notifications;
+	private final StoreDatabase database;
+
+	private final @Nullable String name;
+
+	private final Idleness idleness = new Idleness(this.wakeUps);
+
+	private final Duration maintenanceInterval;
 
 	private final Maintenance maintenance;
 
@@ -126,17 +129,24 @@ final class StoreRuntime {
 
 	private volatile @Nullable WorkerPool pool;
 
-	// Takes everything out of the builder, which may change before a start.
-	StoreRuntime(WorkhorseBuilder configuration) {
-		DataSource dataSource = configuration.dataSource;
-		String schema = configuration.schema;
+	/**
+	 * Create a store without accessing its database.
+	 * @param declared its declaration, or {@code null} for the application's single store
+	 */
+	StoreRuntime(StoreSettings configuration, StoreDatabase database, @Nullable JobStore declared) {
+		String schema = configuration.schemaOf(declared);
+		this.database = database;
+		this.name = (declared != null) ? declared.name() : null;
+		this.maintenanceInterval = configuration.retention.interval();
 		this.schemaName = schema;
-		EnqueueSettings enqueue = configuration.enqueueSettings();
+		EnqueueSettings enqueue = configuration.enqueue;
 		PayloadCodec codec = configuration.codec;
-		WorkhorseInterceptor interceptor = configuration.interceptor;
-		CallerTransaction transaction = new CallerTransaction(dataSource, schema);
+		WorkhorseInterceptor interceptor = configuration.interceptorOf(declared);
+		CallerTransaction transaction = new CallerTransaction(configuration.dataSource, schema,
+				new StoreAccess(this.name, database.connections, database.guard,
+						(declared != null) ? this.idleness::announceChange : null));
 		this.callerTransaction = transaction;
-		OwnConnections workerConnections = configuration.workerConnections(transaction.connections());
+		OwnConnections workerConnections = database.workerConnections;
 		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
 		this.activity = new PostgresActivity(workerJdbc, transaction);
 		List<WorkhorseListener> told = new ArrayList<>(configuration.listeners);
@@ -144,9 +154,10 @@ final class StoreRuntime {
 		this.awaited = new AwaitedJobs(workerJdbc);
 		told.add(this.awaited);
 		Listeners listeners = new Listeners(told);
-		this.schema = new JobSchema(new OwnConnections(dataSource), schema);
+		this.schema = new JobSchema(new OwnConnections(database.dataSource), schema,
+				declared != null && declared.sharesSchema());
 		this.schemaMode = configuration.schemaMode;
-		this.warnings = new DatabaseWarnings(new OwnConnections(dataSource), schema);
+		this.warnings = new DatabaseWarnings(new OwnConnections(database.dataSource), schema);
 		this.workerEnabled = configuration.workerEnabled;
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
@@ -165,9 +176,10 @@ final class StoreRuntime {
 				new LinkQueries(transaction, codec),
 				new PostgresWorkflows.Groups(this.queue, new MemberCancellation(transaction, this.wakeUps)));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
-		this.notifications = new Notifications(workerConnections);
+
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
 		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
+			database.guard.prepare();
 			this.keySecret.forgetIfReplaced();
 			unhandled.run();
 		});
@@ -180,14 +192,11 @@ final class StoreRuntime {
 				new Acceptance(new CallerTransaction(workerConnections, schema), new KeyWait(null),
 						configuration.retention, this.wakeUps, interceptor),
 				listeners);
-		this.slots = configuration.workerSettings().slots();
-		Supplier<? extends PlatformTransactionManager> transactionManager = configuration.transactionManager;
+		this.slots = configuration.worker.slots();
 		this.newPool = (node) -> {
 			Map<String, HandlerDefinition> handlers = node.handlers();
-			boolean transactional = (this.workerEnabled || this.manual)
-					&& handlers.values().stream().anyMatch(HandlerDefinition::transactional);
-			HandlerTransactions transactions = new HandlerTransactions(
-					(transactional) ? transactionManager.get() : new JdbcTransactionManager(dataSource), transaction);
+			HandlerTransactions transactions = new HandlerTransactions(configuration.transactionManager(handlers),
+					transaction);
 			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
 					occurrences, listeners);
 			return new WorkerPool(node, new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners),
@@ -234,6 +243,7 @@ final class StoreRuntime {
 			if (this.schemaMode != SchemaMode.NONE && this.schema.isAbsent()) {
 				prepareSchema();
 			}
+			this.database.guard.prepare();
 			this.warnings.log();
 			this.keySecret.check();
 		}
@@ -248,13 +258,26 @@ final class StoreRuntime {
 			started.startManually();
 			return;
 		}
-		this.notifications.add(this.schemaName, this.wakeUps);
-		this.notifications.start(this.workerEnabled);
+		if (this.name != null) {
+			shareThreads(new StoreLoops(this.name, this.idleness), started);
+		}
+		this.database.notifications.add(this.schemaName, this.wakeUps);
+		this.database.startNotifications(this.workerEnabled);
 		this.maintenance.start();
 		this.activity.start();
 		if (this.workerEnabled) {
 			started.start();
 		}
+	}
+
+	private void shareThreads(StoreLoops loops, WorkerPool worker) {
+		this.wakeUps.addListener(this.idleness);
+		this.idleness.onChange();
+		worker.share(loops, this.database.work, this.database.heartbeats);
+		this.awaited.runOn(loops.on(this.database.work));
+		loops.host(this.activity, this.database.work);
+		loops.host(this.maintenance, this.database.maintenance);
+		loops.slowDown(this.maintenance, this.maintenanceInterval, StoreLoops.IDLE_FACTOR);
 	}
 
 	private void declareRecurringJobs(WorkerPool worker) {
@@ -292,15 +315,15 @@ final class StoreRuntime {
 		}
 		this.awaited.stop();
 		this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
-		this.notifications.close();
+		this.database.notifications.remove(this.schemaName, this.wakeUps);
 		this.pool = null;
 	}
 
 	WorkerStatus workerStatus(Set<String> types) {
 		WorkerPool current = this.pool;
-		boolean working = current != null && this.workerEnabled && current.isWorking();
-		return new WorkerStatus(this.workerEnabled, working, this.notifications.isListening(this.schemaName), types,
-				this.slots, (current != null) ? current.inFlight() : Map.of(),
+		boolean working = current != null && this.workerEnabled && current.isWorking() && !hangs(current);
+		return new WorkerStatus(this.workerEnabled, working, this.database.notifications.isListening(this.schemaName),
+				types, this.slots, (current != null) ? current.inFlight() : Map.of(),
 				(current != null && working) ? current.freeSlots() : Map.of(),
 				(current != null) ? current.unreadable() : Map.of(), (current != null) ? current.sincePoll() : null,
 				JobSchema.VERSION);
@@ -313,6 +336,41 @@ final class StoreRuntime {
 			loops.addAll(current.loops());
 		}
 		return Loop.persistentFailures(loops);
+	}
+
+	private boolean hangs(WorkerPool worker) {
+		return this.name != null && worker.hangs();
+	}
+
+	/**
+	 * Explain why a started store does not work.
+	 */
+	@Nullable String problem() {
+		WorkerPool current = this.pool;
+		if (current == null || !this.workerEnabled || this.manual || (current.isWorking() && !hangs(current))) {
+			return null;
+		}
+		return failingLoops().values().stream().findFirst().orElse("the database does not answer");
+	}
+
+	Map<String, Integer> stuckHandlers() {
+		WorkerPool current = this.pool;
+		return (current != null && hangs(current)) ? current.busyThreads() : Map.of();
+	}
+
+	/**
+	 * Keep the store from resting while it has jobs or would miss a notification.
+	 */
+	void noteActivity() {
+		WorkerPool current = this.pool;
+		if (current == null || !this.database.notifications.isListening(this.schemaName)
+				|| current.inFlight().values().stream().anyMatch((jobs) -> jobs > 0)) {
+			this.idleness.onChange();
+		}
+	}
+
+	Duration idleFor() {
+		return (this.manual) ? Duration.ZERO : this.idleness.duration();
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.workhorse.runtime;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -9,6 +10,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.JobStoreException;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
@@ -23,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * A job store and its worker. Create it with {@link #builder(DataSource)}, update the
- * schema with {@link #prepareSchema()}, and {@link #start()} it to run jobs. It accepts
- * jobs before it is started, but does not notify other nodes of them.
+ * A job store, or {@linkplain JobStores several}, and the worker of this node. Create it
+ * with {@link #builder(DataSource)}, update the schema with {@link #prepareSchema()}, and
+ * {@link #start()} it to run jobs. It accepts jobs before it is started, but does not
+ * notify other nodes of them.
  */
 public final class Workhorse {
 
-	private final StoreRuntime store;
+	private final Stores stores;
 
 	private final Queue queue;
 
@@ -56,8 +59,10 @@ public final class Workhorse {
 
 	// Takes everything out of the builder, which may change before a start.
 	Workhorse(WorkhorseBuilder configuration) {
-		this.store = new StoreRuntime(configuration);
-		this.worker = configuration.workerSettings();
+		StoreSettings settings = new StoreSettings(configuration);
+		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
+				: new SingleStore(settings);
+		this.worker = settings.worker;
 		this.handlers = configuration.knownHandlers();
 		this.allHandlers = configuration.allHandlers();
 		this.queue = route(Queue.class, StoreRuntime::queue);
@@ -68,7 +73,7 @@ public final class Workhorse {
 	}
 
 	private <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
-		return api.cast(part.apply(this.store));
+		return this.stores.route(api, part);
 	}
 
 	/**
@@ -96,7 +101,7 @@ public final class Workhorse {
 	 * @return whether calls join a transaction
 	 */
 	public boolean joinsTransaction() {
-		return this.store.joinsTransaction();
+		return this.stores.current().joinsTransaction();
 	}
 
 	/**
@@ -106,7 +111,7 @@ public final class Workhorse {
 	 * application
 	 */
 	public void prepareSchema() {
-		this.store.prepareSchema();
+		this.stores.prepareSchema();
 	}
 
 	/**
@@ -162,7 +167,7 @@ public final class Workhorse {
 			if (this.node == null) {
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.worker, this.handlers);
-				this.store.start(started);
+				this.stores.start(started);
 				this.node = started;
 			}
 		}
@@ -174,7 +179,7 @@ public final class Workhorse {
 	 * @return the job and its error, or nothing if no job is due
 	 */
 	public Optional<JobRun> runNext() {
-		return this.store.runManually(null);
+		return this.stores.current().runManually(null);
 	}
 
 	/**
@@ -183,7 +188,7 @@ public final class Workhorse {
 	 * @return the job and its error, or nothing if it is not due, or has no handler
 	 */
 	public Optional<JobRun> run(UUID jobId) {
-		return this.store.runManually(jobId);
+		return this.stores.current().runManually(jobId);
 	}
 
 	/**
@@ -195,7 +200,7 @@ public final class Workhorse {
 		synchronized (this.lifecycle) {
 			NodeWorker stopping = this.node;
 			if (stopping != null) {
-				this.store.stop(grace);
+				this.stores.stop(grace);
 				stopping.close();
 				this.node = null;
 			}
@@ -215,7 +220,7 @@ public final class Workhorse {
 	 * @return the status
 	 */
 	public WorkerStatus workerStatus() {
-		return this.store.workerStatus(this.handlers.keySet());
+		return this.stores.workerStatus(this.handlers.keySet());
 	}
 
 	/**
@@ -224,7 +229,53 @@ public final class Workhorse {
 	 * @return the last error of each by its name; empty if all of them work
 	 */
 	public Map<String, String> failingLoops() {
-		return this.store.failingLoops();
+		return this.stores.failingLoops();
+	}
+
+	/**
+	 * Return whether the application declares {@link JobStores}.
+	 * @return whether calls need a current store
+	 */
+	public boolean hasStores() {
+		return this.stores instanceof DeclaredStores;
+	}
+
+	/**
+	 * List the declared stores without accessing a database.
+	 * @return their state on this node, sorted by name; empty without {@link JobStores}
+	 */
+	public List<StoreStatus> stores() {
+		return (hasStores()) ? declaredStores().statuses() : List.of();
+	}
+
+	/**
+	 * Run work on this thread as the tenant of a store. Begin transactions inside the
+	 * work, not around it.
+	 * @param <T> the type of the result
+	 * @param store the name of the store
+	 * @param work the work
+	 * @return the result of the work
+	 * @throws dev.workhorse.JobStoreException if there is no such store
+	 */
+	public <T> T inStore(String store, Supplier<T> work) {
+		return declaredStores().inStore(store, work);
+	}
+
+	/**
+	 * Apply changes of {@link JobStores#all()} to this node now. Waits until removed
+	 * stores have stopped, and up to ten seconds for new ones to start. Handlers of a
+	 * removed store get 20 seconds to finish; its tables and jobs stay.
+	 */
+	public void refreshStores() {
+		declaredStores().refresh(isRunning());
+	}
+
+	private DeclaredStores declaredStores() {
+		if (this.stores instanceof DeclaredStores declared) {
+			return declared;
+		}
+		throw new JobStoreException("This application has a single job store; declare a JobStores bean to have several",
+				null);
 	}
 
 }

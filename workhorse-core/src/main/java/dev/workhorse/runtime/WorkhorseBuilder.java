@@ -26,7 +26,6 @@ import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.transaction.OwnConnections;
 import dev.workhorse.internal.worker.WorkerSettings;
 import dev.workhorse.internal.worker.dispatch.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
@@ -82,7 +81,11 @@ public final class WorkhorseBuilder {
 
 	boolean manual;
 
-	private @Nullable DataSource workerDataSource;
+	@Nullable DataSource workerDataSource;
+
+	@Nullable JobStores stores;
+
+	UnaryOperator<DataSource> workerPools = UnaryOperator.identity();
 
 	Supplier<? extends PlatformTransactionManager> transactionManager;
 
@@ -118,11 +121,38 @@ public final class WorkhorseBuilder {
 	 * @return this builder
 	 */
 	public WorkhorseBuilder schema(String schema) {
+		this.schema = checkSchema(schema);
+		return this;
+	}
+
+	static String checkSchema(String schema) {
 		if (!IDENTIFIER.matcher(schema).matches()) {
 			throw new InvalidRequestException("schema",
 					"a lower-case identifier of letters, digits and underscores, at most 63", "'" + schema + "'");
 		}
-		this.schema = schema;
+		return schema;
+	}
+
+	/**
+	 * Serve several job stores with the same handlers and settings. Each call then goes
+	 * to the current store.
+	 * @param stores declares the stores; default: a single store
+	 * @return this builder
+	 */
+	public WorkhorseBuilder stores(JobStores stores) {
+		this.stores = stores;
+		return this;
+	}
+
+	/**
+	 * Give the worker a separate pool for each {@link JobStore#inDatabase(DataSource)
+	 * database of a store}. Workhorse closes the pool with the database's last store.
+	 * @param workerPools creates a pool for a store's {@code DataSource} without
+	 * connecting; default: the worker shares that {@code DataSource}
+	 * @return this builder
+	 */
+	public WorkhorseBuilder workerPools(UnaryOperator<DataSource> workerPools) {
+		this.workerPools = workerPools;
 		return this;
 	}
 
@@ -539,10 +569,6 @@ public final class WorkhorseBuilder {
 			}
 		}
 		return Collections.unmodifiableMap(byType);
-	}
-
-	OwnConnections workerConnections(OwnConnections shared) {
-		return (this.workerDataSource != null) ? new OwnConnections(this.workerDataSource) : shared;
 	}
 
 }

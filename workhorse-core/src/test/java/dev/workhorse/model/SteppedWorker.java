@@ -44,7 +44,7 @@ final class SteppedWorker {
 	private final ManualTimer timer = new ManualTimer();
 
 	SteppedWorker(Workhorse workhorse) {
-		this.store = Objects.requireNonNull(get(workhorse, "store"));
+		this.store = call(Objects.requireNonNull(get(workhorse, "stores")), "current");
 		this.pool = part(this.store, WorkerPool.class);
 		this.runner = part(this.pool, AttemptRunner.class);
 		set(this.runner, "timer", this.timer);

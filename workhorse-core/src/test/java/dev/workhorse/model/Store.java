@@ -5,12 +5,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.runtime.JobStore;
+import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestDatabase;
@@ -84,6 +87,8 @@ final class Store implements AutoCloseable {
 
 	private int resets;
 
+	private @Nullable JobStores declared;
+
 	Store() {
 		this.jdbc.execute(CLOCK);
 		this.jdbc.execute(NO_CHANCE);
@@ -99,8 +104,17 @@ final class Store implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Make this the current one of two stores that every node serves.
+	 */
+	void declareBeside(Store neighbour) {
+		this.declared = new Declared(
+				List.of(JobStore.named("modelled"), JobStore.named("neighbour").inDatabase(neighbour.handlers)));
+	}
+
 	WorkhorseBuilder builder() {
-		return Workhorse.builder(this.application).workerDataSource(this.worker).codec(this.codec);
+		WorkhorseBuilder builder = Workhorse.builder(this.application).workerDataSource(this.worker).codec(this.codec);
+		return (this.declared != null) ? builder.stores(this.declared) : builder;
 	}
 
 	TransactionTemplate transaction() {
@@ -156,6 +170,21 @@ final class Store implements AutoCloseable {
 				case "cancelled" -> Job.State.CANCELLED;
 				default -> throw new Violation("A job is either live or finished", "'" + stored + "'");
 			};
+		}
+
+	}
+
+	private record Declared(List<JobStore> all) implements JobStores {
+
+		@Override
+		public String current() {
+			return this.all.get(0).name();
+		}
+
+		@Override
+		public <T> T callIn(String store, Callable<T> work) throws Exception {
+			Violation.expect(current(), store, "store of a handler", store);
+			return work.call();
 		}
 
 	}

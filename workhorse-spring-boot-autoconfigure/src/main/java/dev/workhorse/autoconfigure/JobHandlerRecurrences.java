@@ -55,6 +55,9 @@ final class JobHandlerRecurrences {
 		if (StringUtils.hasLength(zone)) {
 			recurrence = recurrence.zone(zone);
 		}
+		if (StringUtils.hasText(annotation.store())) {
+			recurrence = recurrence.store(annotation.store().strip());
+		}
 		String queue = annotation.queue().strip();
 		return (StringUtils.hasLength(queue)) ? recurrence.queue(queue) : recurrence;
 	}

@@ -147,8 +147,9 @@ public final class WorkhorseAutoConfiguration {
 		}
 
 		@Bean
-		WorkhorseSchemaInitializer workhorseSchemaInitializer(JobStoreDataSource dataSource) {
-			return new WorkhorseSchemaInitializer(this.bounds.check(() -> builder(dataSource).build()));
+		WorkhorseSchemaInitializer workhorseSchemaInitializer(JobStoreDataSource dataSource,
+				ListableBeanFactory beanFactory) {
+			return new WorkhorseSchemaInitializer(this.bounds.check(() -> builder(dataSource, beanFactory).build()));
 		}
 
 		@Bean
@@ -161,7 +162,7 @@ public final class WorkhorseAutoConfiguration {
 		Workhorse workhorse(JobStoreDataSource dataSource, WorkerConnections connections, JobHandlerBeans handlers,
 				ObjectProvider<PayloadCodec> codec, ListableBeanFactory beanFactory, Environment environment) {
 			return this.bounds.check(() -> {
-				WorkhorseBuilder builder = builder(dataSource).workerDataSource(connections.dataSource())
+				WorkhorseBuilder builder = builder(dataSource, beanFactory).workerDataSource(connections.dataSource())
 					.handlers(handlers)
 					.placeholders(beanFactory.getBean(AnnotationValues.class)::resolveTtl)
 					.transactionManager(new JobStoreTransactionManager(beanFactory, dataSource.get()));
@@ -188,10 +189,15 @@ public final class WorkhorseAutoConfiguration {
 			});
 		}
 
-		private WorkhorseBuilder builder(JobStoreDataSource dataSource) {
-			return Workhorse.builder(dataSource.get())
+		private WorkhorseBuilder builder(JobStoreDataSource dataSource, ListableBeanFactory beanFactory) {
+			WorkhorseBuilder builder = Workhorse.builder(dataSource.get())
 				.schema(this.properties.schema().name())
 				.schemaMode(this.properties.schema().mode());
+			if (LazyJobStores.isDeclared(beanFactory)) {
+				builder.stores(new LazyJobStores(beanFactory))
+					.workerPools((store) -> WorkerConnections.of(store, this.properties.worker()).dataSource());
+			}
+			return builder;
 		}
 
 		private static void apply(WorkhorseProperties.Enqueue properties, WorkhorseBuilder builder) {

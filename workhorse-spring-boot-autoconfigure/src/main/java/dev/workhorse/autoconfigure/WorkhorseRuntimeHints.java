@@ -3,9 +3,15 @@ package dev.workhorse.autoconfigure;
 import java.sql.Connection;
 import java.util.List;
 
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
@@ -30,6 +36,12 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 			.registerPattern("META-INF/resources/_static/htm/*/LICENSE")
 			.registerPattern("META-INF/resources/_static/htm/*/dist/htm.umd.js");
 		hints.proxies().registerJdkProxy(Connection.class);
+		// with several job stores, proxies send these to the current one
+		for (Class<?> routed : List.of(Queue.class, Conductor.class, Jobs.class, RecurringJobs.class,
+				Workflows.class)) {
+			hints.proxies().registerJdkProxy(routed);
+			hints.reflection().registerType(routed, MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
 		hints.reflection()
 			.registerTypeIfPresent(classLoader, "org.springframework.orm.jpa.JpaTransactionManager",
 					(type) -> type.withMethod("getDataSource", List.of(), ExecutableMode.INVOKE));

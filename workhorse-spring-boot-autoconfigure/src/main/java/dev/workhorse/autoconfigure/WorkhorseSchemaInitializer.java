@@ -24,6 +24,11 @@ final class WorkhorseSchemaInitializer implements InitializingBean {
 
 	@Override
 	public void afterPropertiesSet() {
+		if (this.workhorse.hasStores()) {
+			// each is prepared when it starts or is first used, since the list may come
+			// from a table
+			return;
+		}
 		try {
 			this.workhorse.prepareSchema();
 		}

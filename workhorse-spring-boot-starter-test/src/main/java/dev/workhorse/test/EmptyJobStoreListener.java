@@ -1,6 +1,6 @@
 package dev.workhorse.test;
 
-import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
@@ -24,8 +24,8 @@ final class EmptyJobStoreListener implements TestExecutionListener, Ordered {
 	public void beforeTestMethod(TestContext test) {
 		if (test.hasApplicationContext()) {
 			ApplicationContext context = test.getApplicationContext();
-			context.getBeanProvider(TestJobStore.class)
-				.ifAvailable((store) -> store.reset(context.getBean(RecurringJobs.class)));
+			context.getBeanProvider(TestJobStores.class)
+				.ifAvailable((stores) -> stores.reset(context.getBean(Workhorse.class)));
 		}
 	}
 

@@ -40,7 +40,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 
 	private final Workhorse workhorse;
 
-	private final TestJobStore store;
+	private final TestJobStores stores;
 
 	private final ManualRuns runs;
 
@@ -48,10 +48,10 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 
 	private final boolean ignoresFailures;
 
-	JobTester(Workhorse workhorse, TestJobStore store, ManualRuns runs, Function<JobTester, JobsAssert> assertions,
+	JobTester(Workhorse workhorse, TestJobStores stores, ManualRuns runs, Function<JobTester, JobsAssert> assertions,
 			boolean ignoresFailures) {
 		this.workhorse = workhorse;
-		this.store = store;
+		this.stores = stores;
 		this.runs = runs;
 		this.assertions = assertions;
 		this.ignoresFailures = ignoresFailures;
@@ -63,7 +63,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @return a tester whose methods throw no {@link JobFailedException}
 	 */
 	public JobTester ignoringFailures() {
-		return new JobTester(this.workhorse, this.store, this.runs, this.assertions, true);
+		return new JobTester(this.workhorse, this.stores, this.runs, this.assertions, true);
 	}
 
 	/**
@@ -91,8 +91,15 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws JobFailedException if a handler fails; the clock then stands at that time
 	 */
 	public int advance(Duration duration) {
+		return this.stores.inCurrentOrEach(this.workhorse, () -> advanceStore(duration))
+			.stream()
+			.mapToInt(Integer::intValue)
+			.sum();
+	}
+
+	private int advanceStore(Duration duration) {
 		return this.runs.asWorker(() -> {
-			Instant end = this.store.now().plus(duration).truncatedTo(ChronoUnit.MICROS);
+			Instant end = this.stores.now().plus(duration).truncatedTo(ChronoUnit.MICROS);
 			return this.runs.runUntil(end, this::check);
 		});
 	}
@@ -164,7 +171,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @return the time
 	 */
 	public Instant now() {
-		return this.store.now();
+		return this.stores.now();
 	}
 
 	/**
@@ -181,7 +188,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 * @throws AssertionError if some are left then
 	 */
 	public void awaitDone(Duration patience) {
-		if (!this.store.hasWorkers()) {
+		if (!this.stores.hasWorkers()) {
 			throw new IllegalStateException(
 					"No worker threads run the jobs of this test; call runDue(), or ask for them "
 							+ "with @AutoConfigureWorkhorse(workers = true)");
@@ -191,7 +198,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 					"Workers do not see what this test has not committed; remove @Transactional from the test");
 		}
 		long deadline = System.nanoTime() + patience.toNanos();
-		while (this.store.isBusy()) {
+		while (this.stores.inCurrentOrEach(this.workhorse, () -> this.stores.current().isBusy()).contains(true)) {
 			if (System.nanoTime() - deadline > 0) {
 				throw new AssertionError("Jobs are not done after %s:%n%s".formatted(patience, this));
 			}
@@ -213,7 +220,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	 */
 	@Override
 	public String toString() {
-		return StoredJobs.describe(StoredJobs.read(this.workhorse.jobs()));
+		return String.join("\n", this.stores.inCurrentOrEach(this.workhorse,
+				() -> StoredJobs.describe(StoredJobs.read(this.workhorse.jobs()))));
 	}
 
 }

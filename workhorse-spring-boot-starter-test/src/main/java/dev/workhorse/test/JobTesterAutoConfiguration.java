@@ -7,6 +7,7 @@ import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,9 +36,15 @@ public final class JobTesterAutoConfiguration {
 	}
 
 	@Bean
-	TestJobStore workhorseTestJobStore(JobStoreDataSource dataSource, @Value("${" + OwnSchema.NAME + "}") String schema,
-			@Value("${" + OwnSchema.WORKERS + ":false}") boolean workers) {
-		return new TestJobStore(dataSource.get(), schema, workers);
+	TestJobStores workhorseTestJobStore(JobStoreDataSource dataSource,
+			@Value("${" + OwnSchema.NAME + "}") String schema,
+			@Value("${" + OwnSchema.WORKERS + ":false}") boolean workers, ListableBeanFactory beans) {
+		return new TestJobStores(dataSource.get(), schema, workers, beans);
+	}
+
+	@Bean
+	WorkhorseCustomizer workhorseTestStoresCustomizer(TestJobStores stores) {
+		return stores::applyTo;
 	}
 
 	@Bean
@@ -52,14 +59,14 @@ public final class JobTesterAutoConfiguration {
 	}
 
 	@Bean
-	JobTester jobTester(Workhorse workhorse, TestJobStore store, SharedConnections connections,
+	JobTester jobTester(Workhorse workhorse, TestJobStores stores, SharedConnections connections,
 			ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<PayloadCodec> codecs, KeyOwners owners,
 			Environment environment) {
 		Differences differences = new Differences(environment.getProperty(OwnSchema.STRICT, Boolean.class, false));
-		ManualRuns runs = new ManualRuns(workhorse, store, new TestTransaction(connections, managers, differences),
-				new QueueChecks(workhorse, store, environment), differences);
+		ManualRuns runs = new ManualRuns(workhorse, stores, new TestTransaction(connections, managers, differences),
+				new QueueChecks(workhorse, stores, environment), differences);
 		PayloadCodec codec = codecs.getIfAvailable(Jackson2PayloadCodec::new);
-		return new JobTester(workhorse, store, runs,
+		return new JobTester(workhorse, stores, runs,
 				(tester) -> new JobsAssert(tester, workhorse.jobs(), codec, owners), false);
 	}
 

@@ -30,7 +30,7 @@ final class ManualRuns {
 
 	private final Workhorse workhorse;
 
-	private final TestJobStore store;
+	private final TestJobStores stores;
 
 	private final TestTransaction transaction;
 
@@ -38,10 +38,10 @@ final class ManualRuns {
 
 	private final Differences differences;
 
-	ManualRuns(Workhorse workhorse, TestJobStore store, TestTransaction transaction, QueueChecks queues,
+	ManualRuns(Workhorse workhorse, TestJobStores stores, TestTransaction transaction, QueueChecks queues,
 			Differences differences) {
 		this.workhorse = workhorse;
-		this.store = store;
+		this.stores = stores;
 		this.transaction = transaction;
 		this.queues = queues;
 		this.differences = differences;
@@ -51,12 +51,12 @@ final class ManualRuns {
 	 * Provide the thread and the connections on which the other methods run jobs.
 	 */
 	int asWorker(IntSupplier work) {
-		if (this.store.hasWorkers()) {
+		if (this.stores.hasWorkers()) {
 			throw new IllegalStateException(
 					"Worker threads run the jobs of this test; wait for them with awaitDone(), or "
 							+ "leave out @AutoConfigureWorkhorse(workers = true)");
 		}
-		return this.transaction.run(work);
+		return this.transaction.run(this.stores.inCurrent(this.workhorse, work));
 	}
 
 	/**
@@ -76,8 +76,8 @@ final class ManualRuns {
 						.formatted(runs, details(run.jobId()).type()));
 				}
 			}
-			else if (this.store.now().isBefore(end)) {
-				this.store.moveClock(end);
+			else if (this.stores.now().isBefore(end)) {
+				this.stores.current().moveClock(end);
 			}
 			else {
 				warnOfUnhandledJobs();
@@ -110,7 +110,7 @@ final class ManualRuns {
 		try {
 			if (!this.differences.strict()) {
 				// emitting first is the only way to give such a call its events
-				this.store.admitEarlierEvents(jobId);
+				this.stores.current().admitEarlierEvents(jobId);
 			}
 			JobRun run = runNow(jobId);
 			check.accept(run);
@@ -122,7 +122,7 @@ final class ManualRuns {
 			}
 		}
 		finally {
-			this.store.forget(jobId);
+			this.stores.current().forget(jobId);
 		}
 	}
 

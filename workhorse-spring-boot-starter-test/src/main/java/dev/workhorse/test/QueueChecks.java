@@ -22,13 +22,13 @@ final class QueueChecks {
 
 	private final Workhorse workhorse;
 
-	private final TestJobStore store;
+	private final TestJobStores stores;
 
 	private final Map<String, Rates> rates;
 
-	QueueChecks(Workhorse workhorse, TestJobStore store, Environment environment) {
+	QueueChecks(Workhorse workhorse, TestJobStores stores, Environment environment) {
 		this.workhorse = workhorse;
-		this.store = store;
+		this.stores = stores;
 		this.rates = Binder.get(environment)
 			.bind("workhorse.worker.queues", Bindable.mapOf(String.class, Rates.class))
 			.orElseGet(Map::of);
@@ -38,7 +38,7 @@ final class QueueChecks {
 	 * Describe why a worker would not have started a job that has just run.
 	 */
 	Optional<String> findDifference(UUID jobId) {
-		return this.store.queueOf(jobId).map((queue) -> findDifference(jobId, queue));
+		return this.stores.current().queueOf(jobId).map((queue) -> findDifference(jobId, queue));
 	}
 
 	private @Nullable String findDifference(UUID jobId, String queue) {
@@ -57,7 +57,7 @@ final class QueueChecks {
 	}
 
 	private boolean exceeds(UUID jobId, boolean perKey, @Nullable Integer limit, Duration period) {
-		return limit != null && this.store.countStarts(jobId, perKey, period) > limit;
+		return limit != null && this.stores.current().countStarts(jobId, perKey, period) > limit;
 	}
 
 	/**

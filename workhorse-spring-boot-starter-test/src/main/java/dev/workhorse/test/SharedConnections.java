@@ -90,4 +90,8 @@ final class SharedConnections implements BeanPostProcessor {
 		}
 	}
 
+	static boolean isSharing() {
+		return !SHARED.get().isEmpty();
+	}
+
 }

@@ -130,10 +130,6 @@ final class TestJobStore implements DisposableBean {
 		}
 	}
 
-	boolean hasWorkers() {
-		return this.workers;
-	}
-
 	/**
 	 * Remove all jobs, resume what a test has paused, and set the clock to the real time.
 	 */
@@ -147,7 +143,11 @@ final class TestJobStore implements DisposableBean {
 	}
 
 	Instant now() {
-		return instant(this.jdbc.queryForObject(in("select ${schema}.clock()"), OffsetDateTime.class));
+		return now(this.jdbc);
+	}
+
+	Instant now(JdbcTemplate jdbc) {
+		return instant(jdbc.queryForObject(in("select ${schema}.clock()"), OffsetDateTime.class));
 	}
 
 	/**

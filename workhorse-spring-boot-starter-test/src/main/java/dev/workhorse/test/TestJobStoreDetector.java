@@ -5,13 +5,13 @@ import java.util.Set;
 import org.springframework.boot.sql.init.dependency.AbstractBeansOfTypeDatabaseInitializerDetector;
 
 /**
- * Lets every bean that uses the database come after the {@link TestJobStore}.
+ * Lets every bean that uses the database come after the {@link TestJobStores}.
  */
 final class TestJobStoreDetector extends AbstractBeansOfTypeDatabaseInitializerDetector {
 
 	@Override
 	protected Set<Class<?>> getDatabaseInitializerBeanTypes() {
-		return Set.of(TestJobStore.class);
+		return Set.of(TestJobStores.class);
 	}
 
 }

@@ -95,6 +95,10 @@ public final class DurableExecution {
 		this.events = events;
 	}
 
+	@Nullable String store() {
+		return this.transaction.storeName();
+	}
+
 	/**
 	 * Run an action if the step that was just written is rolled back.
 	 */

@@ -75,6 +75,11 @@ public abstract class StepContext implements JobContext {
 	}
 
 	@Override
+	public final @Nullable String store() {
+		return this.durable.store();
+	}
+
+	@Override
 	public <T extends @Nullable Object> T checkpoint(String name, Class<T> type, Callable<? extends T> work) {
 		return checkpoint(name, (Type) type, work);
 	}

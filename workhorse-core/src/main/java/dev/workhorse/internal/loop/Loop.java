@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,8 @@ public abstract class Loop {
 	/** When the current round on the host was due. */
 	private long due;
 
+	private UnaryOperator<Duration> waits = UnaryOperator.identity();
+
 	private long failingSince;
 
 	private volatile @Nullable String persistentFailure;
@@ -89,6 +92,13 @@ public abstract class Loop {
 	 */
 	public final synchronized void runOn(LoopHost host) {
 		this.host = host;
+	}
+
+	/**
+	 * Change the waits that successful rounds ask for. Call it before the start.
+	 */
+	public final void adjustWaits(UnaryOperator<Duration> waits) {
+		this.waits = waits;
 	}
 
 	public void start() {
@@ -302,7 +312,7 @@ public abstract class Loop {
 
 	private Duration once() {
 		try {
-			Duration wait = round();
+			Duration wait = this.waits.apply(round());
 			if (isFailing()) {
 				this.logger.info("{} works again", StringUtils.capitalize(this.name));
 				this.persistentFailure = null;

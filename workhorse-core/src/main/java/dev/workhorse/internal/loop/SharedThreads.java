@@ -17,17 +17,21 @@ public final class SharedThreads {
 	 * Create an executor that starts its threads on demand, and ignores tasks once it is
 	 * shut down.
 	 */
-	public static ScheduledExecutorService create(String name, int threads, boolean daemon) {
-		ThreadFactory factory = (task) -> {
-			// a shared thread must not inherit the tenant of the thread that causes it
-			Thread thread = new Thread(null, task, "workhorse-" + name, 0, false);
-			thread.setDaemon(daemon);
-			return thread;
-		};
+	public static ScheduledExecutorService create(String name, int threads) {
+		ThreadFactory factory = (task) -> newThread(name, task);
 		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(threads, factory,
 				new ThreadPoolExecutor.DiscardPolicy());
 		executor.setRemoveOnCancelPolicy(true);
 		return executor;
+	}
+
+	/**
+	 * Create a daemon thread that does not inherit the tenant of the current one.
+	 */
+	public static Thread newThread(String name, Runnable task) {
+		Thread thread = new Thread(null, task, "workhorse-" + name, 0, false);
+		thread.setDaemon(true);
+		return thread;
 	}
 
 }

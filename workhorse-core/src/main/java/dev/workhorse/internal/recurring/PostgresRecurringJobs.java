@@ -105,6 +105,9 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		Map<String, RecurringDefinition> declared = new LinkedHashMap<>();
 		for (HandlerDefinition handler : handlers) {
 			handler.recurrences().forEach((name, recurrence) -> {
+				if (isForAnotherStore(recurrence)) {
+					return;
+				}
 				RecurringDefinition definition = read(name, handler.type(), null, recurrence);
 				if (declared.putIfAbsent(name, definition) != null) {
 					throw new IllegalStateException(
@@ -116,6 +119,11 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 			});
 		}
 		return List.copyOf(declared.values());
+	}
+
+	private boolean isForAnotherStore(Recurrence recurrence) {
+		String own = this.transaction.storeName();
+		return own != null && recurrence.store() != null && !own.equals(recurrence.store());
 	}
 
 	private static void logZone(RecurringDefinition definition) {
@@ -159,6 +167,10 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 
 	@Override
 	public void put(String name, String type, @Nullable Object payload, Recurrence recurrence) {
+		if (isForAnotherStore(recurrence)) {
+			throw new InvalidRequestException("store", "the current job store, or left out",
+					"'" + recurrence.store() + "'");
+		}
 		RecurringDefinition definition = read(name, type, payload, recurrence);
 		boolean stored = this.transaction.write("put a recurring job",
 				(session) -> store(session.jdbc(), List.of(definition), null, false) == 1);

@@ -43,7 +43,7 @@ public final class RecurringDispatcher extends Loop {
 	private static final int SHORT_PAYLOAD = 256;
 
 	/** Several times within the lease of a declaration. */
-	private static final Duration RENEWAL = Duration.ofSeconds(30);
+	public static final Duration RENEWAL = Duration.ofSeconds(30);
 
 	/** This node, as the one that declares. */
 	private final UUID id = UUID.randomUUID();

@@ -53,12 +53,23 @@ public final class JobSchema {
 
 	private final String name;
 
+	private final boolean shared;
+
 	/**
 	 * Create a schema that may not exist yet.
 	 * @param dataSource the job store
 	 * @param name the name of the schema, a plain identifier
 	 */
 	public JobSchema(DataSource dataSource, String name) {
+		this(dataSource, name, false);
+	}
+
+	/**
+	 * Create the schema of a store.
+	 * @param shared whether it may also have the application's tables
+	 */
+	public JobSchema(DataSource dataSource, String name, boolean shared) {
+		this.shared = shared;
 		this.dataSource = dataSource;
 		this.name = name;
 	}
@@ -77,7 +88,7 @@ public final class JobSchema {
 					null);
 		}
 		checkServer();
-		new SchemaMigrator(this.dataSource, this.name, VERSION).migrate();
+		new SchemaMigrator(this.dataSource, this.name, VERSION, this.shared).migrate();
 		checkVersion(version());
 	}
 
@@ -99,7 +110,7 @@ public final class JobSchema {
 	 */
 	public boolean validateIfPresent() {
 		try {
-			Integer found = version(new JdbcTemplate(this.dataSource), this.name);
+			Integer found = version(new JdbcTemplate(this.dataSource), this.name, this.shared);
 			if (found != null) {
 				checkVersion(found);
 			}
@@ -116,7 +127,7 @@ public final class JobSchema {
 	 */
 	public boolean isAbsent() {
 		try {
-			return version(new JdbcTemplate(this.dataSource), this.name) == null;
+			return version(new JdbcTemplate(this.dataSource), this.name, this.shared) == null;
 		}
 		catch (DataAccessException ex) {
 			logger.debug("Could not look for the schema", ex);
@@ -150,7 +161,7 @@ public final class JobSchema {
 
 	@Nullable Integer version() {
 		try {
-			return version(new JdbcTemplate(this.dataSource), this.name);
+			return version(new JdbcTemplate(this.dataSource), this.name, this.shared);
 		}
 		catch (DataAccessException ex) {
 			throw new SchemaException("Cannot read the version of schema '%s': %s; check the connection"
@@ -161,8 +172,13 @@ public final class JobSchema {
 	/**
 	 * The version of a schema, {@code null} if it is absent.
 	 */
-	static @Nullable Integer version(JdbcTemplate jdbc, String name) {
-		checkOwner(jdbc, name);
+	static @Nullable Integer version(JdbcTemplate jdbc, String name, boolean shared) {
+		if (shared) {
+			SharedSchema.checkNames(jdbc, name);
+		}
+		else {
+			checkOwner(jdbc, name);
+		}
 		String function = SchemaName.inSql(name) + ".schema_version()";
 		if (!isTrue(jdbc, "select to_regprocedure(?) is not null", function)) {
 			return null;

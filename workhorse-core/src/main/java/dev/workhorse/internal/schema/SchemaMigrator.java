@@ -43,13 +43,23 @@ final class SchemaMigrator {
 
 	private static final String OBJECT_IN_USE = "55006";
 
+	static final String LOCK_TABLE = "databasechangeloglock";
+
 	private final DataSource dataSource;
 
 	private final String schema;
 
 	private final int version;
 
+	/** Whether the schema may also have the application's tables. */
+	private final boolean shared;
+
 	SchemaMigrator(DataSource dataSource, String schema, int version) {
+		this(dataSource, schema, version, false);
+	}
+
+	SchemaMigrator(DataSource dataSource, String schema, int version, boolean shared) {
+		this.shared = shared;
 		this.dataSource = dataSource;
 		this.schema = schema;
 		this.version = version;
@@ -82,7 +92,7 @@ final class SchemaMigrator {
 
 	// During a rolling deployment nodes of the version before still start.
 	private boolean isUpToDate() {
-		Integer found = JobSchema.version(new JdbcTemplate(this.dataSource), this.schema);
+		Integer found = JobSchema.version(new JdbcTemplate(this.dataSource), this.schema, this.shared);
 		if (found != null && found > this.version) {
 			logger.info("Schema '{}' is newer than this version of Workhorse and was left unchanged", this.schema);
 		}
@@ -123,10 +133,15 @@ final class SchemaMigrator {
 	}
 
 	private void advance(Connection connection, JdbcTemplate jdbc) throws SQLException, LiquibaseException {
-		Integer found = JobSchema.version(jdbc, this.schema);
-		if (found == null) {
+		Integer found = JobSchema.version(jdbc, this.schema, this.shared);
+		if (found == null && this.shared) {
+			// without Liquibase, whose tables in this schema are the application's
 			createSchema(jdbc);
-			releaseAbandonedLock(jdbc, this.schema);
+			jdbc.execute(SchemaScripts.create(this.schema));
+		}
+		else if (found == null) {
+			createSchema(jdbc);
+			releaseAbandonedLock(jdbc, this.schema, LOCK_TABLE);
 			// on the one connection, so that a pool of one is enough
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
 			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
@@ -140,7 +155,7 @@ final class SchemaMigrator {
 		else if (found < this.version) {
 			// this transaction has nothing to do but keep the lock
 			jdbc.execute("set local idle_in_transaction_session_timeout = 0");
-			new SchemaUpgrade(this.dataSource, this.schema, found + 1).run();
+			new SchemaUpgrade(this.dataSource, this.schema, found + 1, this.shared).run();
 		}
 	}
 
@@ -183,8 +198,8 @@ final class SchemaMigrator {
 	 * Remove Liquibase's own lock. Whoever set it died with it, as nobody else holds the
 	 * advisory lock.
 	 */
-	static void releaseAbandonedLock(JdbcTemplate jdbc, String schema) {
-		String table = SchemaName.inSql(schema) + ".databasechangeloglock";
+	static void releaseAbandonedLock(JdbcTemplate jdbc, String schema, String lockTable) {
+		String table = SchemaName.inSql(schema) + "." + lockTable;
 		if (JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", table)) {
 			jdbc.update("delete from " + table + " where locked");
 		}

@@ -3,6 +3,7 @@ package dev.workhorse.internal.schema;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
@@ -51,7 +52,14 @@ final class SchemaUpgrade {
 
 	private final int version;
 
-	SchemaUpgrade(DataSource dataSource, String schema, int version) {
+	/**
+	 * Whether the schema also has the application's tables, perhaps with those of its
+	 * Liquibase.
+	 */
+	private final boolean shared;
+
+	SchemaUpgrade(DataSource dataSource, String schema, int version, boolean shared) {
+		this.shared = shared;
 		this.dataSource = dataSource;
 		this.schema = schema;
 		this.version = version;
@@ -68,6 +76,10 @@ final class SchemaUpgrade {
 		// Liquibase remembers applied files by database, and would skip a second schema.
 		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
 		SpringLiquibase liquibase = SchemaMigrator.liquibase(this.dataSource, this.schema, file);
+		if (this.shared) {
+			liquibase.setDatabaseChangeLogTable("workhorse_changelog");
+			liquibase.setDatabaseChangeLogLockTable("workhorse_changelog_lock");
+		}
 		liquibase.setCustomizer((update) -> update.setChangeExecListener(new BriefLocks()));
 		for (int tries = 1; !isDone(liquibase, tries); tries++) {
 			pause(PAUSE);
@@ -75,7 +87,8 @@ final class SchemaUpgrade {
 	}
 
 	private boolean isDone(SpringLiquibase liquibase, int tries) throws LiquibaseException {
-		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), this.schema);
+		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), this.schema,
+				Objects.requireNonNullElse(liquibase.getDatabaseChangeLogLockTable(), SchemaMigrator.LOCK_TABLE));
 		try {
 			liquibase.afterPropertiesSet();
 			return true;
@@ -112,8 +125,10 @@ final class SchemaUpgrade {
 			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(
 					((JdbcConnection) database.getConnection()).getUnderlyingConnection(), true));
 			List<String> tables = jdbc.queryForList(
-					"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? order by tablename",
-					String.class, SchemaUpgrade.this.schema);
+					"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
+							+ "and (not ? or tablename = any (?)) order by tablename",
+					String.class, SchemaUpgrade.this.schema, SchemaUpgrade.this.shared,
+					SharedSchema.reservedNames().toArray(String[]::new));
 			String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
 			if (changeSet.isRunInTransaction()) {
 				jdbc.execute("set local lock_timeout = 0; set local statement_timeout = 0");

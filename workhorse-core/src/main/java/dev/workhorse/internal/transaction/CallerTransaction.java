@@ -44,9 +44,20 @@ public final class CallerTransaction {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
+	private final StoreAccess store;
+
 	public CallerTransaction(DataSource dataSource, String schema) {
-		this.connections = new OwnConnections(dataSource);
-		this.dataSource = this.connections.target();
+		this(dataSource, schema, StoreAccess.of(dataSource));
+	}
+
+	/**
+	 * Create an instance that joins transactions on the application's {@code DataSource}
+	 * or on the store's own.
+	 */
+	public CallerTransaction(DataSource dataSource, String schema, StoreAccess store) {
+		this.store = store;
+		this.connections = store.connections();
+		this.dataSource = OwnConnections.unwrap(dataSource);
 		this.jdbc = new SchemaJdbc(this.dataSource, schema);
 	}
 
@@ -55,6 +66,10 @@ public final class CallerTransaction {
 	 */
 	public static TransactionExecutionListener listener() {
 		return new ReportedTransaction.Listener();
+	}
+
+	public @Nullable String storeName() {
+		return this.store.name();
 	}
 
 	public OwnConnections connections() {
@@ -91,7 +106,12 @@ public final class CallerTransaction {
 	public <T> T execute(Function<Session, T> call) {
 		Transaction transaction = bound();
 		if (transaction != null && transaction.isOpen()) {
-			return transaction.connection.use((joined) -> call.apply(new Session(joined, this.jdbc, transaction)));
+			return transaction.connection.use((joined) -> {
+				this.store.guard().check(joined, transaction.isReadOnly());
+				DataSource source = boundSource();
+				SchemaJdbc jdbc = (source == this.dataSource) ? this.jdbc : new SchemaJdbc(source, this.jdbc.schema());
+				return call.apply(new Session(joined, jdbc, transaction));
+			});
 		}
 		if (transaction != null && transaction.isConnectionFree()
 				&& (!transaction.isReadOnly() || this.dataSource.getClass().getName().equals(PLAIN_POOL))) {
@@ -119,7 +139,11 @@ public final class CallerTransaction {
 	 */
 	public <T> T write(String operation, Function<Session, T> call) {
 		requireWritable(operation);
-		return execute((session) -> session.lockingAnyRow(operation, () -> call.apply(session)));
+		T result = execute((session) -> session.lockingAnyRow(operation, () -> call.apply(session)));
+		if (this.store.afterWrite() != null) {
+			afterCommit(this.store.afterWrite());
+		}
+		return result;
 	}
 
 	public <T> List<T> write(String operation, SqlStatement statement, SqlParameterSource values, RowMapper<T> row) {
@@ -148,8 +172,9 @@ public final class CallerTransaction {
 		open().ifPresent((open) -> open.actions.afterRollback(action));
 	}
 
-	private <T> T commit(Connection connection, Function<Session, T> call) {
+	private <T> T commit(Connection connection, Function<Session, T> call) throws SQLException {
 		try {
+			this.store.guard().check(connection, false);
 			SchemaJdbc own = new SchemaJdbc(new SingleConnectionDataSource(connection, false), this.jdbc.schema());
 			return new Session(connection, own, null).commit(call);
 		}
@@ -162,13 +187,27 @@ public final class CallerTransaction {
 		return Optional.ofNullable(bound()).filter(Transaction::isOpen);
 	}
 
+	private DataSource boundSource() {
+		DataSource own = this.connections.target();
+		if (own == this.dataSource || !TransactionSynchronizationManager.hasResource(own)) {
+			return this.dataSource;
+		}
+		// Spring also binds a connection that is merely used during another transaction
+		Transaction onOwn = bound(own);
+		return (onOwn != null && onOwn.isOpen()) ? own : this.dataSource;
+	}
+
 	private @Nullable Transaction bound() {
-		if (!(TransactionSynchronizationManager.getResource(this.dataSource) instanceof ConnectionHolder holder)) {
+		return bound(boundSource());
+	}
+
+	private @Nullable Transaction bound(DataSource source) {
+		if (!(TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder holder)) {
 			return null;
 		}
 		BoundConnection connection = new BoundConnection(holder);
 		Transaction known = Transaction.on(connection);
-		return (known != null) ? known : UnreportedTransaction.find(this.dataSource, connection, this::warnOnce);
+		return (known != null) ? known : UnreportedTransaction.find(source, connection, this::warnOnce);
 	}
 
 	private void warnOnce() {

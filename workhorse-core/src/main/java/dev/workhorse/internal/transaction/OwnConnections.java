@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.JobStoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,7 @@ public final class OwnConnections extends DelegatingDataSource {
 		super(unwrap(dataSource));
 	}
 
-	private static DataSource unwrap(DataSource dataSource) {
+	static DataSource unwrap(DataSource dataSource) {
 		if (dataSource instanceof TransactionAwareDataSourceProxy proxy && proxy.getTargetDataSource() != null) {
 			return proxy.getTargetDataSource();
 		}
@@ -100,6 +101,14 @@ public final class OwnConnections extends DelegatingDataSource {
 			}
 			this.taken.incrementAndGet();
 			return connection;
+		}
+		catch (IllegalStateException ex) {
+			if (String.valueOf(ex.getMessage()).startsWith("Cannot determine target DataSource")) {
+				throw new JobStoreException(
+						"The DataSource routes by tenant and has no database for this thread; declare a JobStores bean with a store for each database, or give Workhorse a DataSource that does not route",
+						ex);
+			}
+			throw ex;
 		}
 		finally {
 			this.waiting.decrementAndGet();

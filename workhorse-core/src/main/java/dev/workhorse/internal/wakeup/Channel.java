@@ -29,6 +29,11 @@ record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeU
 		this.notifier.send(this.name, Hint.SIGNAL);
 	}
 
+	@Override
+	public void onChange() {
+		this.notifier.send(this.name, Hint.CHANGE);
+	}
+
 	void receive(Hint hint) {
 		this.wakeUps.received(this, hint::deliverTo);
 	}

@@ -20,12 +20,15 @@ sealed interface Hint {
 	/** Announces a signal. */
 	Hint SIGNAL = new Signal();
 
+	/** Ends the rest of an idle store. */
+	Hint CHANGE = new Change();
+
 	String text();
 
 	void deliverTo(WakeUps.Listener listener);
 
 	static Hint parse(String text) {
-		return Stream.of(EVENTS, ECHO, RECALL, SIGNAL)
+		return Stream.of(EVENTS, CHANGE, ECHO, RECALL, SIGNAL)
 			.filter((hint) -> hint.text().equals(text))
 			.findFirst()
 			.orElseGet(() -> new Ready(text));
@@ -113,6 +116,23 @@ sealed interface Hint {
 
 		@Override
 		public void deliverTo(WakeUps.Listener listener) {
+		}
+
+	}
+
+	/**
+	 * A store has changed in a way that polling finds, such as by a job for later.
+	 */
+	record Change() implements Hint {
+
+		@Override
+		public String text() {
+			return "\n";
+		}
+
+		@Override
+		public void deliverTo(WakeUps.Listener listener) {
+			listener.onChange();
 		}
 
 	}

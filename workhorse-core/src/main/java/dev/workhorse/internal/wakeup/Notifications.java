@@ -73,11 +73,11 @@ public final class Notifications extends Loop {
 		wakeUps.addListener(channel);
 	}
 
-	public void remove(String schema) {
-		Channel channel = this.channels.remove(schema);
-		if (channel != null) {
-			channel.wakeUps().removeListener(channel);
-		}
+	public void remove(String schema, WakeUps wakeUps) {
+		// a new store may already have taken the schema
+		Channel channel = new Channel(schema, wakeUps, this.notifier);
+		this.channels.remove(schema, channel);
+		wakeUps.removeListener(channel);
 	}
 
 	/**
@@ -95,7 +95,6 @@ public final class Notifications extends Loop {
 	 * Stop both and wait for them.
 	 */
 	public void close() {
-		this.channels.keySet().forEach(this::remove);
 		stop();
 		this.notifier.stop(System.nanoTime() + PATIENCE.toNanos());
 		stop(System.nanoTime() + PATIENCE.toNanos());

@@ -73,6 +73,12 @@ public final class WakeUps {
 	public interface Listener {
 
 		/**
+		 * One of several stores has changed, and must be polled at the regular interval.
+		 */
+		default void onChange() {
+		}
+
+		/**
 		 * A queue has a job that is due.
 		 * @param queue the queue
 		 */

@@ -19,7 +19,7 @@ public final class NodeWorker {
 
 	private final Map<String, HandlerDefinition> handlers;
 
-	private final ScheduledExecutorService timer = SharedThreads.create("timeouts", 1, true);
+	private final ScheduledExecutorService timer = SharedThreads.create("timeouts", 1);
 
 	private final Map<String, QueueSlots> slots = new HashMap<>();
 
@@ -45,6 +45,14 @@ public final class NodeWorker {
 
 	QueueSlots slots(String queue) {
 		return Objects.requireNonNull(this.slots.get(queue));
+	}
+
+	/**
+	 * Replace the slots of handlers whose database hangs, until the next call.
+	 * @param stuck the number of such handlers by queue
+	 */
+	public void replaceSlots(Map<String, Integer> stuck) {
+		this.slots.forEach((queue, slots) -> slots.replace(stuck.getOrDefault(queue, 0)));
 	}
 
 	/**

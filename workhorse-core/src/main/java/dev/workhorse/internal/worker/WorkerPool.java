@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
@@ -33,6 +34,7 @@ import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.dispatch.SlotClaim;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
@@ -53,6 +55,9 @@ public final class WorkerPool {
 
 	/** How long a stop waits for interrupted handlers and for each loop. */
 	private static final Duration SIGN_OFF = Duration.ofSeconds(2);
+
+	/** How late a poll is when its database counts as hanging. */
+	private static final Duration HANGING = Duration.ofSeconds(3);
 
 	private static final Duration STEP = Duration.ofMillis(10);
 
@@ -140,6 +145,34 @@ public final class WorkerPool {
 	 */
 	public void declare() {
 		this.recurringDispatcher.declare(true);
+	}
+
+	/**
+	 * Run the loops on threads that other stores use, too. Call it before the start.
+	 */
+	public void share(StoreLoops store, ScheduledExecutorService work, ScheduledExecutorService heartbeats) {
+		loops().forEach((loop) -> store.host(loop, (loop.equals(this.heartbeat)) ? heartbeats : work));
+		this.promoter.slowDownWhileIdle(store.idleness(), StoreLoops.IDLE_FACTOR);
+		this.dispatchers.values()
+			.forEach((dispatcher) -> store.slowDown(dispatcher, SlotClaim.UNTIL_WOKEN, StoreLoops.IDLE_FACTOR));
+		// other nodes take over a schedule that is not renewed within two minutes
+		store.slowDown(this.recurringDispatcher, RecurringDispatcher.RENEWAL,
+				(this.recurringDispatcher.declared().isEmpty()) ? StoreLoops.IDLE_FACTOR : 3);
+	}
+
+	/**
+	 * Whether the polls of a {@linkplain #share shared} worker fail or get no answer.
+	 */
+	public boolean hangs() {
+		return this.running && (this.promoter.overdue().compareTo(HANGING) > 0
+				|| !Loop.persistentFailures(List.of(this.promoter)).isEmpty());
+	}
+
+	/**
+	 * How many handlers of each queue are running.
+	 */
+	public Map<String, Integer> busyThreads() {
+		return byQueue(QueueDispatcher::busyThreads);
 	}
 
 	/**

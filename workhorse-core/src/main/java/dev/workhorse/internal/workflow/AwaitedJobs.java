@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.LoopHost;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.observation.WorkhorseListener;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,17 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	private @Nullable Poller poller;
 
+	private @Nullable LoopHost host;
+
 	public AwaitedJobs(SchemaJdbc jdbc) {
 		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Poll on threads that other stores use, too.
+	 */
+	public synchronized void runOn(LoopHost host) {
+		this.host = host;
 	}
 
 	/**
@@ -57,6 +67,9 @@ public final class AwaitedJobs implements WorkhorseListener {
 		}
 		if (this.poller == null) {
 			Poller started = new Poller();
+			if (this.host != null) {
+				started.runOn(this.host);
+			}
 			started.start();
 			this.poller = started;
 		}

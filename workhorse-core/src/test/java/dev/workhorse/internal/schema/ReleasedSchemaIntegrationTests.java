@@ -76,7 +76,7 @@ class ReleasedSchemaIntegrationTests {
 				node.kill9();
 			}
 		}
-		assertThat(JobSchema.version(this.jdbc, "workhorse")).isEqualTo(dump.version());
+		assertThat(JobSchema.version(this.jdbc, "workhorse", false)).isEqualTo(dump.version());
 		dump.builder(this.database.dataSource()).build().prepareSchema();
 		assertUpgraded(dump);
 		assertThat(jobs()).isEqualTo(jobs);
@@ -116,7 +116,7 @@ class ReleasedSchemaIntegrationTests {
 		assertThatThrownBy(start::join).cause()
 			.isInstanceOf(SchemaException.class)
 			.hasMessageEndingWith("stop all of them, then start this node again");
-		assertThat(JobSchema.version(this.jdbc, "workhorse")).isZero();
+		assertThat(JobSchema.version(this.jdbc, "workhorse", false)).isZero();
 	}
 
 	@Test

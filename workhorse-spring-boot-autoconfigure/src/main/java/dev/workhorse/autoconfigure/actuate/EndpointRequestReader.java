@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
+import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,7 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 import org.springframework.boot.actuate.endpoint.invoke.ParameterMappingException;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
@@ -33,13 +36,19 @@ final class EndpointRequestReader implements OperationInvokerAdvisor {
 
 	private final QueueNames queues;
 
-	EndpointRequestReader(QueueNames queues) {
+	private final SingletonSupplier<StoreSelection> stores;
+
+	EndpointRequestReader(QueueNames queues, Supplier<Workhorse> workhorse) {
+		this.stores = SingletonSupplier.of(() -> new StoreSelection(workhorse.get()));
 		this.queues = queues;
 	}
 
 	@Override
 	public OperationInvoker apply(EndpointId endpoint, OperationType type, OperationParameters parameters,
 			OperationInvoker invoker) {
+		if (WorkhorsePage.ENDPOINT.equals(endpoint) && !parameters.hasParameters()) {
+			return explainingRefusals((context) -> this.stores.obtain().readRoot(context, invoker));
+		}
 		if (!WorkhorsePage.ENDPOINT.equals(endpoint) || !has(parameters, "collection")) {
 			return invoker;
 		}
@@ -51,7 +60,8 @@ final class EndpointRequestReader implements OperationInvokerAdvisor {
 			ReadParameters.check(context.getArguments(), hasName);
 			return invoke(context, invoker);
 		};
-		return (has(parameters, "securityContext")) ? explainingRefusals(checked) : checked;
+		OperationInvoker inStore = (context) -> this.stores.obtain().invoke(context, type, checked);
+		return (has(parameters, "securityContext")) ? explainingRefusals(inStore) : inStore;
 	}
 
 	private static boolean has(OperationParameters parameters, String name) {

@@ -36,8 +36,9 @@ public final class WorkhorseEndpointAutoConfiguration {
 	}
 
 	@Bean
-	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs) {
-		return new EndpointRequestReader(new QueueNames(jobs::getObject));
+	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs,
+			ObjectProvider<Workhorse> workhorse) {
+		return new EndpointRequestReader(new QueueNames(jobs::getObject), workhorse::getObject);
 	}
 
 	@Bean
@@ -59,17 +60,17 @@ public final class WorkhorseEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	WorkhorseEndpointWebExtension workhorseEndpointWebExtension(WorkhorseEndpoint endpoint,
 			WorkhorseEndpointProperties properties, EndpointAccessResolver access, Environment environment,
-			ObjectProvider<PathMappedEndpoints> endpoints) {
+			ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse) {
 		return new WorkhorseEndpointWebExtension(endpoint, properties.showValues(), properties.roles(),
-				page(access, environment), endpoints::getObject);
+				page(access, environment, workhorse.hasStores()), endpoints::getObject);
 	}
 
-	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment) {
+	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment, boolean stores) {
 		List<String> names = new ArrayList<>(List.of(environment.getActiveProfiles()));
 		names.add(0, environment.getProperty("spring.application.name", ""));
 		names.removeIf(String::isBlank);
 		boolean actions = access.accessFor(WorkhorsePage.ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED;
-		return new WorkhorsePage(String.join(" · ", names), actions);
+		return new WorkhorsePage(String.join(" · ", names), actions, stores);
 	}
 
 }

@@ -35,12 +35,15 @@ final class WorkhorsePage {
 
 	private final boolean actions;
 
+	private final boolean stores;
+
 	/**
 	 * Create the page.
 	 * @param application names the application that it belongs to
 	 * @param actions whether the endpoint may change something
 	 */
-	WorkhorsePage(String application, boolean actions) {
+	WorkhorsePage(String application, boolean actions, boolean stores) {
+		this.stores = stores;
 		this.application = application;
 		this.actions = actions;
 	}
@@ -53,7 +56,7 @@ final class WorkhorsePage {
 	String html(PathMappedEndpoints endpoints, @Nullable Principal who) {
 		String address = String.valueOf(endpoints.getRootPath(ENDPOINT));
 		Map<String, String> values = Map.of("application", this.application, "actions", Boolean.toString(this.actions),
-				"who", (who != null) ? who.getName() : "",
+				"stores", Boolean.toString(this.stores), "who", (who != null) ? who.getName() : "",
 				// the browser resolves it against the folder that the address lies in
 				"files", address.substring(address.lastIndexOf('/') + 1) + "/page");
 		String html = this.html;

@@ -1,12 +1,15 @@
 package dev.workhorse.autoconfigure.health;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
-import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.autoconfigure.internal.StoreSurvey;
 import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
 
@@ -24,9 +27,9 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 
 	private final Workhorse workhorse;
 
-	private final RecentAnswer<UnhandledType> unhandledTypes;
+	private final RecentAnswer<?> unhandledTypes;
 
-	private final RecentAnswer<String> troubledRecurringJobs;
+	private final RecentAnswer<?> troubledRecurringJobs;
 
 	private final List<String> propertyWarnings;
 
@@ -38,11 +41,28 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 		super("Workhorse health check failed");
 		this.workhorse = workhorse;
 		this.propertyWarnings = propertyWarnings;
-		this.unhandledTypes = new RecentAnswer<>(workhorse.jobs()::unhandledTypes);
-		this.troubledRecurringJobs = new RecentAnswer<>(() -> workhorse.recurringJobs()
-			.findTroubled(MOST_RECURRING_JOBS)
+		this.unhandledTypes = recent(workhorse, workhorse.jobs()::unhandledTypes);
+		this.troubledRecurringJobs = recent(workhorse,
+				() -> workhorse.recurringJobs()
+					.findTroubled(MOST_RECURRING_JOBS)
+					.stream()
+					.map(WorkhorseHealthIndicator::describe)
+					.toList());
+	}
+
+	/**
+	 * With several stores, the answer has an entry for each store that has findings.
+	 */
+	private static <T> RecentAnswer<?> recent(Workhorse workhorse, Supplier<List<T>> question) {
+		if (!workhorse.hasStores()) {
+			return new RecentAnswer<>(question);
+		}
+		StoreSurvey<List<T>> survey = new StoreSurvey<>(workhorse, Duration.ZERO, question);
+		return new RecentAnswer<>(() -> survey.answers()
+			.entrySet()
 			.stream()
-			.map(WorkhorseHealthIndicator::describe)
+			.filter((store) -> !store.getValue().isEmpty())
+			.map((store) -> Map.of(store.getKey(), store.getValue()))
 			.toList());
 	}
 
@@ -50,6 +70,9 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 	protected void doHealthCheck(Health.Builder builder) {
 		if (!this.propertyWarnings.isEmpty()) {
 			builder.withDetail("propertyWarnings", this.propertyWarnings);
+		}
+		if (this.workhorse.hasStores()) {
+			addStores(builder, this.workhorse.stores());
 		}
 		WorkerStatus status = this.workhorse.workerStatus();
 		Map<String, String> failing = this.workhorse.failingLoops();
@@ -76,6 +99,16 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("unhandledTypes", this.unhandledTypes.get())
 				.withDetail("recurringJobs", this.troubledRecurringJobs.get());
 		}
+	}
+
+	private static void addStores(Health.Builder builder, List<StoreStatus> stores) {
+		Map<String, String> failing = new TreeMap<>();
+		for (StoreStatus store : stores) {
+			if (store.problem() != null) {
+				failing.put(store.name(), store.problem());
+			}
+		}
+		builder.withDetail("stores", stores.size()).withDetail("failingStores", failing);
 	}
 
 	private static String whyDown(Map<String, String> failing) {

@@ -82,26 +82,35 @@ final class JobGauges {
 	 * @param statistics the counts over the whole job store
 	 * @param freeSlots the free slots of this node, by queue
 	 */
-	void update(JobStatistics statistics, Map<String, Integer> freeSlots, boolean deadLettersCapped) {
+	void update(List<Count> stores, Map<String, Integer> freeSlots) {
 		this.queues.addAll(freeSlots.keySet());
 		Map<Tags, Double> counts = new HashMap<>();
-		statistics.jobs()
-			.forEach((count) -> counts.merge(queue(count.queue()).and("state", count.state().label()),
-					(double) count.jobs(), Double::sum));
 		Map<Tags, Double> ages = new HashMap<>();
-		statistics.oldestReady()
-			.forEach((queue, since) -> ages.merge(queue(queue),
-					Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0, Math::max));
 		Map<Tags, Double> types = new HashMap<>();
-		statistics.unhandled()
-			.forEach((type) -> types.merge(queue(type.queue()).and("type", type.type()), (double) type.jobs(),
-					Double::sum));
 		Map<Tags, Double> modes = new HashMap<>();
-		statistics.keys().forEach((mode, count) -> modes.put(Tags.of("mode", mode), (double) count));
 		Map<Tags, Double> deadLetters = new HashMap<>();
-		statistics.deadLetters()
-			.forEach((type) -> deadLetters.merge(queue(type.queue()).and("type", type.type()), (double) type.jobs(),
-					Double::sum));
+		Map<Tags, Double> nodes = new HashMap<>();
+		Map<Tags, Double> flags = new HashMap<>();
+		for (Count store : stores) {
+			JobStatistics statistics = store.statistics();
+			statistics.jobs()
+				.forEach((count) -> counts.merge(queue(store, count.queue()).and("state", count.state().label()),
+						(double) count.jobs(), Double::sum));
+			statistics.oldestReady()
+				.forEach((queue, since) -> ages.merge(queue(store, queue),
+						Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0, Math::max));
+			statistics.unhandled()
+				.forEach((type) -> types.merge(queue(store, type.queue()).and("type", type.type()),
+						(double) type.jobs(), Double::sum));
+			statistics.keys()
+				.forEach((mode, count) -> modes.merge(store.tags().and("mode", mode), (double) count, Double::sum));
+			statistics.deadLetters()
+				.forEach((type) -> deadLetters.merge(queue(store, type.queue()).and("type", type.type()),
+						(double) type.jobs(), Double::sum));
+			nodes.merge(store.tags(), (double) statistics.nodes(), Math::max);
+			capped(statistics.jobs(), store.deadLettersCapped())
+				.forEach((tags, flag) -> flags.merge(tags, flag, Math::max));
+		}
 		Map<Tags, Double> slots = new HashMap<>();
 		freeSlots.forEach((queue, free) -> slots.put(Tags.of("queue", queue), (double) free));
 		this.updatedAt = System.nanoTime();
@@ -110,12 +119,12 @@ final class JobGauges {
 		this.unhandled.update(types);
 		this.keys.update(modes);
 		this.deadLetters.update(deadLetters);
-		this.nodes.update(Map.of(Tags.empty(), (double) statistics.nodes()));
+		this.nodes.update(nodes);
 		this.freeSlots.update(slots);
-		updateCapped(statistics.jobs(), deadLettersCapped);
+		this.capped.update(flags);
 	}
 
-	private void updateCapped(List<QueueCount> counts, boolean deadLetters) {
+	private static Map<Tags, Double> capped(List<QueueCount> counts, boolean deadLetters) {
 		boolean jobs = !CappedStates.of(counts).isEmpty()
 				|| counts.stream().anyMatch((count) -> count.jobs() >= Jobs.COUNT_LIMIT);
 		long ready = counts.stream()
@@ -126,11 +135,11 @@ final class JobGauges {
 		flags.put(Tags.of("gauge", "jobs"), (jobs) ? 1.0 : 0.0);
 		flags.put(Tags.of("gauge", "unhandled"), (ready >= Jobs.COUNT_LIMIT) ? 1.0 : 0.0);
 		flags.put(Tags.of("gauge", "dead-letters"), (deadLetters) ? 1.0 : 0.0);
-		this.capped.update(flags);
+		return flags;
 	}
 
-	private Tags queue(String name) {
-		return Tags.of("queue", this.queues.tag(name));
+	private Tags queue(Count store, String name) {
+		return store.tags().and("queue", this.queues.tag(name));
 	}
 
 	private boolean isSilent() {
@@ -174,6 +183,21 @@ final class JobGauges {
 
 		private double value(Tags tags) {
 			return (isSilent()) ? Double.NaN : this.values.getOrDefault(tags, 0.0);
+		}
+
+	}
+
+	/**
+	 * The figures of one job store.
+	 *
+	 * @param statistics its jobs and keys
+	 * @param deadLettersCapped whether counting its dead letters stopped early
+	 * @param tags stores with the same tags are added up
+	 */
+	record Count(JobStatistics statistics, boolean deadLettersCapped, Tags tags) {
+
+		Count of(String store) {
+			return new Count(this.statistics, this.deadLettersCapped, Tags.of("store", store));
 		}
 
 	}

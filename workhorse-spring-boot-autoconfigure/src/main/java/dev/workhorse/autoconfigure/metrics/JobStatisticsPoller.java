@@ -2,14 +2,19 @@ package dev.workhorse.autoconfigure.metrics;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import dev.workhorse.autoconfigure.internal.StoreSurvey;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.runtime.Workhorse;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +37,25 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private final JobGauges gauges;
 
+	private final boolean perStore;
+
+	private final StoreSurvey<JobGauges.Count> survey;
+
 	private boolean failing;
 
 	private @Nullable ScheduledThreadPoolExecutor schedule;
 
-	JobStatisticsPoller(Workhorse workhorse, MeterRegistry registry, Duration interval) {
+	JobStatisticsPoller(Workhorse workhorse, MeterRegistry registry, WorkhorseMetricsProperties properties) {
+		Duration interval = properties.interval();
+		this.perStore = properties.perStore();
+		this.survey = new StoreSurvey<>(workhorse, interval, this::count);
+		if (workhorse.hasStores()) {
+			Gauge
+				.builder("workhorse.stores.failing",
+						() -> workhorse.stores().stream().filter((store) -> store.problem() != null).count())
+				.description("Job stores that this node cannot serve")
+				.register(registry);
+		}
 		this.workhorse = workhorse;
 		this.interval = interval;
 		this.gauges = new JobGauges(registry, interval.multipliedBy(MOST_MISSED).plusSeconds(1));
@@ -59,11 +78,11 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private void poll() {
 		try {
-			// a little less, or one's own would be just too young every other time
-			JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
-			if (!statistics.takenAt().equals(Instant.EPOCH)) {
-				this.gauges.update(statistics, this.workhorse.workerStatus().freeSlots(),
-						this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()));
+			List<JobGauges.Count> counts = countAll().stream()
+				.filter((count) -> !count.statistics().takenAt().equals(Instant.EPOCH))
+				.toList();
+			if (!counts.isEmpty()) {
+				this.gauges.update(counts, this.workhorse.workerStatus().freeSlots());
 			}
 			this.failing = false;
 		}
@@ -74,6 +93,22 @@ final class JobStatisticsPoller implements SmartLifecycle {
 			}
 			this.failing = true;
 		}
+	}
+
+	private List<JobGauges.Count> countAll() {
+		if (!this.workhorse.hasStores()) {
+			return List.of(count());
+		}
+		List<JobGauges.Count> counts = new ArrayList<>();
+		this.survey.answers().forEach((store, count) -> counts.add((this.perStore) ? count.of(store) : count));
+		return counts;
+	}
+
+	private JobGauges.Count count() {
+		// slightly less than the interval, or this node's own last count would be reused
+		JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
+		return new JobGauges.Count(statistics, this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()),
+				Tags.empty());
 	}
 
 	@Override

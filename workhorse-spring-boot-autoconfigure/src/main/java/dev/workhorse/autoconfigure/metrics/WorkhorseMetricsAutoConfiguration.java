@@ -35,7 +35,7 @@ public final class WorkhorseMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	JobStatisticsPoller workhorseJobStatisticsPoller(Workhorse workhorse, MeterRegistry registry,
 			WorkhorseMetricsProperties properties) {
-		return new JobStatisticsPoller(workhorse, registry, properties.interval());
+		return new JobStatisticsPoller(workhorse, registry, properties);
 	}
 
 }

@@ -11,9 +11,11 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *
  * @param interval How often to count jobs and keys for metrics, from 1 second to 1 day.
  * Nodes share the counts. Set to 0 to disable counting
+ * @param perStore Whether to tag the gauges of jobs and keys with their job store, if
+ * there are several
  */
 @ConfigurationProperties("workhorse.metrics")
-record WorkhorseMetricsProperties(@DefaultValue("30s") Duration interval) {
+record WorkhorseMetricsProperties(@DefaultValue("30s") Duration interval, @DefaultValue("false") boolean perStore) {
 
 	WorkhorseMetricsProperties {
 		boolean valid = interval.isZero()

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,10 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private long nextPoll = System.nanoTime();
 
+	private @Nullable Idleness idleness;
+
+	private Duration idlePollInterval = Duration.ZERO;
+
 	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types,
 			Map<String, QueueDispatcher> dispatchers, EventDispatcher eventDispatcher,
 			RecurringDispatcher recurringDispatcher, LeaseRecoverer recoverer, WakeUps wakeUps, LinkChecker links) {
@@ -70,6 +76,15 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		this.recoverer = recoverer;
 		this.wakeUps = wakeUps;
 		this.links = links;
+	}
+
+	/**
+	 * Poll less often while the store is idle. Call it before the start.
+	 */
+	public void slowDownWhileIdle(Idleness idleness, int factor) {
+		this.idleness = idleness;
+		this.idlePollInterval = this.pollInterval.multipliedBy(factor);
+		idleness.onActive(() -> wake(this.pollInterval));
 	}
 
 	@Override
@@ -115,12 +130,25 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 			this.polledAt = start;
 			this.nextPoll = start + this.pollInterval.toNanos();
 		}
-		Duration untilPoll = Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
+		Duration untilPoll = untilPoll(promoted);
 		return sooner(promoted.nextDue(), sooner(nextLinkCheck, untilPoll));
 	}
 
 	private static Duration sooner(@Nullable Duration optional, Duration other) {
 		return (optional != null && optional.compareTo(other) < 0) ? optional : other;
+	}
+
+	private Duration untilPoll(Promoted promoted) {
+		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
+		if (this.idleness != null && promoted.foundWork()) {
+			this.idleness.onChange();
+		}
+		if (this.idleness == null || !this.idleness.mayRest()) {
+			return regular;
+		}
+		Duration occurrence = promoted.nextOccurrence();
+		return (occurrence != null && occurrence.compareTo(this.idlePollInterval) < 0)
+				? Collections.max(List.of(regular, occurrence)) : this.idlePollInterval;
 	}
 
 	private Promoted promote(boolean polls) {
@@ -169,6 +197,11 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	private record Promoted(List<String> queues, @Nullable Duration nextDue, @Nullable Duration nextOccurrence,
 			@Nullable Duration nextLinkCheck, boolean childrenToCancel, boolean occurrencesRecovered,
 			boolean eventsPending, boolean leasesExpired) {
+
+		boolean foundWork() {
+			return !this.queues.isEmpty() || this.childrenToCancel || this.occurrencesRecovered || this.eventsPending
+					|| this.leasesExpired;
+		}
 
 		static Promoted of(ResultSet row) throws SQLException {
 			return new Promoted(SqlValues.texts(row, "queues"),

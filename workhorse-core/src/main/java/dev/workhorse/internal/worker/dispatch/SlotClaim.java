@@ -12,9 +12,9 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
  * @param untilNext if there are fewer than there are free slots, how long to wait before
  * claiming again unless woken
  */
-record SlotClaim(List<ClaimedJob> jobs, Duration untilNext) {
+public record SlotClaim(List<ClaimedJob> jobs, Duration untilNext) {
 
-	static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
+	public static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
 	static final SlotClaim NOTHING = new SlotClaim(List.of(), UNTIL_WOKEN);
 

@@ -1,5 +1,7 @@
 // Talks to the endpoint. Its address is the folder above the one that this file is served from.
 
+import { store } from './store.js';
+
 const endpoint = new URL('..', import.meta.url);
 
 /** An answer that is no success, with a message for people. */
@@ -37,7 +39,7 @@ function send(path, body, csrf) {
 
 function address(path, filter = {}) {
   const url = new URL(path.split('/').map(encodeURIComponent).join('/'), endpoint);
-  for (const [name, value] of Object.entries(filter)) {
+  for (const [name, value] of Object.entries({ ...filter, store })) {
     if (value) {
       url.searchParams.set(name, value);
     }

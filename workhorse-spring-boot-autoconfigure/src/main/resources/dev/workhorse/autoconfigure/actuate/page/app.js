@@ -12,8 +12,10 @@ import * as failed from './failed.js';
 import * as keys from './keys.js';
 import * as recurring from './recurring.js';
 import * as nodes from './nodes.js';
+import * as stores from './stores.js';
+import { showsAllStores } from './store.js';
 
-const views = { overview, jobs, job, failed, recurring, keys, nodes };
+const views = { overview, stores, jobs, job, failed, recurring, keys, nodes };
 const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', keys: 'Keys', nodes: 'Nodes' };
 
 const INTERVAL = 3000;
@@ -108,8 +110,9 @@ function Header({ view, at, failed, paused, setPaused }) {
     <header>
       <strong>Workhorse</strong>
       <span class="application">${document.body.dataset.application}</span>
+      <${stores.CurrentStore} />
       <nav aria-label="Views">
-        ${Object.entries(menu).map(([name, label]) => html`
+        ${!showsAllStores && Object.entries(menu).map(([name, label]) => html`
           <a href=${link(name)} aria-current=${name === current ? 'page' : undefined}>
             ${label}${name === 'failed' && failed > 0 && html` <b>${number(failed)}</b>`}</a>`)}
       </nav>

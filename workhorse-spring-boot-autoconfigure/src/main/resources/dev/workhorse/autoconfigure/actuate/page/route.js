@@ -1,14 +1,19 @@
 // The address of a view is in the hash: #/jobs?state=failed. It can be sent to a colleague, and needs no server.
 // A login form loses the hash but keeps the query, so a job's address is ?job=<id>.
 
-export const jobAddress = (id) => `?job=${encodeURIComponent(id)}`;
+import { showsAllStores, store, storeQuery } from './store.js';
+
+export const jobAddress = (id) => `${store ? `${storeQuery(store)}&` : '?'}job=${encodeURIComponent(id)}`;
 
 /** Shows the address of a route in the form that is best to share. */
 export function showAddress({ view, name }) {
-  history.replaceState(null, '', view === 'job' ? jobAddress(name) : location.pathname + location.hash);
+  history.replaceState(null, '', view === 'job' ? jobAddress(name) : location.pathname + storeQuery(store) + location.hash);
 }
 
 export function currentRoute() {
+  if (showsAllStores) {
+    return { view: 'stores', name: '', filter: {} };
+  }
   const job = new URLSearchParams(location.search).get('job');
   if (job && !location.hash) {
     return { view: 'job', name: job, filter: {} };

@@ -1,0 +1,21 @@
+package dev.workhorse;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call has no job store that this node serves: no store is current, the store is
+ * unknown or unavailable, or the connection leads to another database. The call has
+ * changed nothing.
+ */
+public final class JobStoreException extends WorkhorseException {
+
+	/**
+	 * Create the exception.
+	 * @param message the problem and the next step
+	 * @param cause the cause, if any
+	 */
+	public JobStoreException(String message, @Nullable Throwable cause) {
+		super(message, cause);
+	}
+
+}

@@ -1,0 +1,56 @@
+package dev.workhorse.internal.schema;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Tells Workhorse's objects from those of an application in the same schema.
+ */
+final class SharedSchema {
+
+	private static final Pattern CREATED = Pattern.compile(
+			"create (?:or replace |unique |unlogged )?(?:table|view|function|domain|sequence|index) (?:if not exists )?(?:workhorse\\.)?(\\w+)");
+
+	private static final String FIND_TAKEN = """
+			select name
+			from (
+			select relname, relnamespace from pg_class
+			union select proname, pronamespace from pg_proc
+			union select typname, typnamespace from pg_type
+			) as object (name, namespace)
+			where namespace = to_regnamespace(?) and name = any (?)
+			order by name
+			""";
+
+	private SharedSchema() {
+	}
+
+	/**
+	 * The names of Workhorse's tables, indexes, functions and types.
+	 */
+	static List<String> reservedNames() {
+		// a table queue_rate marks version 0
+		return Stream
+			.concat(Stream.of("queue_rate"),
+					CREATED.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
+			.toList();
+	}
+
+	/**
+	 * Refuse a schema without a job store in which one of the names is taken.
+	 */
+	static void checkNames(JdbcTemplate jdbc, String schema) {
+		List<String> taken = jdbc.queryForList(FIND_TAKEN, String.class, schema,
+				reservedNames().toArray(String[]::new));
+		if (!taken.isEmpty() && !taken.containsAll(List.of("job_run", "schema_version"))) {
+			throw new SchemaException(
+					"Workhorse needs the names %s in schema '%s'; rename these objects, or give the store its own schema"
+						.formatted(taken, schema),
+					null);
+		}
+	}
+
+}

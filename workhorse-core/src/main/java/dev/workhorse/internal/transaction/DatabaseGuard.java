@@ -1,0 +1,187 @@
+package dev.workhorse.internal.transaction;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.loop.SharedThreads;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * Refuses connections to any database but the one that the worker uses, where a job would
+ * never run. It asks the server once for each URL and user, so a request costs no
+ * statement.
+ */
+public final class DatabaseGuard {
+
+	private static final Logger logger = LoggerFactory.getLogger(DatabaseGuard.class);
+
+	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+	private final DataSource served;
+
+	private final Mode mode;
+
+	private volatile @Nullable Home home;
+
+	/**
+	 * Create a guard.
+	 * @param served connects to the served database from a thread without a tenant
+	 */
+	public DatabaseGuard(DataSource served, Mode mode) {
+		this.served = served;
+		this.mode = mode;
+	}
+
+	/**
+	 * Identify the served database before a request has to. A failure is left to later
+	 * calls.
+	 */
+	public void prepare() {
+		try {
+			if (this.home == null) {
+				findHome();
+			}
+		}
+		catch (DataAccessException ex) {
+			logger.debug("Could not identify the job database yet", ex);
+		}
+	}
+
+	/**
+	 * Ask the served database for its current id.
+	 */
+	public DatabaseId identify() {
+		return findHome().id();
+	}
+
+	void check(Connection connection, boolean readOnly) throws SQLException {
+		Home known = this.home;
+		// a single store may be read from any kind of replica
+		if ((known == null && this.mode == Mode.FIXED) || (readOnly && this.mode != Mode.DECLARED)) {
+			return;
+		}
+		Address address = Address.of(connection);
+		if (known != null && known.addresses().contains(address)) {
+			return;
+		}
+		DatabaseId reached = DatabaseId.of(connection);
+		if (known == null || !known.id().equals(reached)) {
+			// the server may have restarted or failed over
+			known = findHome();
+		}
+		if (!known.id().equals(reached) && !isStandby(connection, reached, known.id())) {
+			throw refusal(reached, known.id());
+		}
+		known.addresses().add(address);
+	}
+
+	private boolean isStandby(Connection connection, DatabaseId reached, DatabaseId primary) throws SQLException {
+		return reached.standby() && reached.name().equals(primary.name())
+				&& DatabaseId.cluster(connection) == ask(DatabaseId::cluster);
+	}
+
+	private JobStoreException refusal(DatabaseId reached, DatabaseId expected) {
+		String advice = (this.mode == Mode.DECLARED)
+				? "set the tenant before its transaction begins, and check that its JobStore has the tenant's DataSource"
+				: "declare a JobStores bean with a store for each database, or give Workhorse a DataSource that does not route by tenant";
+		return new JobStoreException(
+				"The connection leads to database '%s'%s, but the job store is in database '%s'; %s".formatted(
+						reached.name(), (reached.serverStart() != expected.serverStart()) ? " on another server" : "",
+						expected.name(), advice),
+				null);
+	}
+
+	private Home findHome() {
+		Home found = ask((connection) -> new Home(DatabaseId.of(connection),
+				new CopyOnWriteArraySet<>(List.of(Address.of(connection)))));
+		Home known = this.home;
+		if (known != null && known.id().equals(found.id())) {
+			return known;
+		}
+		this.home = found;
+		return found;
+	}
+
+	// On a new thread, because the caller's may have a tenant.
+	private <T> T ask(ConnectionCallback<T> question) {
+		FutureTask<T> answer = new FutureTask<>(() -> {
+			try (Connection connection = this.served.getConnection()) {
+				return question.doInConnection(connection);
+			}
+		});
+		SharedThreads.newThread("database-check", answer).start();
+		try {
+			return answer.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			if (ex.getCause() instanceof JobStoreException refused) {
+				throw new JobStoreException(String.valueOf(refused.getMessage()), refused);
+			}
+			throw new DataAccessResourceFailureException("Could not connect to the job database", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new DataAccessResourceFailureException("Interrupted while connecting to the job database", ex);
+		}
+	}
+
+	/**
+	 * Which calls are checked.
+	 */
+	public enum Mode {
+
+		/**
+		 * One store, with no sign of routing: calls that may write, once the node has
+		 * started.
+		 */
+		FIXED,
+
+		/** One store behind a routing {@code DataSource}: all calls that may write. */
+		ROUTED,
+
+		/** Several stores: all calls. */
+		DECLARED;
+
+		public static Mode ofSingleStore(@Nullable DataSource dataSource) {
+			if (dataSource instanceof DelegatingDataSource delegating) {
+				return ofSingleStore(delegating.getTargetDataSource());
+			}
+			return (dataSource instanceof AbstractRoutingDataSource) ? ROUTED : FIXED;
+		}
+
+	}
+
+	private record Home(DatabaseId id, Set<Address> addresses) {
+	}
+
+	// Some poolers choose the database by the user.
+	private record Address(String url, String user) {
+
+		static Address of(Connection connection) throws SQLException {
+			DatabaseMetaData metaData = connection.getMetaData();
+			return new Address(metaData.getURL(), metaData.getUserName());
+		}
+
+	}
+
+}

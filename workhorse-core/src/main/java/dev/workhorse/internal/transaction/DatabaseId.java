@@ -1,0 +1,41 @@
+package dev.workhorse.internal.transaction;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Identifies a database on a running server. A stored id could not: a database that is
+ * created from a template, a dump or a snapshot would inherit it.
+ *
+ * @param name the name of the database
+ * @param serverStart when its server started, in microseconds
+ * @param standby whether the server is a standby
+ */
+public record DatabaseId(String name, long serverStart, boolean standby) {
+
+	private static final String READ = """
+			select current_database(), cast(extract(epoch from pg_postmaster_start_time()) * 1e6 as bigint),
+			pg_is_in_recovery()
+			""";
+
+	static DatabaseId of(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(READ)) {
+			row.next();
+			return new DatabaseId(row.getString(1), row.getLong(2), row.getBoolean(3));
+		}
+	}
+
+	/**
+	 * Read the number that a server shares with its standbys.
+	 */
+	static long cluster(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select system_identifier from pg_control_system()")) {
+			row.next();
+			return row.getLong(1);
+		}
+	}
+
+}

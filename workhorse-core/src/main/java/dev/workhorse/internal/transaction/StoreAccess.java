@@ -1,0 +1,23 @@
+package dev.workhorse.internal.transaction;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How calls reach a job store.
+ *
+ * @param name the name of the store, if there are several
+ * @param connections the connections for calls outside a transaction
+ * @param guard refuses connections to other databases
+ * @param afterWrite runs after an operation has committed, if the store needs to know
+ */
+public record StoreAccess(@Nullable String name, OwnConnections connections, DatabaseGuard guard,
+		@Nullable Runnable afterWrite) {
+
+	static StoreAccess of(DataSource dataSource) {
+		return new StoreAccess(null, new OwnConnections(dataSource),
+				new DatabaseGuard(dataSource, DatabaseGuard.Mode.FIXED), null);
+	}
+
+}

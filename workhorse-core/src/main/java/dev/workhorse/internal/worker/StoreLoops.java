@@ -1,0 +1,55 @@
+package dev.workhorse.internal.worker;
+
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.LoopHost;
+import dev.workhorse.internal.wakeup.Idleness;
+import org.slf4j.MDC;
+
+/**
+ * Puts the loops of one of several job stores on shared threads, and slows them down
+ * while the store is idle.
+ *
+ * @param store the name of the store
+ * @param idleness tells whether it is idle
+ */
+public record StoreLoops(String store, Idleness idleness) {
+
+	/** The entry of the logging context that names the store. */
+	public static final String MDC_KEY = "workhorse.store";
+
+	/** How many times longer an idle store waits between polls and between clean-ups. */
+	public static final int IDLE_FACTOR = 30;
+
+	public void host(Loop loop, ScheduledExecutorService threads) {
+		loop.runOn(on(threads));
+	}
+
+	public LoopHost on(ScheduledExecutorService threads) {
+		return (round, delay) -> threads.schedule(() -> run(round), delay, TimeUnit.NANOSECONDS);
+	}
+
+	private void run(Runnable round) {
+		MDC.put(MDC_KEY, this.store);
+		try {
+			round.run();
+		}
+		finally {
+			MDC.remove(MDC_KEY);
+		}
+	}
+
+	/**
+	 * Lengthen the regular wait of a loop while the store is idle. Other waits have a
+	 * reason, and stay.
+	 */
+	public void slowDown(Loop loop, Duration regular, int factor) {
+		loop.adjustWaits(
+				(wait) -> (wait.equals(regular) && this.idleness.mayRest()) ? wait.multipliedBy(factor) : wait);
+		this.idleness.onActive(() -> loop.wake(regular));
+	}
+
+}

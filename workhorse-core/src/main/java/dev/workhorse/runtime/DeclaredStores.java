@@ -1,0 +1,246 @@
+package dev.workhorse.runtime;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.PrintableText;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.worker.NodeWorker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the stores that the application declares, and sends each call to the current
+ * one.
+ */
+final class DeclaredStores implements Stores {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
+	/**
+	 * How long a start or a refresh waits for new stores. Slower ones start in the
+	 * background.
+	 */
+	private static final Duration START_WAIT = Duration.ofSeconds(10);
+
+	private final JobStores declaration;
+
+	private final StoreSettings settings;
+
+	private final StoreRegistry registry;
+
+	private volatile List<Loop> loops = List.of();
+
+	DeclaredStores(JobStores declaration, StoreSettings settings) {
+		this.declaration = declaration;
+		this.settings = settings;
+		this.registry = new StoreRegistry(settings);
+	}
+
+	@Override
+	public <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
+		InvocationHandler router = (proxy, method, arguments) -> {
+			if (method.getDeclaringClass() == Object.class) {
+				return switch (method.getName()) {
+					case "equals" -> proxy == arguments[0];
+					case "hashCode" -> System.identityHashCode(proxy);
+					default -> api.getSimpleName() + " of the current job store";
+				};
+			}
+			try {
+				return method.invoke(part.apply(current()), arguments);
+			}
+			catch (InvocationTargetException ex) {
+				throw ex.getTargetException();
+			}
+		};
+		return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] { api }, router));
+	}
+
+	@Override
+	public StoreRuntime current() {
+		String name = this.declaration.current();
+		if (name == null) {
+			throw new JobStoreException(
+					"No job store is current on this thread; set the tenant first, or use Workhorse.inStore", null);
+		}
+		return find(name).prepared();
+	}
+
+	private ServedStore find(String name) {
+		ServedStore store = this.registry.find(name);
+		if (store == null) {
+			this.registry.refresh(this.declaration);
+			store = this.registry.find(name);
+		}
+		if (store == null) {
+			throw new JobStoreException(
+					"There is no job store '%s'; add it to JobStores.all()".formatted(PrintableText.of(name)), null);
+		}
+		return store;
+	}
+
+	<T> T inStore(String name, Supplier<T> work) {
+		try {
+			return new StoreScope(this.declaration, find(name).name()).call(work::get);
+		}
+		catch (RuntimeException ex) {
+			throw ex;
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException("JobStores.callIn failed for store '%s'".formatted(name), ex);
+		}
+	}
+
+	@Override
+	public void prepareSchema() {
+		this.registry.refresh(this.declaration);
+		List<JobStoreException> failures = new ArrayList<>();
+		for (ServedStore store : this.registry.all()) {
+			try {
+				store.prepared();
+			}
+			catch (JobStoreException ex) {
+				failures.add(ex);
+			}
+		}
+		if (!failures.isEmpty()) {
+			failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
+			throw failures.get(0);
+		}
+	}
+
+	@Override
+	public void start(NodeWorker node) {
+		// resolves the bean on this thread, so that a missing one fails the start
+		this.settings.transactionManager(node.handlers());
+		try {
+			this.registry.start(node);
+			refresh(true);
+			failIfAllFailed();
+		}
+		catch (RuntimeException ex) {
+			this.registry.stop(Duration.ZERO);
+			throw ex;
+		}
+		warnOfUnknownStores(node);
+		if (!this.settings.manual) {
+			this.loops = List.of(new Refresher(), new StoreWatch(this.registry, node, this.settings.workerEnabled));
+			this.loops.forEach(Loop::start);
+		}
+	}
+
+	private void failIfAllFailed() {
+		List<ServedStore> stores = this.registry.all();
+		List<RuntimeException> failures = stores.stream().map(ServedStore::failure).filter(Objects::nonNull).toList();
+		if (!stores.isEmpty() && failures.size() == stores.size()) {
+			throw failures.get(0);
+		}
+	}
+
+	private void warnOfUnknownStores(NodeWorker node) {
+		for (HandlerDefinition handler : node.handlers().values()) {
+			handler.recurrences().forEach((name, recurrence) -> {
+				if (recurrence.store() != null && this.registry.find(recurrence.store()) == null) {
+					logger.warn("Recurring job '{}' will not run until there is a job store '{}'", name,
+							recurrence.store());
+				}
+			});
+		}
+	}
+
+	void refresh(boolean running) {
+		this.registry.refresh(this.declaration);
+		this.registry.awaitClosed();
+		long deadline = System.nanoTime() + START_WAIT.toNanos();
+		if (running) {
+			this.registry.all().forEach((store) -> store.awaitFirstTry(deadline));
+		}
+	}
+
+	@Override
+	public void stop(Duration grace) {
+		this.loops.forEach((loop) -> loop.stop(System.nanoTime() + TimeUnit.SECONDS.toNanos(2)));
+		this.registry.stop(grace);
+	}
+
+	List<StoreStatus> statuses() {
+		return this.registry.all().stream().map(ServedStore::status).toList();
+	}
+
+	@Override
+	public WorkerStatus workerStatus(Set<String> types) {
+		List<WorkerStatus> all = this.registry.all()
+			.stream()
+			.map((store) -> store.runtime.workerStatus(types))
+			.toList();
+		Map<String, Integer> inFlight = new TreeMap<>();
+		Map<String, Integer> freeSlots = new TreeMap<>();
+		Map<String, UUID> unreadable = new TreeMap<>();
+		for (WorkerStatus store : all) {
+			store.inFlight().forEach((queue, jobs) -> inFlight.merge(queue, jobs, Integer::sum));
+			store.freeSlots().forEach((queue, slots) -> freeSlots.merge(queue, slots, Math::max));
+			unreadable.putAll(store.unreadable());
+		}
+		boolean working = this.settings.workerEnabled && this.loops.stream().anyMatch(Loop::isRunning)
+				&& (all.isEmpty() || all.stream().anyMatch(WorkerStatus::working));
+		Duration sincePoll = all.stream()
+			.map(WorkerStatus::sincePoll)
+			.filter(Objects::nonNull)
+			.min(Comparator.naturalOrder())
+			.orElse(null);
+		return new WorkerStatus(this.settings.workerEnabled, working,
+				working && all.stream().allMatch(WorkerStatus::listening), types, this.settings.worker.slots(),
+				inFlight, freeSlots, unreadable, sincePoll, JobSchema.VERSION);
+	}
+
+	@Override
+	public Map<String, String> failingLoops() {
+		Map<String, String> failing = new TreeMap<>(Loop.persistentFailures(this.loops));
+		for (ServedStore store : this.registry.all()) {
+			store.runtime.failingLoops().forEach((loop, error) -> failing.put(store.name() + "/" + loop, error));
+		}
+		return failing;
+	}
+
+	/**
+	 * Finds stores that were added or removed through another node.
+	 */
+	private final class Refresher extends Loop {
+
+		private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+		Refresher() {
+			super("store-list");
+		}
+
+		@Override
+		public void start() {
+			start(INTERVAL);
+		}
+
+		@Override
+		protected Duration round() {
+			DeclaredStores.this.registry.refresh(DeclaredStores.this.declaration);
+			return INTERVAL;
+		}
+
+	}
+
+}

@@ -1,0 +1,171 @@
+package dev.workhorse.runtime;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.worker.NodeWorker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens one declared store: prepares its schema and starts it, and retries until that
+ * succeeds.
+ */
+final class ServedStore {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
+	private static final Duration RETRY = Duration.ofSeconds(5);
+
+	/** How long a request waits for the store's migration. */
+	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+	final JobStore declaration;
+
+	final StoreDatabase database;
+
+	final StoreRuntime runtime;
+
+	private final CountDownLatch tried = new CountDownLatch(1);
+
+	private final Consumer<ServedStore> checkLocation;
+
+	private final ReentrantLock opening = new ReentrantLock();
+
+	private volatile boolean prepared;
+
+	private volatile boolean started;
+
+	private volatile boolean closed;
+
+	private volatile @Nullable RuntimeException failure;
+
+	ServedStore(JobStore declaration, StoreDatabase database, StoreSettings settings,
+			Consumer<ServedStore> checkLocation) {
+		this.declaration = declaration;
+		this.database = database;
+		this.runtime = new StoreRuntime(settings, database, declaration);
+		this.checkLocation = checkLocation;
+	}
+
+	String name() {
+		return this.declaration.name();
+	}
+
+	/**
+	 * Return the store for a request, which may be the first to need its schema.
+	 */
+	StoreRuntime prepared() {
+		if (!this.prepared) {
+			RuntimeException failed = this.failure;
+			if (failed != null) {
+				throw unavailable(failed);
+			}
+			try {
+				prepare();
+			}
+			catch (RuntimeException ex) {
+				throw unavailable(ex);
+			}
+		}
+		return this.runtime;
+	}
+
+	private JobStoreException unavailable(RuntimeException cause) {
+		return new JobStoreException("Job store '%s' is unavailable: %s".formatted(name(), describe(cause)), cause);
+	}
+
+	private static String describe(RuntimeException failure) {
+		return (failure instanceof WorkhorseException) ? String.valueOf(failure.getMessage())
+				: DatabaseFailure.cause(failure);
+	}
+
+	private void prepare() {
+		try {
+			if (!this.opening.tryLock(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+				throw new JobStoreException("Its schema is still being prepared; try again later", null);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new JobStoreException("Interrupted while waiting for its schema", ex);
+		}
+		try {
+			if (!this.prepared) {
+				this.checkLocation.accept(this);
+				this.runtime.prepareSchema();
+				this.prepared = true;
+			}
+		}
+		finally {
+			this.opening.unlock();
+		}
+	}
+
+	void startInBackground(NodeWorker node, Duration delay) {
+		Future<?> unused = this.database.starts.schedule(() -> {
+			if (!this.closed && !start(node)) {
+				startInBackground(node, RETRY);
+			}
+		}, delay.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	boolean start(NodeWorker node) {
+		try {
+			prepare();
+			this.runtime.start(node);
+			this.failure = null;
+			this.started = true;
+			if (this.closed) {
+				this.runtime.stop(Duration.ZERO);
+			}
+		}
+		catch (RuntimeException ex) {
+			if (this.failure == null && !this.closed) {
+				DatabaseFailure.log(logger, "Could not start job store '%s'; retrying".formatted(name()), ex);
+			}
+			this.failure = ex;
+		}
+		finally {
+			this.tried.countDown();
+		}
+		return this.started;
+	}
+
+	void awaitFirstTry(long deadline) {
+		try {
+			if (!this.tried.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+				logger.info("Job store '{}' is still starting", name());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	void close(Duration grace) {
+		this.closed = true;
+		if (this.started) {
+			this.runtime.stop(grace);
+		}
+	}
+
+	@Nullable RuntimeException failure() {
+		return this.failure;
+	}
+
+	StoreStatus status() {
+		RuntimeException failed = this.failure;
+		String notStarted = (failed != null) ? describe(failed) : "not started yet";
+		return new StoreStatus(name(), (this.started) ? this.runtime.problem() : notStarted, this.runtime.idleFor());
+	}
+
+}

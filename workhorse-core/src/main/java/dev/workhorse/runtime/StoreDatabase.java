@@ -1,0 +1,110 @@
+package dev.workhorse.runtime;
+
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.transaction.DatabaseGuard;
+import dev.workhorse.internal.transaction.OwnConnections;
+import dev.workhorse.internal.wakeup.Notifications;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connections and threads that the job stores of one database share. Databases share
+ * none, so one that hangs delays no other.
+ */
+final class StoreDatabase {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
+	/** Leaves two of the worker's five connections to the listener and the heartbeats. */
+	private static final int WORK_THREADS = 3;
+
+	final DataSource dataSource;
+
+	final OwnConnections connections;
+
+	final OwnConnections workerConnections;
+
+	final DatabaseGuard guard;
+
+	final Notifications notifications;
+
+	final ScheduledExecutorService work = SharedThreads.create("stores-work", WORK_THREADS);
+
+	final ScheduledExecutorService heartbeats = SharedThreads.create("stores-heartbeat", 1);
+
+	final ScheduledExecutorService maintenance = SharedThreads.create("stores-maintenance", 1);
+
+	/** Two threads, so that one long migration does not hold up the other stores. */
+	final ScheduledExecutorService starts = SharedThreads.create("stores-start", 2);
+
+	private @Nullable AutoCloseable ownPool;
+
+	private boolean notifying;
+
+	private StoreDatabase(DataSource dataSource, @Nullable DataSource worker, DatabaseGuard.Mode mode) {
+		this.dataSource = dataSource;
+		this.connections = new OwnConnections(dataSource);
+		this.workerConnections = (worker != null && !worker.equals(dataSource)) ? new OwnConnections(worker)
+				: this.connections;
+		this.guard = new DatabaseGuard(this.workerConnections, mode);
+		this.notifications = new Notifications(this.workerConnections);
+	}
+
+	static StoreDatabase ofSingleStore(StoreSettings settings) {
+		return new StoreDatabase(settings.dataSource, settings.workerDataSource,
+				DatabaseGuard.Mode.ofSingleStore(settings.dataSource));
+	}
+
+	static StoreDatabase ofDeclaredStores(StoreSettings settings, DataSource dataSource) {
+		if (dataSource.equals(settings.dataSource)) {
+			return new StoreDatabase(dataSource, settings.workerDataSource, DatabaseGuard.Mode.DECLARED);
+		}
+		DataSource worker = (settings.manual) ? dataSource : settings.workerPools.apply(dataSource);
+		StoreDatabase database = new StoreDatabase(dataSource, worker, DatabaseGuard.Mode.DECLARED);
+		if (!worker.equals(dataSource) && worker instanceof AutoCloseable pool) {
+			database.ownPool = pool;
+		}
+		return database;
+	}
+
+	/**
+	 * Create a view without a worker pool, for requests that arrive after the node has
+	 * stopped.
+	 */
+	static StoreDatabase withoutWorker(DataSource dataSource) {
+		return new StoreDatabase(dataSource, null, DatabaseGuard.Mode.DECLARED);
+	}
+
+	synchronized void startNotifications(boolean receive) {
+		if (!this.notifying && !this.work.isShutdown()) {
+			this.notifications.start(receive);
+			this.notifying = true;
+		}
+	}
+
+	synchronized void stopNotifications() {
+		this.notifications.close();
+		this.notifying = false;
+	}
+
+	void close() {
+		List.of(this.work, this.heartbeats, this.maintenance, this.starts).forEach(ExecutorService::shutdownNow);
+		stopNotifications();
+		try {
+			if (this.ownPool != null) {
+				this.ownPool.close();
+			}
+		}
+		catch (Exception ex) {
+			logger.warn("Could not close the worker's pool", ex);
+		}
+	}
+
+}

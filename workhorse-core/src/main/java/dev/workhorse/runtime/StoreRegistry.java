@@ -1,0 +1,205 @@
+package dev.workhorse.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.transaction.DatabaseId;
+import dev.workhorse.internal.worker.NodeWorker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the stores of this node in line with the application's list. Only a manual node
+ * accesses a database under its lock.
+ */
+final class StoreRegistry {
+
+	/** How long the handlers of a removed store may still run. */
+	private static final Duration REMOVAL_GRACE = Duration.ofSeconds(20);
+
+	private final StoreSettings settings;
+
+	private final Map<String, ServedStore> stores = new ConcurrentHashMap<>();
+
+	private final Map<DataSource, StoreDatabase> databases = new HashMap<>();
+
+	/** Stores that are stopping, and still need their database. */
+	private final Set<ServedStore> closing = new HashSet<>();
+
+	private final Set<CompletableFuture<Void>> stops = ConcurrentHashMap.newKeySet();
+
+	private final Map<Location<DatabaseId>, ServedStore> locations = new ConcurrentHashMap<>();
+
+	private final AtomicLong listings = new AtomicLong();
+
+	private long appliedListing;
+
+	private @Nullable NodeWorker node;
+
+	private boolean stopping;
+
+	private boolean stopped;
+
+	StoreRegistry(StoreSettings settings) {
+		this.settings = settings;
+	}
+
+	@Nullable ServedStore find(String name) {
+		return this.stores.get(name);
+	}
+
+	List<ServedStore> all() {
+		return this.stores.values().stream().sorted(Comparator.comparing(ServedStore::name)).toList();
+	}
+
+	void refresh(JobStores declaration) {
+		long listing = this.listings.incrementAndGet();
+		apply(listing, byName(declaration.all()));
+	}
+
+	private Map<String, JobStore> byName(Collection<JobStore> declared) {
+		Map<String, JobStore> named = new LinkedHashMap<>();
+		Map<Location<DataSource>, JobStore> located = new HashMap<>();
+		for (JobStore store : declared) {
+			if (named.put(store.name(), store) != null) {
+				throw new JobStoreException("Two job stores are named '%s'; list each store once".formatted(store),
+						null);
+			}
+			JobStore other = located.put(new Location<>(dataSource(store), this.settings.schemaOf(store)), store);
+			if (other != null) {
+				throw sameLocation(other, store);
+			}
+		}
+		return named;
+	}
+
+	private DataSource dataSource(JobStore store) {
+		return Objects.requireNonNullElse(store.dataSource(), this.settings.dataSource);
+	}
+
+	private JobStoreException sameLocation(JobStore first, JobStore second) {
+		return new JobStoreException(
+				"Job stores '%s' and '%s' are both in schema '%s' of one database; give each its own schema or database"
+					.formatted(first, second, this.settings.schemaOf(first)),
+				null);
+	}
+
+	// Two DataSources may lead to one database.
+	private void checkLocation(ServedStore store) {
+		Location<DatabaseId> location = new Location<>(store.database.guard.identify(),
+				this.settings.schemaOf(store.declaration));
+		ServedStore owner = this.locations.merge(location, store,
+				(earlier, later) -> (earlier.equals(find(earlier.name()))) ? earlier : later);
+		if (!owner.equals(store)) {
+			throw sameLocation(owner.declaration, store.declaration);
+		}
+	}
+
+	private synchronized void apply(long listing, Map<String, JobStore> declared) {
+		if (listing < this.appliedListing || this.stopping) {
+			return;
+		}
+		this.appliedListing = listing;
+		for (ServedStore store : all()) {
+			if (!store.declaration.equals(declared.get(store.name()))) {
+				close(store, REMOVAL_GRACE);
+				this.stores.remove(store.name());
+			}
+		}
+		declared.values().stream().filter((store) -> find(store.name()) == null).forEach(this::add);
+	}
+
+	private void add(JobStore declared) {
+		StoreDatabase database = this.databases.computeIfAbsent(dataSource(declared), (source) -> (this.stopped)
+				? StoreDatabase.withoutWorker(source) : StoreDatabase.ofDeclaredStores(this.settings, source));
+		ServedStore store = new ServedStore(declared, database, this.settings, this::checkLocation);
+		this.stores.put(store.name(), store);
+		if (this.node != null) {
+			start(store, this.node);
+		}
+	}
+
+	private void start(ServedStore store, NodeWorker node) {
+		if (!this.settings.manual || !store.start(node)) {
+			store.startInBackground(node, Duration.ZERO);
+		}
+	}
+
+	synchronized void start(NodeWorker node) {
+		if (this.stopped) {
+			// stores that were used after a stop have no worker pool
+			this.stores.clear();
+			this.databases.clear();
+			this.stopped = false;
+		}
+		this.node = node;
+		all().forEach((store) -> start(store, node));
+	}
+
+	void stop(Duration grace) {
+		synchronized (this) {
+			this.node = null;
+			this.stopping = true;
+			all().forEach((store) -> close(store, grace));
+		}
+		awaitClosed();
+		synchronized (this) {
+			this.stopping = false;
+			this.stopped = true;
+		}
+	}
+
+	// Each on its own thread, so that their grace periods overlap.
+	private void close(ServedStore store, Duration grace) {
+		this.closing.add(store);
+		this.stops.removeIf(CompletableFuture::isDone);
+		this.stops.add(CompletableFuture.runAsync(() -> {
+			try {
+				store.close(grace);
+			}
+			finally {
+				forget(store).forEach(StoreDatabase::close);
+			}
+		}, (task) -> SharedThreads.newThread("stores-stop", task).start()));
+	}
+
+	/**
+	 * Forget a store that has stopped, and return the databases that are no longer used.
+	 */
+	private synchronized List<StoreDatabase> forget(ServedStore store) {
+		this.closing.remove(store);
+		if (this.stopping && this.closing.isEmpty()) {
+			// until now, a handler could still enqueue in any store
+			this.stores.clear();
+		}
+		this.locations.values().remove(store);
+		List<StoreDatabase> unused = new ArrayList<>(this.databases.values());
+		this.stores.values().forEach((other) -> unused.remove(other.database));
+		this.closing.forEach((other) -> unused.remove(other.database));
+		this.databases.values().removeAll(unused);
+		return unused;
+	}
+
+	void awaitClosed() {
+		List.copyOf(this.stops).forEach(CompletableFuture::join);
+	}
+
+	private record Location<D>(D database, String schema) {
+	}
+
+}

@@ -1,0 +1,40 @@
+package dev.workhorse.runtime;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.worker.StoreLoops;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import org.slf4j.MDC;
+
+/**
+ * Runs handlers and other work as the tenant of a store.
+ *
+ * @param stores the application's declaration
+ * @param name the name of the store
+ */
+record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor {
+
+	@Override
+	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
+		// the attempt restores the logging context
+		MDC.put(StoreLoops.MDC_KEY, this.name);
+		return call(proceed);
+	}
+
+	<T> T call(Callable<T> work) throws Exception {
+		return this.stores.callIn(this.name, () -> {
+			String current = this.stores.current();
+			if (!this.name.equals(current)) {
+				throw new JobStoreException(
+						"JobStores.current() returns '%s' within callIn(\"%s\", ...); make callIn set the tenant that current() reads"
+							.formatted(current, this.name),
+						null);
+			}
+			return work.call();
+		});
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.workhorse.runtime;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.KeyOrigin;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.maintenance.RetentionSettings;
+import dev.workhorse.internal.observation.Interceptors;
+import dev.workhorse.internal.worker.WorkerSettings;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * The settings of all job stores, copied from a builder that may change before a store is
+ * added.
+ */
+final class StoreSettings {
+
+	final DataSource dataSource;
+
+	final @Nullable DataSource workerDataSource;
+
+	final UnaryOperator<DataSource> workerPools;
+
+	final @Nullable JobStores stores;
+
+	final SchemaMode schemaMode;
+
+	final EnqueueSettings enqueue;
+
+	final WorkerSettings worker;
+
+	final RetentionSettings retention;
+
+	final PayloadCodec codec;
+
+	final List<WorkhorseListener> listeners;
+
+	final Function<EnqueueKey, @Nullable KeyOrigin> keyOrigins;
+
+	final UnaryOperator<String> placeholders;
+
+	final @Nullable String pepper;
+
+	final @Nullable ZoneId recurringZone;
+
+	final int maxPayloadBytes;
+
+	final boolean workerEnabled;
+
+	final boolean manual;
+
+	private final String schema;
+
+	private final WorkhorseInterceptor interceptor;
+
+	private final Supplier<? extends PlatformTransactionManager> transactionManager;
+
+	StoreSettings(WorkhorseBuilder builder) {
+		this.dataSource = builder.dataSource;
+		this.workerDataSource = builder.workerDataSource;
+		this.workerPools = builder.workerPools;
+		this.stores = builder.stores;
+		this.schemaMode = builder.schemaMode;
+		this.enqueue = builder.enqueueSettings();
+		this.worker = builder.workerSettings();
+		this.retention = builder.retention;
+		this.codec = builder.codec;
+		this.listeners = List.copyOf(builder.listeners);
+		this.keyOrigins = builder.keyOrigins;
+		this.placeholders = builder.placeholders;
+		this.pepper = builder.pepper;
+		this.recurringZone = builder.recurringZone;
+		this.maxPayloadBytes = builder.maxPayloadBytes;
+		this.workerEnabled = builder.workerEnabled;
+		this.manual = builder.manual;
+		this.schema = builder.schema;
+		this.interceptor = builder.interceptor;
+		this.transactionManager = builder.transactionManager;
+	}
+
+	String schemaOf(@Nullable JobStore store) {
+		return (store != null) ? Objects.requireNonNullElse(store.schema(), this.schema) : this.schema;
+	}
+
+	WorkhorseInterceptor interceptorOf(@Nullable JobStore store) {
+		return (store != null && this.stores != null)
+				? new Interceptors(new StoreScope(this.stores, store.name()), this.interceptor) : this.interceptor;
+	}
+
+	/**
+	 * Resolve the application's transaction manager only if a handler needs it.
+	 */
+	PlatformTransactionManager transactionManager(Map<String, HandlerDefinition> handlers) {
+		boolean needed = (this.workerEnabled || this.manual)
+				&& handlers.values().stream().anyMatch(HandlerDefinition::transactional);
+		return (needed) ? this.transactionManager.get() : new JdbcTransactionManager(this.dataSource);
+	}
+
+}

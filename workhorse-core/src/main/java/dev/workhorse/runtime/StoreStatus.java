@@ -1,0 +1,54 @@
+package dev.workhorse.runtime;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one of several {@link JobStores} on this node.
+ */
+public final class StoreStatus {
+
+	private final String name;
+
+	private final @Nullable String problem;
+
+	private final Duration idleFor;
+
+	StoreStatus(String name, @Nullable String problem, Duration idleFor) {
+		this.name = name;
+		this.problem = problem;
+		this.idleFor = idleFor;
+	}
+
+	/**
+	 * Return the name of the store.
+	 * @return the name
+	 */
+	public String name() {
+		return this.name;
+	}
+
+	/**
+	 * Explain why this node cannot serve the store. It keeps retrying.
+	 * @return the reason, or {@code null} if the store works
+	 */
+	public @Nullable String problem() {
+		return this.problem;
+	}
+
+	/**
+	 * Return how long this node has seen no work in the store.
+	 * @return the time; near zero if the node does not receive notifications
+	 */
+	public Duration idleFor() {
+		return this.idleFor;
+	}
+
+	@Override
+	public String toString() {
+		return this.name + ": " + Objects.requireNonNullElse(this.problem, "working");
+	}
+
+}

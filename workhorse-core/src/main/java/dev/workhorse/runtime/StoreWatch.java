@@ -1,0 +1,47 @@
+package dev.workhorse.runtime;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.worker.NodeWorker;
+
+/**
+ * Keeps stores from resting while they have jobs or miss notifications, and replaces the
+ * slots of handlers whose database hangs. It runs no statement.
+ */
+final class StoreWatch extends Loop {
+
+	private static final Duration INTERVAL = Duration.ofMillis(250);
+
+	private final StoreRegistry registry;
+
+	private final NodeWorker node;
+
+	private final boolean workerEnabled;
+
+	StoreWatch(StoreRegistry registry, NodeWorker node, boolean workerEnabled) {
+		super("store-watch");
+		this.registry = registry;
+		this.node = node;
+		this.workerEnabled = workerEnabled;
+	}
+
+	@Override
+	protected boolean isDaemon() {
+		return !this.workerEnabled || this.node.handlers().isEmpty();
+	}
+
+	@Override
+	protected Duration round() {
+		Map<String, Integer> stuck = new HashMap<>();
+		for (ServedStore store : this.registry.all()) {
+			store.runtime.noteActivity();
+			store.runtime.stuckHandlers().forEach((queue, handlers) -> stuck.merge(queue, handlers, Integer::sum));
+		}
+		this.node.replaceSlots(stuck);
+		return INTERVAL;
+	}
+
+}

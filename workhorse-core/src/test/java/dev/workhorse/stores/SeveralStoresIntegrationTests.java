@@ -1,0 +1,280 @@
+package dev.workhorse.stores;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.JobStoreException;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.WorkerNode;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.JobStore;
+import dev.workhorse.runtime.StoreStatus;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TcpProxy;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class SeveralStoresIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase first = CoreDatabase.create();
+
+	@RegisterExtension
+	private static final CoreDatabase second = CoreDatabase.create();
+
+	private final Tenants tenants = new Tenants(first.dataSource(), JobStore.named("a").inDatabase(first.dataSource()),
+			JobStore.named("b").inDatabase(second.dataSource()),
+			JobStore.named("c").inDatabase(first.dataSource()).inSchema("c"));
+
+	private final String type = first.unique("type");
+
+	private final List<String> ran = new CopyOnWriteArrayList<>();
+
+	private final HandlerDefinition handler = HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+		assertThat(job.store()).isEqualTo(this.tenants.current());
+		return this.ran.add(payload + " in " + job.store());
+	});
+
+	private final List<Workhorse> nodes = new ArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.nodes.forEach((node) -> node.stop(Duration.ZERO));
+	}
+
+	@Test
+	void keysAndJobsStayInTheirStore() {
+		Workhorse node = start(this.tenants.builder().handler(this.handler));
+		for (String store : List.of("a", "b", "c")) {
+			Supplier<UUID> request = () -> node.queue()
+				.enqueue(this.type, store, EnqueueOptions.idempotencyKey("same"));
+			UUID job = node.inStore(store, request);
+			assertThat(node.inStore(store, request)).isEqualTo(job);
+			assertThat(this.tenants.stores.keySet())
+				.filteredOn((name) -> node.inStore(name, () -> node.jobs().find(job).isPresent()))
+				.containsExactly(store);
+		}
+		awaitRuns("a in a", "b in b", "c in c");
+	}
+
+	@Test
+	void callWithoutItsStoreIsRefused() {
+		Workhorse node = start(this.tenants.builder().manual());
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(node.jobs()::countLive)
+			.withMessageContaining("No job store is current");
+		assertThatExceptionOfType(JobStoreException.class)
+			.isThrownBy(() -> this.tenants.callIn("x", node.jobs()::countLive))
+			.withMessageContaining("no job store 'x'");
+		for (Supplier<?> call : List.<Supplier<?>>of(node.jobs()::countLive,
+				() -> node.queue().enqueue(this.type, "b"))) {
+			assertThatExceptionOfType(JobStoreException.class)
+				.isThrownBy(() -> node.inStore("a",
+						() -> this.tenants.transaction().execute((status) -> node.inStore("b", call))))
+				.withMessageContaining("before its transaction begins");
+		}
+	}
+
+	@Test
+	void jobRollsBackWithATransactionOnTheRouterOrOnThePool() {
+		Workhorse node = start(this.tenants.builder().manual());
+		for (TransactionTemplate transaction : List.of(this.tenants.transaction(), second.transaction())) {
+			UUID job = node.inStore("b", () -> transaction.execute((status) -> {
+				status.setRollbackOnly();
+				return enqueue(node, "b");
+			}));
+			assertThat(second.jobs().find(job)).isEmpty();
+		}
+	}
+
+	@Test
+	void storesComeAndGo() {
+		JobStore store = this.tenants.stores.remove("b");
+		List<HikariDataSource> pools = new ArrayList<>();
+		Workhorse node = start(this.tenants.builder().handler(this.handler).workerPools((source) -> {
+			if (!source.equals(second.dataSource())) {
+				return source;
+			}
+			pools.add(0, second.database().newDataSource((config) -> config.setMaximumPoolSize(3)));
+			return pools.get(0);
+		}));
+		this.tenants.stores.put("b", store);
+		enqueue(node, "b");
+		awaitRuns("job in b");
+		this.tenants.stores.remove("b");
+		node.refreshStores();
+		assertThat(pools).singleElement().matches(HikariDataSource::isClosed);
+		assertThat(second.jobs().workers()).noneMatch(WorkerNode::alive);
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "b"));
+		node.stop(Duration.ZERO);
+		enqueue(node, "a");
+		node.start();
+		awaitRuns("job in b", "job in a");
+	}
+
+	@Test
+	void storeSharesASchemaUnlessANameIsTaken() {
+		first.jdbc()
+			.execute(
+					"create schema shop; create table shop.orders (); create schema agency; create table agency.job ()");
+		this.tenants.stores.put("shop", JobStore.named("shop").inSharedSchema("shop"));
+		this.tenants.stores.put("agency", JobStore.named("agency").inSharedSchema("agency"));
+		Workhorse node = start(this.tenants.builder().handler(this.handler));
+		enqueue(node, "shop");
+		awaitRuns("job in shop");
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "agency"))
+			.withMessageContaining("[job]");
+		assertThat(node.workerStatus().working()).isTrue();
+	}
+
+	@Test
+	void upgradeOfASharedSchemaLeavesTheApplicationsTablesAlone() throws Exception {
+		String version1 = new ClassPathResource("dev/workhorse/db/changelog.sql")
+			.getContentAsString(StandardCharsets.UTF_8);
+		first.jdbc()
+			.execute("create schema aged; create table aged.databasechangeloglock as select true as locked;"
+					+ version1.replace("${schema}", "aged"));
+		try (Connection application = first.database().newConnection();
+				Statement statement = application.createStatement()) {
+			statement.execute("begin; lock table aged.databasechangeloglock in share update exclusive mode");
+			new Tenants(first.dataSource(), JobStore.named("aged").inSharedSchema("aged")).builder()
+				.build()
+				.prepareSchema();
+		}
+		assertThat(first.jdbc()
+			.queryForList("select aged.schema_version() from aged.databasechangeloglock", Integer.class))
+			.containsExactly(JobSchema.VERSION);
+	}
+
+	@Test
+	void twoStoresInOnePlaceAreRefused() {
+		Workhorse node = start(this.tenants.builder().manual());
+		this.tenants.stores.put("twin", JobStore.named("twin").inDatabase(second.dataSource()));
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(node::refreshStores)
+			.withMessageContaining("both in schema");
+		this.tenants.stores.put("twin",
+				JobStore.named("twin").inDatabase(new DelegatingDataSource(second.dataSource())));
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "twin"))
+			.withMessageContaining("both in schema");
+	}
+
+	@Test
+	void jobRecursInEveryStoreOrInOne() {
+		Recurrence daily = Recurrence.every(Duration.ofDays(1));
+		Workhorse node = start(this.tenants.builder()
+			.handler(this.handler.recurring("all", daily).recurring("one", daily.store("c"))));
+		for (String store : this.tenants.stores.keySet()) {
+			assertThat(node.inStore(store, () -> node.recurringJobs().find("all"))).isPresent();
+			assertThat(node.inStore(store, () -> node.recurringJobs().runNow("one", new Audit("test", "run"))))
+				.isEqualTo(store.equals("c"));
+		}
+		awaitRuns("null in c");
+	}
+
+	@Test
+	void storesTakeTurnsAtTheSlots() {
+		CountDownLatch enqueued = new CountDownLatch(1);
+		Set<Thread> threads = ConcurrentHashMap.newKeySet();
+		Workhorse node = start(this.tenants.builder()
+			.workOn("default", 1)
+			.maxAttempts(1)
+			.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+				enqueued.await();
+				threads.add(Thread.currentThread());
+				return this.ran.add(job.store());
+			})));
+		for (String store : this.tenants.stores.keySet()) {
+			node.inStore(store,
+					() -> node.queue().enqueueAll(Collections.nCopies(20, new EnqueueRequest(this.type, "job"))));
+		}
+		enqueued.countDown();
+		Polling.await("all jobs").until(() -> this.ran.size() == 60);
+		assertThat(this.ran.subList(0, 20)).contains("a", "b", "c");
+		assertThat(threads).hasSize(1);
+	}
+
+	@Test
+	void idleStoreLearnsOfAJobForLaterFromAnotherNode() {
+		Workhorse worker = start(this.tenants.builder().handler(this.handler));
+		Workhorse web = start(this.tenants.builder().workerEnabled(false));
+		Polling.await("all stores to skip a poll")
+			.until(() -> worker.workerStatus().sincePoll(), (since) -> since != null && since.toMillis() > 1_200);
+		web.inStore("c", () -> web.queue()
+			.enqueue(this.type, "later", EnqueueOptions.withoutKey().delay(Duration.ofMillis(10))));
+		Polling.await("a run before the next idle poll")
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> this.ran.contains("later in c"));
+	}
+
+	@Test
+	void databaseThatHangsWithEverySlotStopsNoOther() {
+		try (TcpProxy proxy = TcpProxy.inFrontOf(second.database().jdbcUrl());
+				HikariDataSource pool = second.database()
+					.newDataSource((config) -> config.setJdbcUrl(proxy.jdbcUrl(config.getJdbcUrl())))) {
+			this.tenants.stores.put("b", JobStore.named("b").inDatabase(pool));
+			Workhorse node = start(this.tenants.builder()
+				.workOn("default", 1)
+				.pollInterval(Duration.ofMillis(100))
+				.handler(this.handler)
+				.handler(HandlerDefinition.of("hang", String.class, (payload, job) -> {
+					try (Connection connection = pool.getConnection()) {
+						proxy.stall();
+						this.ran.add("hanging");
+						return connection.isValid(0);
+					}
+				})));
+			second.queue().enqueue("hang", "job");
+			awaitRuns("hanging");
+			enqueue(node, "a");
+			awaitRuns("hanging", "job in a");
+			assertThat(node.stores()).filteredOn((store) -> store.problem() != null)
+				.extracting(StoreStatus::name)
+				.containsExactly("b");
+			proxy.heal();
+			Polling.await("the store to recover").until(() -> node.stores().get(1).problem() == null);
+			stop();
+		}
+	}
+
+	private Workhorse start(WorkhorseBuilder builder) {
+		Workhorse node = builder.build();
+		this.nodes.add(node);
+		node.start();
+		return node;
+	}
+
+	private UUID enqueue(Workhorse node, String store) {
+		return node.inStore(store, () -> node.queue().enqueue(this.type, "job"));
+	}
+
+	private void awaitRuns(String... runs) {
+		Polling.await("the runs").untilAsserted(() -> assertThat(this.ran).containsExactlyInAnyOrder(runs));
+	}
+
+}

@@ -1,0 +1,198 @@
+package dev.workhorse.test;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.JobStoreException;
+import dev.workhorse.runtime.JobStore;
+import dev.workhorse.runtime.JobStores;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.InfrastructureProxy;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The job stores of a test: a single one, or one for each store that the application
+ * declares, in a new schema of that store's database.
+ */
+final class TestJobStores implements DisposableBean {
+
+	private final DataSource application;
+
+	private final String schema;
+
+	private final boolean workers;
+
+	private final ObjectProvider<JobStores> declared;
+
+	private final @Nullable TestJobStore single;
+
+	private final Map<String, TestJobStore> byName = new ConcurrentHashMap<>();
+
+	private final Map<String, JobStore> replacements = new ConcurrentHashMap<>();
+
+	private final AtomicInteger schemas = new AtomicInteger();
+
+	TestJobStores(DataSource application, String schema, boolean workers, ListableBeanFactory beans) {
+		this.application = application;
+		this.schema = schema;
+		this.workers = workers;
+		this.declared = beans.getBeanProvider(JobStores.class);
+		boolean several = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, JobStores.class, true,
+				false).length > 0;
+		this.single = (several) ? null : new TestJobStore(application, schema, workers);
+	}
+
+	void applyTo(WorkhorseBuilder builder) {
+		if (this.single == null) {
+			builder.stores(new InTestSchemas());
+		}
+	}
+
+	boolean hasWorkers() {
+		return this.workers;
+	}
+
+	TestJobStore current() {
+		if (this.single != null) {
+			return this.single;
+		}
+		String name = this.declared.getObject().current();
+		TestJobStore store = (name != null) ? this.byName.get(name) : null;
+		if (store == null) {
+			throw new JobStoreException(
+					"None of the job stores %s is current; set the tenant first, or use Workhorse.inStore"
+						.formatted(this.byName.keySet()),
+					null);
+		}
+		return store;
+	}
+
+	Instant now() {
+		// the test's transaction may have moved the clock
+		return (TransactionSynchronizationManager.hasResource(this.application))
+				? current().now(new JdbcTemplate(this.application)) : current().now();
+	}
+
+	/**
+	 * Bind work to the current store, so that it can run on another thread.
+	 */
+	IntSupplier inCurrent(Workhorse workhorse, IntSupplier work) {
+		String name = (this.single != null) ? null : this.declared.getObject().current();
+		return (name != null) ? () -> workhorse.inStore(name, work::getAsInt) : work;
+	}
+
+	<T> List<T> inCurrentOrEach(Workhorse workhorse, Supplier<T> work) {
+		return (this.single != null || this.declared.getObject().current() != null) ? List.of(work.get())
+				: inEach(workhorse, work);
+	}
+
+	private static <T> List<T> inEach(Workhorse workhorse, Supplier<T> work) {
+		return workhorse.stores().stream().map((store) -> workhorse.inStore(store.name(), work)).toList();
+	}
+
+	void reset(Workhorse workhorse) {
+		if (this.single != null) {
+			this.single.reset(workhorse.recurringJobs());
+			return;
+		}
+		workhorse.refreshStores();
+		inEach(workhorse, () -> {
+			current().reset(workhorse.recurringJobs());
+			return true;
+		});
+	}
+
+	private JobStore replace(JobStore store) {
+		String own = this.schema + "_" + this.schemas.incrementAndGet();
+		DataSource pool = Objects.requireNonNullElse(store.dataSource(), this.application);
+		DataSource database = (this.workers || pool.equals(this.application)) ? pool : new TenantDatabase(pool);
+		// outside the test's transaction, whose rollback would drop the schema
+		FreshThread.run(() -> {
+			this.byName.put(store.name(), new TestJobStore(database, own, this.workers));
+			return 1;
+		});
+		return store.inDatabase(database).inSchema(own);
+	}
+
+	@Override
+	public void destroy() throws InterruptedException {
+		for (TestJobStore store : (this.single != null) ? List.of(this.single) : this.byName.values()) {
+			store.destroy();
+		}
+	}
+
+	/**
+	 * The application's stores, moved to the schemas of the test.
+	 */
+	private final class InTestSchemas implements JobStores {
+
+		private final SingletonSupplier<JobStores> original = SingletonSupplier
+			.of(() -> TestJobStores.this.declared.getObject());
+
+		@Override
+		public Collection<JobStore> all() {
+			return this.original.obtain()
+				.all()
+				.stream()
+				.map((store) -> TestJobStores.this.replacements.computeIfAbsent(store.name(), (name) -> replace(store)))
+				.toList();
+		}
+
+		@Override
+		public @Nullable String current() {
+			return this.original.obtain().current();
+		}
+
+		@Override
+		public <T> T callIn(String store, Callable<T> work) throws Exception {
+			return this.original.obtain().callIn(store, work);
+		}
+
+	}
+
+	/**
+	 * A tenant's database, which jobs reach through the test's transaction if there is
+	 * one.
+	 */
+	private final class TenantDatabase extends DelegatingDataSource implements InfrastructureProxy {
+
+		TenantDatabase(DataSource pool) {
+			super(pool);
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			return (SharedConnections.isSharing()) ? TestJobStores.this.application.getConnection()
+					: super.getConnection();
+		}
+
+		@Override
+		public Object getWrappedObject() {
+			return obtainTargetDataSource();
+		}
+
+	}
+
+}
