@@ -40,10 +40,10 @@ interface Traffic {
 	void check(Evidence evidence);
 
 	static List<Traffic> all() {
-		return List.of(new RecurringTraffic(), new RetryTraffic(), new OrderedTraffic(), new RatedTraffic(),
-				new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(), new DebouncedTraffic(),
-				new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(), new SlotTraffic(),
-				new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new PostingTraffic(),
+		return List.of(new RecurringTraffic(), new RetryTraffic(), new BulkTraffic(), new OrderedTraffic(),
+				new RatedTraffic(), new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(),
+				new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(),
+				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new PostingTraffic(),
 				new RedriveTraffic());
 	}
 

@@ -134,7 +134,7 @@ final class Cluster {
 
 		@Override
 		public void run(World world) {
-			Step.assume(world.queues.values().stream().anyMatch(QueueKind::hasRate));
+			Step.assume(world.configured.isEmpty() && world.queues.values().stream().anyMatch(QueueKind::hasRate));
 			world.queues.replaceAll((queue, kind) -> kind.withRate(this.starts, this.minutes));
 			world.limits.onRateChange();
 			for (int node = 0; node < World.NODES; node++) {

@@ -16,8 +16,8 @@ final class Draw {
 
 	private static final List<Move> MOVES = Stream
 		.of(Requests.moves(), Claims.moves(), Handlers.moves(), Results.moves(), Cluster.moves(), Operators.moves(),
-				Lingering.moves(), Recovery.moves(), Retries.moves(), Redrives.moves(), Events.moves(),
-				Schedules.moves(), Retention.moves())
+				Bulk.moves(), Overrides.moves(), Lingering.moves(), Recovery.moves(), Retries.moves(), Redrives.moves(),
+				Events.moves(), Schedules.moves(), Retention.moves())
 		.flatMap(List::stream)
 		.toList();
 

@@ -29,13 +29,14 @@ final class Node {
 			.maxAttempts(Program.DEFAULT_ATTEMPTS)
 			.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(Program.BACKOFF_MINUTES)))
 			.retention(retention, Duration.ofDays(14), retention);
-		world.queues.forEach((queue, kind) -> kind.configure(builder, queue));
+		world.queues.forEach((queue, kind) -> world.configured.getOrDefault(queue, kind).configure(builder, queue));
 		for (Program program : Program.values()) {
 			builder.handler(program.definition().executionTimeout(Duration.ofHours(1)));
 		}
 		this.workhorse = builder.build();
 		this.workhorse.start();
 		this.worker = new SteppedWorker(this.workhorse);
+		world.configured.keySet().forEach((queue) -> this.worker.readOverride(queue, this.workhorse.jobs()));
 		this.aliveUntil = world.now + Time.minutes(LEASE_MINUTES);
 	}
 

@@ -73,7 +73,7 @@ final class Operators {
 			};
 		}
 
-		private static void update(World world, Job job) {
+		static void update(World world, Job job) {
 			if (job.dueAt > world.now) {
 				job.makeDue(world.now, world.now);
 				world.reached("run now");

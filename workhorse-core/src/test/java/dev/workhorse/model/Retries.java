@@ -3,7 +3,11 @@ package dev.workhorse.model;
 import java.util.List;
 import java.util.Objects;
 
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Retry;
 
@@ -13,7 +17,8 @@ final class Retries {
 	static List<Move> moves() {
 		return List.of(Move.sometimes(4, (draw) -> new RetryOne(draw.job(Recovery::isDead), draw.upTo(3))),
 				Move.always(8, (draw) -> new RetryOne(draw.job(Retries::failedWithFamily), draw.upTo(3))),
-				Move.sometimes(2, (draw) -> new RetryAll(draw.upTo(3))));
+				Move.sometimes(2, (draw) -> new RetryAll(draw.upTo(3), false)),
+				Move.sometimes(2, (draw) -> new RetryAll(-draw.number(), true)));
 	}
 
 	private static void revive(World world, List<Job> jobs, int request) {
@@ -127,7 +132,15 @@ final class Retries {
 
 	}
 
-	record RetryAll(int request) implements Step {
+	record RetryAll(int request, boolean prepared) implements Step {
+		private long send(Jobs jobs) {
+			if (!this.prepared) {
+				return jobs.retryAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
+			}
+			BulkProgress counted = jobs.prepare(BulkAction.retry(), JobSearch.all());
+			jobs.complete(counted.id(), World.AUDIT);
+			return counted.total() + counted.relatives();
+		}
 
 		@Override
 		public void run(World world) {
@@ -136,7 +149,7 @@ final class Retries {
 				.stream()
 				.filter((job) -> !job.retryRequests.contains(this.request))
 				.toList();
-			long count = world.api().jobs().retryAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
+			long count = send(world.api().jobs());
 			List<Job> jobs = world.store.read()
 				.stream()
 				.filter((row) -> row.state() == Job.State.PENDING)

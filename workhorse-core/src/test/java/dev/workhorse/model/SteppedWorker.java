@@ -23,6 +23,7 @@ import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.internal.worker.lease.Heartbeat;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
@@ -70,12 +71,18 @@ final class SteppedWorker {
 
 	private JobClaimer claimer(String queue) {
 		Map<?, ?> dispatchers = (Map<?, ?>) get(this.pool, "dispatchers");
+		call(dispatchers.get(queue), "applyOverride");
 		return part(dispatchers.get(queue), JobClaimer.class);
 	}
 
 	private List<Held> accept(String queue, List<?> jobs) {
 		List<ClaimedJob> claimed = jobs.stream().map(ClaimedJob.class::cast).toList();
 		return this.runner.accept(queue, claimed).stream().map(Held::new).toList();
+	}
+
+	/** Learn an override without the other effects of a poll. */
+	void readOverride(String queue, Jobs jobs) {
+		call(((Map<?, ?>) get(this.pool, "dispatchers")).get(queue), "override", jobs.limits(queue).override());
 	}
 
 	void heartbeat() {

@@ -27,6 +27,9 @@ final class World implements AutoCloseable {
 
 	final Map<String, QueueKind> queues;
 
+	/** The limits that nodes start with, for the queues that are overridden. */
+	final Map<String, QueueKind> configured = new HashMap<>();
+
 	final List<Node> nodes = new ArrayList<>();
 
 	final Map<UUID, Job> jobs = new LinkedHashMap<>();

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
@@ -122,14 +123,17 @@ public final class WorkerPool {
 				listeners, node.timer());
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
-		this.heartbeat = new Heartbeat(
-				new Node(id, settings.name(), settings.queues().keySet(), settings.slots(), handlers), settings.lease(),
-				leases, this.held, attempts);
+		Map<String, JsonNode> configured = new LinkedHashMap<>();
+		settings.queues().forEach((queue, limits) -> configured.put(queue, limits.toJson()));
+		this.heartbeat = new Heartbeat(new Node(id, settings.name(), configured, settings.slots(), handlers),
+				settings.lease(), leases, this.held, attempts);
 
 		this.claims = new PostgresClaims(jdbc, id, settings.lease(), settings.longestClaimedPayload());
 		settings.queues()
-			.forEach((queue, limits) -> this.dispatchers.put(queue, new QueueDispatcher(queue, limits,
-					new JobClaimer(queue, limits, this.claims, handlers), this.runner, node.slots(queue))));
+			.forEach((queue, limits) -> this.dispatchers.put(queue,
+					new QueueDispatcher(queue, limits,
+							(current) -> new JobClaimer(queue, current, this.claims, handlers), this.runner,
+							node.slots(queue))));
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));

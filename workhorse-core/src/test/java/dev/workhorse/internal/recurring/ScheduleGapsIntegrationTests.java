@@ -9,6 +9,7 @@ import java.util.UUID;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.worker.dispatch.QueueSettings;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurrence;
@@ -94,7 +95,8 @@ class ScheduleGapsIntegrationTests {
 		Map<String, HandlerDefinition> handlers = Map.of("work",
 				HandlerDefinition.of("work", Integer.class, (payload, job) -> null));
 		new PostgresLeases(new SchemaJdbc(database.dataSource(), "workhorse"), Duration.ofDays(1))
-			.recordHeartbeat(new PostgresLeases.Node(UUID.randomUUID(), queue, List.of(queue), 1, handlers), List.of());
+			.recordHeartbeat(new PostgresLeases.Node(UUID.randomUUID(), queue,
+					Map.of(queue, QueueSettings.DEFAULTS.toJson()), 1, handlers), List.of());
 	}
 
 }

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.operations.LimitsJson;
 import dev.workhorse.internal.operations.RecoveredOccurrences;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -88,6 +90,12 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	}
 
 	@Override
+	public void onRecall() {
+		// limits may have been overridden
+		wake();
+	}
+
+	@Override
 	public void onScheduled(Duration delay) {
 		wake(delay);
 	}
@@ -111,6 +119,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		long start = System.nanoTime();
 		boolean polls = start - this.nextPoll >= 0;
 		Promoted promoted = promote(polls);
+		this.dispatchers
+			.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(promoted.overrides().path(queue))));
 		promoted.queues().forEach(this::wakeDispatcher);
 		Duration nextLinkCheck = this.links.checkIfDue(promoted.nextLinkCheck());
 		if (promoted.childrenToCancel()) {
@@ -193,10 +203,11 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 * @param occurrencesRecovered whether retried or redriven occurrences are live
 	 * @param eventsPending whether events wait to be dispatched
 	 * @param leasesExpired whether a lease is over, if it polls
+	 * @param overrides the overridden limits, by queue
 	 */
 	private record Promoted(List<String> queues, @Nullable Duration nextDue, @Nullable Duration nextOccurrence,
 			@Nullable Duration nextLinkCheck, boolean childrenToCancel, boolean occurrencesRecovered,
-			boolean eventsPending, boolean leasesExpired) {
+			boolean eventsPending, boolean leasesExpired, JsonNode overrides) {
 
 		boolean foundWork() {
 			return !this.queues.isEmpty() || this.childrenToCancel || this.occurrencesRecovered || this.eventsPending
@@ -208,7 +219,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 					(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 					millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
 					row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
-					row.getBoolean("events_pending"), row.getBoolean("leases_expired"));
+					row.getBoolean("events_pending"), row.getBoolean("leases_expired"),
+					LimitsJson.parse(row.getString("overrides")));
 		}
 
 		private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {

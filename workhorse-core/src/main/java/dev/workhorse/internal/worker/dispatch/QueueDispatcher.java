@@ -8,12 +8,18 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
+import dev.workhorse.PrintableText;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.operations.QueueLimits;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Claims the jobs of one queue in batches sized to its handlers, and hands them to the
@@ -36,11 +42,20 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	/** How long a free slot may wait for others, so that one claim serves them all. */
 	private static final Duration GATHERING = Duration.ofNanos(300_000);
 
+	private static final Logger logger = LoggerFactory.getLogger(QueueDispatcher.class);
+
 	private final String queue;
 
-	private final int slots;
+	private final QueueSettings configured;
 
-	private final JobClaimer claimer;
+	private final Function<QueueSettings, JobClaimer> claimers;
+
+	/** Null until the first poll, so that a new node never exceeds an override. */
+	private volatile @Nullable QueueSettings wanted;
+
+	private volatile QueueSettings settings;
+
+	private volatile JobClaimer claimer;
 
 	private final AttemptRunner runner;
 
@@ -65,12 +80,14 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final HandlerSpeed speed = new HandlerSpeed();
 
-	public QueueDispatcher(String queue, QueueSettings settings, JobClaimer claimer, AttemptRunner runner,
-			QueueSlots nodeSlots) {
+	public QueueDispatcher(String queue, QueueSettings settings, Function<QueueSettings, JobClaimer> claimers,
+			AttemptRunner runner, QueueSlots nodeSlots) {
 		super("dispatcher-" + queue);
 		this.queue = queue;
-		this.slots = settings.concurrency();
-		this.claimer = claimer;
+		this.configured = settings;
+		this.settings = settings;
+		this.claimers = claimers;
+		this.claimer = claimers.apply(settings);
 		this.runner = runner;
 		this.nodeSlots = nodeSlots;
 		this.executor = nodeSlots.executor();
@@ -163,12 +180,42 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return Math.max(0, free());
 	}
 
+	int slots() {
+		return this.settings.concurrency();
+	}
+
+	void override(QueueLimits limits) {
+		QueueSettings next = this.configured.overriddenBy(limits);
+		if (!next.equals(this.wanted)) {
+			this.wanted = next;
+			wake();
+		}
+	}
+
+	// Runs between claims, so that no claim mixes old and new limits.
+	private void applyOverride() {
+		QueueSettings next = this.wanted;
+		if (next != null && !next.equals(this.settings)) {
+			this.claimer.lateStarts().store(this.queue);
+			this.claimer = this.claimers.apply(next);
+			this.settings = next;
+			logger.info("Queue {} now runs with limits {} (configured: {})", PrintableText.of(this.queue), next,
+					this.configured);
+			this.recalledAt = System.nanoTime();
+			this.nodeSlots.resize();
+		}
+	}
+
 	private int free() {
-		return Math.min(this.slots - inFlight(), this.nodeSlots.free());
+		return Math.min(slots() - inFlight(), this.nodeSlots.free());
 	}
 
 	@Override
 	protected Duration round() {
+		if (this.wanted == null) {
+			return SlotClaim.UNTIL_WOKEN;
+		}
+		applyOverride();
 		releaseStale();
 		this.claimer.lateStarts().store(this.queue);
 		Duration untilNext = claimInTurn();
@@ -188,7 +235,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 				oldest.attempt.release();
 				oldest.dispatcher().releaseSlot();
 				oldest.dispatcher().wake();
-				oldest.dispatcher().speed.record(oldest.attempt.sinceClaim().toNanos() * this.slots);
+				oldest.dispatcher().speed.record(oldest.attempt.sinceClaim().toNanos() * slots());
 			}
 		}
 	}
@@ -207,7 +254,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		try {
 			Duration untilNext = claim();
 			// at its own limit, it is woken when one of its jobs ends
-			needsSlots = this.moreToClaim && inFlight() < this.slots && !this.runner.isSaturated();
+			needsSlots = this.moreToClaim && inFlight() < slots() && !this.runner.isSaturated();
 			return untilNext;
 		}
 		finally {
@@ -231,9 +278,11 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 				return claimed.untilNext();
 			}
 		}
-		int ahead = this.speed.jobsWithin(WORK_AHEAD, this.slots, MOST_AHEAD);
+		int ahead = this.speed.jobsWithin(WORK_AHEAD, slots(), MOST_AHEAD);
 		int room = free() + ahead;
-		if (ahead == 0 || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
+		// With threads to spare, jobs claimed ahead would begin at once.
+		boolean spareThreads = slots() < this.nodeSlots.size();
+		if (ahead == 0 || spareThreads || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		long sentAt = System.nanoTime();
@@ -288,7 +337,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 * claims are large without waiting.
 	 */
 	private boolean gathers() {
-		return this.claimer.countsStarts() && this.speed.jobsWithin(GATHERING, this.slots, this.slots) == this.slots;
+		return this.claimer.countsStarts() && this.speed.jobsWithin(GATHERING, slots(), slots()) == slots();
 	}
 
 	/**
@@ -328,7 +377,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			if (isStale() || (this.ahead && QueueDispatcher.this.runner.isResultBufferFull())) {
 				this.attempt.release();
 			}
-			if (QueueDispatcher.this.claimer.countsStarts()) {
+			if (QueueDispatcher.this.claimer.countsStarts() && this.attempt.job().limited() != null) {
 				this.attempt.onHandlerCall(this::checkStart);
 			}
 			QueueDispatcher.this.run(this.attempt);

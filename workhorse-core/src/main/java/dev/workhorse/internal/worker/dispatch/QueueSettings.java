@@ -4,9 +4,13 @@ import java.sql.Types;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.operations.LimitsJson;
+import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -56,6 +60,33 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		}
 	}
 
+	QueueSettings overriddenBy(QueueLimits override) {
+		return new QueueSettings(Objects.requireNonNullElse(override.concurrency(), this.concurrency),
+				this.ofQueue.overriddenBy(override.totalConcurrency(), override.rate()),
+				this.ofKey.overriddenBy(override.concurrencyPerKey(), override.ratePerKey()), this.ordered);
+	}
+
+	/**
+	 * Describe these settings for operators.
+	 * @return the stored form
+	 */
+	public ObjectNode toJson() {
+		QueueLimits limits = QueueLimits.none().withConcurrency(this.concurrency);
+		if (this.ofQueue.running() != null) {
+			limits = limits.withTotalConcurrency(this.ofQueue.running());
+		}
+		if (this.ofKey.running() != null) {
+			limits = limits.withConcurrencyPerKey(this.ofKey.running());
+		}
+		if (this.ofQueue.rate() != null) {
+			limits = limits.withRate(this.ofQueue.rate().starts(), this.ofQueue.rate().period());
+		}
+		if (this.ofKey.rate() != null) {
+			limits = limits.withRatePerKey(this.ofKey.rate().starts(), this.ofKey.rate().period());
+		}
+		return LimitsJson.write(limits).put("ordered", this.ordered);
+	}
+
 	boolean hasLimits() {
 		return this.ofQueue.exist() || this.ofKey.exist();
 	}
@@ -88,6 +119,11 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 
 		/** No limits. */
 		public static final Limits NONE = new Limits(null, null);
+
+		private Limits overriddenBy(@Nullable Integer running, QueueLimits.@Nullable Rate rate) {
+			return new Limits((running != null) ? running : this.running,
+					(rate != null) ? new Rate(rate.starts(), rate.period()) : this.rate);
+		}
 
 		boolean exist() {
 			return this.running != null || this.rate != null;

@@ -25,7 +25,7 @@ public final class QueueSlots {
 	/** How long the next store waits for a claim, whose database may hang. */
 	private static final Duration MAX_TURN = Duration.ofMillis(20);
 
-	private final int size;
+	private volatile int size;
 
 	private final ThreadPoolExecutor executor;
 
@@ -59,13 +59,27 @@ public final class QueueSlots {
 
 	synchronized void join(QueueDispatcher dispatcher) {
 		this.members.add(dispatcher);
+		resize();
 		this.shared = this.shared || this.members.size() > 1;
 	}
 
 	synchronized void leave(QueueDispatcher dispatcher) {
 		this.members.remove(dispatcher);
+		resize();
 		this.waiting.remove(dispatcher);
 		endTurn(dispatcher, false);
+	}
+
+	int size() {
+		return this.size;
+	}
+
+	/**
+	 * Provide as many slots as the store with the highest concurrency may use.
+	 */
+	synchronized void resize() {
+		this.size = this.members.stream().mapToInt(QueueDispatcher::slots).max().orElse(this.size);
+		adjustThreads();
 	}
 
 	boolean isShared() {
@@ -146,15 +160,20 @@ public final class QueueSlots {
 	 * @param stuck how many such jobs there are
 	 */
 	public synchronized void replace(int stuck) {
-		if (stuck > this.spare) {
-			this.executor.setMaximumPoolSize(this.size + stuck);
-			this.executor.setCorePoolSize(this.size + stuck);
-		}
-		else if (stuck < this.spare) {
-			this.executor.setCorePoolSize(this.size + stuck);
-			this.executor.setMaximumPoolSize(this.size + stuck);
-		}
 		this.spare = stuck;
+		adjustThreads();
+	}
+
+	private void adjustThreads() {
+		int threads = this.size + this.spare;
+		if (threads > this.executor.getMaximumPoolSize()) {
+			this.executor.setMaximumPoolSize(threads);
+			this.executor.setCorePoolSize(threads);
+		}
+		else if (threads < this.executor.getMaximumPoolSize()) {
+			this.executor.setCorePoolSize(threads);
+			this.executor.setMaximumPoolSize(threads);
+		}
 		inviteNext();
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.handler.HandlerDefinition;
@@ -68,7 +69,8 @@ public final class PostgresLeases {
 		MapSqlParameterSource values = Lease.values(known)
 			.addValue("id", node.id())
 			.addValue("name", node.name())
-			.addValue("queues", SqlArrays.text(node.queues()))
+			.addValue("queues", SqlArrays.text(node.queues().keySet()))
+			.addValue("queue_limits", JsonNodeFactory.instance.objectNode().setAll(node.queues()).toString())
 			.addValue("types", SqlArrays.text(node.handlers().keySet()))
 			.addValue("max_attempts", maxAttempts.toString())
 			.addValue("cancelled_retention_ms", cancelledRetentions.toString())
@@ -124,11 +126,11 @@ public final class PostgresLeases {
 	 *
 	 * @param id its id, new with each start
 	 * @param name how people know it
-	 * @param queues the queues it works on
+	 * @param queues the configured limits of the queues that it works on
 	 * @param slots how many jobs it runs at once
 	 * @param handlers its handlers by their job types
 	 */
-	public record Node(UUID id, String name, Collection<String> queues, int slots,
+	public record Node(UUID id, String name, Map<String, JsonNode> queues, int slots,
 			Map<String, HandlerDefinition> handlers) {
 
 	}

@@ -115,6 +115,10 @@ select
       and not exists (select from workhorse.job_run where job_run.job_id = follow_up.job_id)
   ) as children_to_cancel,
   (select min(job_run.schedule) from workhorse.job_run) is not null as occurrences_recovered,
+  (
+    select jsonb_object_agg(override.queue, override.limits)
+    from (select queue, limits from workhorse.queue_override where limits is not null order by queue) as override
+  ) as overrides,
   exists (select from workhorse.event where event.dispatched_at is null) as events_pending,
   -- not exists (…), for which a planner that hopes for many would read the table
   :polls and coalesce(

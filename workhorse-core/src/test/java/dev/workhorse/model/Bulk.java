@@ -1,0 +1,103 @@
+package dev.workhorse.model;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+
+/** Bulk actions on the live jobs of a queue. */
+final class Bulk {
+
+	static List<Move> moves() {
+		return List.of(Move.sometimes(1, (draw) -> new CancelAll(draw.queue(), draw.call())),
+				Move.sometimes(1, (draw) -> new RunAllNow(draw.queue())),
+				Move.sometimes(1, (draw) -> new Reschedule(draw.job((job) -> job.state == Job.State.PENDING))),
+				Move.sometimes(1, (draw) -> new PurgeOne(draw.job(Job::isLive))));
+	}
+
+	private static JobSearch in(String queue) {
+		return JobSearch.of(JobFilter.all().inQueue(queue));
+	}
+
+	private static long apply(World world, BulkAction action, JobSearch search) {
+		Jobs jobs = world.api().jobs();
+		return jobs.complete(jobs.prepare(action, search).id(), World.AUDIT).applied();
+	}
+
+	/** Another call comes between the count and the action. */
+	record CancelAll(String queue, Step.Call between) implements Step {
+		@Override
+		public void run(World world) {
+			List<Job> counted = world.jobs((job) -> job.isLive() && job.options.queue().equals(this.queue));
+			// which of two linked jobs goes first decides who keeps their key
+			Step.assume(!counted.isEmpty() && counted.stream().noneMatch(Job::isBehind));
+			Map<Job, Integer> contents = counted.stream().collect(Collectors.toMap((job) -> job, (job) -> job.content));
+			Map<Job, Request> requests = new HashMap<>();
+			counted.forEach((job) -> requests.put(job, job.request));
+			BulkProgress count = world.api().jobs().prepare(BulkAction.cancel(), in(this.queue));
+			Violation.expect((long) counted.size(), count.total(), "count of a bulk cancel", counted);
+			world.run(this.between);
+			world.api().jobs().complete(count.id(), World.AUDIT);
+			counted.stream()
+				.filter((job) -> job.content == contents.get(job) && Objects.equals(job.request, requests.get(job)))
+				.forEach((job) -> Operators.cancel(world, job));
+			world.reached("bulk cancel");
+		}
+	}
+
+	record RunAllNow(String queue) implements Step {
+		@Override
+		public void run(World world) {
+			List<Job> scheduled = world.api()
+				.jobs()
+				.list(JobFilter.all().inQueue(this.queue).in(JobState.SCHEDULED), null, 1000)
+				.items()
+				.stream()
+				.map((job) -> world.jobs.get(job.id()))
+				.toList();
+			Step.assume(!scheduled.isEmpty());
+			Violation.expect((long) scheduled.size(), apply(world, BulkAction.runNow(), in(this.queue)),
+					"number of jobs run now", scheduled);
+			scheduled.forEach((job) -> Operators.RunNow.update(world, job));
+			world.reached("bulk run now");
+		}
+	}
+
+	record Reschedule(String job) implements Step {
+		@Override
+		public void run(World world) {
+			Job job = world.job(this.job);
+			Step.assume(job.state == Job.State.PENDING && !job.suspended);
+			long time = world.now + Time.minutes(1);
+			if (apply(world, BulkAction.rescheduleTo(Instant.EPOCH.plus(time, ChronoUnit.MICROS)),
+					JobSearch.all().among(List.of(job.id))) > 0) {
+				Violation.require(!job.isBehind(), "Rescheduling ends no wait", job);
+				job.makeDue(time, world.now);
+				world.reached("rescheduled");
+			}
+		}
+	}
+
+	record PurgeOne(String job) implements Step {
+		@Override
+		public void run(World world) {
+			Job job = world.job(this.job);
+			apply(world, BulkAction.purge(), JobSearch.all().among(List.of(job.id)));
+			if (job.state == Job.State.PENDING) {
+				Operators.purge(world, job);
+			}
+			world.claims((claim) -> claim.ahead && claim.job == job).forEach((claim) -> claim.purged = true);
+		}
+	}
+
+}
