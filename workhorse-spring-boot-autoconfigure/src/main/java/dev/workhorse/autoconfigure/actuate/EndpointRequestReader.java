@@ -38,9 +38,12 @@ final class EndpointRequestReader implements OperationInvokerAdvisor {
 
 	private final SingletonSupplier<StoreSelection> stores;
 
-	EndpointRequestReader(QueueNames queues, Supplier<Workhorse> workhorse) {
+	private final WebRoutes routes;
+
+	EndpointRequestReader(QueueNames queues, WebRoutes routes, Supplier<Workhorse> workhorse) {
 		this.stores = SingletonSupplier.of(() -> new StoreSelection(workhorse.get()));
 		this.queues = queues;
+		this.routes = routes;
 	}
 
 	@Override
@@ -54,6 +57,9 @@ final class EndpointRequestReader implements OperationInvokerAdvisor {
 		}
 		boolean hasName = has(parameters, "name");
 		OperationInvoker checked = (context) -> {
+			if (has(parameters, "securityContext") && WebRoutes.covers(context)) {
+				return this.routes.invoke(type, hasName, context);
+			}
 			if (type == OperationType.WRITE) {
 				return act(context, hasName, invoker);
 			}

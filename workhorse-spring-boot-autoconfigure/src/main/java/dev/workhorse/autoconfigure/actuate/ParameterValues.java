@@ -20,7 +20,7 @@ import org.springframework.format.datetime.standard.InstantFormatter;
  */
 final class ParameterValues {
 
-	private static final Set<String> TIMES = Set.of("from", "until");
+	private static final Set<String> TIMES = Set.of("from", "until", "runAt");
 
 	private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 

@@ -17,6 +17,8 @@ import org.springframework.http.server.PathContainer.PathSegment;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -76,6 +78,17 @@ final class ReactiveBodyFilter implements WebFilter {
 
 	private static ServerWebExchange withBody(ServerWebExchange exchange, byte[] body) {
 		return exchange.mutate().request(new ServerHttpRequestDecorator(exchange.getRequest()) {
+			@Override
+			public MultiValueMap<String, String> getQueryParams() {
+				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
+				parameters.addAll(super.getQueryParams());
+				String text = getHeaders().getFirst(SearchRoute.TEXT_HEADER);
+				if (text != null) {
+					parameters.add("q", SearchRoute.decode(text));
+				}
+				return parameters;
+			}
+
 			@Override
 			public Flux<DataBuffer> getBody() {
 				return (body.length > 0) ? Flux.just(body).map(exchange.getResponse().bufferFactory()::wrap)

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -14,6 +15,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.MediaType;
+import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -55,6 +57,16 @@ final class ServletBodyFilter extends OncePerRequestFilter {
 			@Override
 			public ServletInputStream getInputStream() {
 				return buffered;
+			}
+
+			@Override
+			public Map<String, String[]> getParameterMap() {
+				Map<String, String[]> parameters = new LinkedHashMap<>(super.getParameterMap());
+				String text = getHeader(SearchRoute.TEXT_HEADER);
+				if (text != null) {
+					parameters.put("q", StringUtils.addStringToArray(parameters.get("q"), SearchRoute.decode(text)));
+				}
+				return parameters;
 			}
 		}, response);
 	}

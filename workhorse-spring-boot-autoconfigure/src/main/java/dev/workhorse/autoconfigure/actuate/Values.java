@@ -63,6 +63,14 @@ final class Values {
 		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.shown) : null;
 	}
 
+	boolean areShown() {
+		return this.shown;
+	}
+
+	boolean isUnmasked(String path, Object value) {
+		return this.shown && value.equals(sanitized(path, value, 0));
+	}
+
 	private @Nullable Object sanitized(String path, @Nullable Object value, int depth) {
 		if (depth == MAX_DEPTH && (value instanceof Map || value instanceof List)) {
 			return "(not shown: deeper than %d levels)".formatted(MAX_DEPTH);

@@ -289,7 +289,7 @@ public final class WorkhorseEndpoint {
 			return new DeadLetterFilter(this.queue, this.type, this.errorType, this.from, this.until);
 		}
 
-		private static JobState stateOf(String label) {
+		static JobState stateOf(String label) {
 			try {
 				return JobState.of(label);
 			}

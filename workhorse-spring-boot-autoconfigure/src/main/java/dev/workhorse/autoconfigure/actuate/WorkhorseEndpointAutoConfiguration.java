@@ -37,8 +37,9 @@ public final class WorkhorseEndpointAutoConfiguration {
 
 	@Bean
 	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs,
-			ObjectProvider<Workhorse> workhorse) {
-		return new EndpointRequestReader(new QueueNames(jobs::getObject), workhorse::getObject);
+			ObjectProvider<Workhorse> workhorse, ObjectProvider<WorkhorseEndpointWebExtension> web) {
+		WebRoutes routes = new WebRoutes(jobs::getObject, (security) -> web.getObject().values(security));
+		return new EndpointRequestReader(new QueueNames(jobs::getObject), routes, workhorse::getObject);
 	}
 
 	@Bean

@@ -180,7 +180,7 @@ public final class WorkhorseEndpointWebExtension {
 				(done != null) ? WebEndpointResponse.STATUS_OK : WebEndpointResponse.STATUS_NOT_FOUND);
 	}
 
-	private Values values(SecurityContext securityContext) {
+	Values values(SecurityContext securityContext) {
 		return this.endpoint.values(this.showValues.isShown(securityContext, this.roles));
 	}
 

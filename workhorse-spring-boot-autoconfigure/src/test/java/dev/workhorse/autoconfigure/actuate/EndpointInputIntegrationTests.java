@@ -82,6 +82,15 @@ class EndpointInputIntegrationTests {
 			/jobs?queue=a&queue=b | | 'queue' must be given only once
 			/jobs?size=x | | 'size' must be of type Integer
 			/jobs?size=0 | | 'size' must be 1 to
+			/search?status=failed | | 'status' is not supported here
+			/search?size=0 | | 'size' must be 1 to
+			/search?parent=x | | 'parent' must be of type UUID
+			/bulk-actions | {"action":"cancel","typ":"a"} | 'typ' is not supported here
+			/bulk-actions | {"action":"cancel","type":""} | 'type' is empty
+			/bulk-actions | {"action":"reschedule","runAt":"2001-01-01"} | 'runAt' must be in the future
+			/limits/default | {"action":"override","concurrency":0} | 'concurrency' must be 1 to
+			/limits/default | {"action":"override","rateLimit":5} | 'ratePeriod' is required
+			/limits/default | {"action":"override","rateLimit":5,"ratePeriod":60} | needs a unit
 			/jobs?state=tired | | 'state' must be
 			/queues/Default | {"action":"pause"} | Did you mean 'default'?
 			/queues/default | {} | action
@@ -116,6 +125,15 @@ class EndpointInputIntegrationTests {
 		String path = "/keys?digest=" + application.getBean(Jobs.class).explain("s", "k").digest();
 		assertThat(send(path + "&scope=s", null).body()).contains(job.toString());
 		assertThat(send(path + "&scope=other", null).body()).contains("\"items\":[]");
+	}
+
+	@Test
+	void searchTakesAKeyFromAHeaderAndSkipsHiddenPayloads() throws Exception {
+		HttpRequest.Builder request = HttpRequest.newBuilder(send("/search", null).uri());
+		assertThat(http.send(request.setHeader("Workhorse-Search", "%6B").build(), BodyHandlers.ofString()).body())
+			.contains(job.toString(), "\"matchedBy\":\"key\"", "\"preview\":{}");
+		assertThat(send("/search?q=1", null).body()).contains("\"items\":[]", "\"payloadsSearched\":false");
+		assertThat(send("/bulk-actions", "{\"action\":\"cancel\",\"q\":\"1\"}").body()).contains("\"total\":0");
 	}
 
 	@Test

@@ -112,9 +112,8 @@ class WorkhorsePageIntegrationTests {
 		TestJobStore.awaitFinished(shop,
 				this.queue.enqueue("declines", 1, EnqueueOptions.defaults().tags("invoice:4711")));
 		browser.open(address(shop, "jobs"));
-		browser.awaitText("Tag or job id");
-		browser.type("tag", "invoice:4711");
-		browser.click("Filter");
+		browser.fill("Search", "invoice:4711");
+		browser.click("Search");
 		browser.awaitText("Show all");
 		browser.click("declines");
 		assertThat(browser.awaitText("What happened")).contains("It failed for good",

@@ -8,6 +8,7 @@ import { refreshes } from './refresh.js';
 import * as overview from './overview.js';
 import * as jobs from './jobs.js';
 import * as job from './job.js';
+import * as queue from './queue.js';
 import * as failed from './failed.js';
 import * as keys from './keys.js';
 import * as recurring from './recurring.js';
@@ -15,7 +16,7 @@ import * as nodes from './nodes.js';
 import * as stores from './stores.js';
 import { showsAllStores } from './store.js';
 
-const views = { overview, stores, jobs, job, failed, recurring, keys, nodes };
+const views = { overview, stores, jobs, job, queue, failed, recurring, keys, nodes };
 const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', keys: 'Keys', nodes: 'Nodes' };
 
 const INTERVAL = 3000;
@@ -105,7 +106,7 @@ function errorText({ error, at }) {
 }
 
 function Header({ view, at, failed, paused, setPaused }) {
-  const current = view === 'job' ? 'jobs' : view;
+  const current = ['job', 'queue'].includes(view) ? 'jobs' : view;
   return html`
     <header>
       <strong>Workhorse</strong>

@@ -1,44 +1,76 @@
-// Jobs, the latest first, by state, type, queue, tag and time.
+// Finds jobs, newest first, and acts on exactly those.
 
-import { html } from './preact.js';
+import { html, useState } from './preact.js';
 import { get } from './api.js';
-import { QueueActions } from './queue.js';
-import { Field, Filter, JobLink, Next, State, Table, Tags, Time, TimeField } from './parts.js';
+import { BulkButton, actionsFor } from './bulk.js';
+import { many } from './format.js';
+import { JobFilter } from './job-filter.js';
+import { JobRows } from './job-rows.js';
+import { JobLink, Next, State, Time } from './parts.js';
+import { HowToAct, mayAct } from './question.js';
+import { QueueSummary } from './queue.js';
+import { MAX_LIVE_SCAN, findById, timeOf, useSearch } from './search.js';
 
-const STATES = ['scheduled', 'ready', 'running', 'waiting', 'succeeded', 'failed', 'cancelled'];
-
-const columns = [
-  { name: 'state', cell: ({ state }) => html`<${State} state=${state} />` },
-  { name: 'job', kind: 'main', cell: ({ id, type, tags }) => html`<${JobLink} id=${id}>${type}<//><${Tags} tags=${tags} />` },
-  { name: 'queue', kind: 'wide', cell: ({ queue }) => queue },
-  { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },
-  { name: 'accepted', kind: 'number wide', cell: ({ createdAt }) => html`<${Time} at=${createdAt} />` },
-  { name: 'due or ended', kind: 'number', cell: ({ runAt, finishedAt }) => html`<${Time} at=${finishedAt ?? runAt} />` },
-];
+/** @typedef {import('./search.js').Criteria} Criteria */
+/** @typedef {{ queue?: import('./queue.js').Queue, exact?: import('./job-rows.js').Hit }} Data */
 
 export const title = () => 'Jobs';
 
-export async function load({ filter }) {
-  const [page, queues] = await Promise.all([get('jobs', filter), filter.queue && get('queues')]);
-  return { ...page, queue: queues && queues.items.find(({ queue }) => queue === filter.queue) };
+/**
+ * @param {{ filter: Criteria }} route
+ * @returns {Promise<Data>}
+ */
+export async function load({ filter: { q = '', queue } }) {
+  const [queues, exact] = await Promise.all([queue ? get('queues') : null, findById(q)]);
+  return { queue: queues?.items.find((/** @type {{ queue: string }} */ item) => item.queue === queue), exact };
 }
 
+/** @param {ReturnType<typeof useSearch>} props */
+function Status({ search: { status, items, scanned, next }, stop, resume }) {
+  if (status === 'done') {
+    const found = items.length ? `${many(items.length, 'job')}${next ? ' on this page' : ' found'}.` : 'There is no such job.';
+    return html`${found}${scanned > MAX_LIVE_SCAN && ` Searched ${many(scanned, 'job')}; search again to update.`}`;
+  }
+  const extent = next && html` Searched ${many(scanned, 'job')}, back to <${Time} at=${new Date(timeOf(next)).toISOString()} />. `;
+  return status === 'stopped'
+    ? html`Stopped.${extent} <button onClick=${resume}>Continue</button>`
+    : html`Searching…${extent}${next && html`<button onClick=${stop}>Stop</button>`}`;
+}
+
+/** @param {{ filter: Criteria, data: Data }} props */
+function Results({ filter, data }) {
+  const searching = useSearch(filter, data);
+  const { search } = searching;
+  const [picked, setPicked] = useState([]);
+  const toggle = (/** @type {string} */ id) => setPicked(
+    picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id]);
+  const complete = !search.next && !filter.after;
+  const actions = mayAct && search.items.length > 0 ? actionsFor(filter, complete ? search.items : undefined) : [];
+  const scope = { ...filter, after: undefined, ids: picked.length > 0 ? picked.join(',') : filter.ids };
+  const all = Object.values(scope).some(Boolean) ? 'All matching jobs' : 'All jobs';
+  return html`
+    ${search.error && html`<p class="warning" role="alert">${search.error}</p>`}
+    <div class="job-toolbar">
+      <p role="status"><${Status} ...${searching} /></p>
+      ${actions.length > 0 && html`
+        <div class="buttons">
+          <span>${picked.length > 0 ? `${picked.length} selected` : all}:</span>
+          ${actions.map((action) => html`<${BulkButton} action=${action} filter=${scope} onDone=${() => setPicked([])} />`)}
+        </div>`}
+    </div>
+    ${filter.q && search.payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
+    ${search.items.length > 0 && html`<${JobRows} jobs=${search.items} picked=${picked} toggle=${actions.length > 0 && toggle} />`}
+    ${search.status === 'done' && html`<${Next} view="jobs" filter=${filter} page=${search} />`}`;
+}
+
+/** @param {{ route: { filter: Criteria }, data: Data }} props */
 export const View = ({ route: { filter }, data }) => html`
   <h1>Jobs</h1>
-  ${data.queue && html`<${QueueActions} ...${data.queue} />`}
-  <${Filter} view="jobs" filter=${filter}>
-    <label>State
-      <select name="state">
-        <option value="">any</option>
-        ${STATES.map((state) => html`<option selected=${state === filter.state}>${state}</option>`)}
-      </select>
-    </label>
-    <${Field} name="type" label="Type" filter=${filter} />
-    <${Field} name="queue" label="Queue" filter=${filter} />
-    <${Field} name="tag" label="Tag or job id" filter=${filter} />
-    <${TimeField} name="from" label="Accepted from" filter=${filter} />
-    <${TimeField} name="until" label="until" filter=${filter} />
-  <//>
-  <${Table} label="Jobs" columns=${columns} rows=${data.items.map((job) => ({ key: job.id, ...job }))}
-    empty=${data.next ? 'None of the latest jobs. Older ones may be there.' : 'There is no such job.'} />
-  <${Next} view="jobs" filter=${filter} page=${data} />`;
+  ${data.queue && html`<${QueueSummary} ...${data.queue} />`}
+  <div key=${JSON.stringify(filter)}>
+    <${JobFilter} filter=${filter} />
+    ${data.exact && html`
+      <p class="hint">This is the id of <${JobLink} id=${data.exact.id}>${data.exact.type}<//> <${State} state=${data.exact.state} /></p>`}
+    <${Results} filter=${filter} data=${data} />
+  </div>
+  <${HowToAct} />`;

@@ -79,7 +79,7 @@ const Waits = ({ activity: { from, total } }) => html`
 
 function Queues({ queues, activity }) {
   const columns = [
-    { name: 'queue', cell: ({ queue, paused }) => html`<a href=${link('jobs', null, { queue })}>${queue}</a>${paused && ' (paused)'}` },
+    { name: 'queue', cell: ({ queue, paused }) => html`<a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}` },
     { name: 'running', kind: 'number', cell: ({ jobs }) => count(jobs.running) },
     { name: 'ready', kind: 'number', cell: ({ jobs }) => count(jobs.ready) },
     { name: 'scheduled', kind: 'number wide', cell: ({ jobs }) => count(jobs.scheduled) },

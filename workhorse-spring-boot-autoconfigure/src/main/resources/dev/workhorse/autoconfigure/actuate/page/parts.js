@@ -34,15 +34,13 @@ export const Table = ({ label, columns, rows, empty }) => (rows.length ? html`
     </table>
   </div>` : html`<p class="empty">${empty}</p>`);
 
-const JOB_ID = /^\s*[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\s*$/i;
-
 /** Fields that become part of the address. They have defaults, not values, so that an update leaves what is typed. */
 export function Filter({ view, filter, children }) {
   function apply(event) {
     event.preventDefault();
     const fields = [...event.target.elements].filter(({ name }) => name);
     const values = Object.fromEntries(fields.map((field) => [field.name, valueOf(field)]));
-    location.hash = JOB_ID.test(values.tag) ? link('job', values.tag.trim()) : link(view, null, values);
+    location.hash = link(view, null, values);
   }
   return html`
     <form class="filter" role="search" onSubmit=${apply} key=${JSON.stringify(filter)}>

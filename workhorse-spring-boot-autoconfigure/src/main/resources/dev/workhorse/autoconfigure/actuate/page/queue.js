@@ -1,33 +1,69 @@
-// Where a queue stands, and how to pause, resume and empty it.
+// A queue: its jobs by state, its limits, and how to pause, resume and empty it.
 
 import { html } from './preact.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
+import { BulkButton } from './bulk.js';
 import { count, many } from './format.js';
-import { Act, HowToAct } from './question.js';
+import { Limits } from './limits.js';
 import { Time } from './parts.js';
+import { Act, HowToAct } from './question.js';
+import { link } from './route.js';
 
-const send = (queue, action, message) => async (audit) => message(await post(`queues/${queue}`, { action, ...audit }));
+/**
+ * @typedef {{ queue: string, jobs: Record<string, object>, nodes: string[],
+ *   paused?: { pausedAt: string, by: string, reason: string } }} Queue
+ */
 
+const STATES = ['running', 'ready', 'scheduled', 'waiting'];
+
+/** @type {(queue: string, action: string, message: string) => (audit: object) => Promise<string>} */
+const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { action, ...audit }).then(() => message);
+
+/** @param {{ queue: string }} props */
 export const Resume = ({ queue }) => html`
   <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume"
-    run=${send(queue, 'resume', () => `${queue} goes on.`)} />`;
+    run=${send(queue, 'resume', `${queue} goes on.`)} />`;
 
+/** @param {{ queue: string }} props */
 const Pause = ({ queue }) => html`
-  <${Act} label="Pause…" title=${`Pause ${queue}?`} text="Running jobs go on, no other one starts until it is resumed." confirm="Pause"
-    run=${send(queue, 'pause', () => `${queue} is paused.`)} />`;
+  <${Act} label="Pause…" title=${`Pause ${queue}?`} text="Running jobs finish. No other job of this queue starts until you resume it."
+    confirm="Pause" run=${send(queue, 'pause', `${queue} is paused.`)} />`;
 
-const Purge = ({ queue }) => html`
-  <${Act} label="Remove waiting jobs…" title=${`Remove all waiting jobs of ${queue}?`} confirm="Remove them"
-    text="Running jobs go on. Removed jobs cannot be brought back."
-    run=${send(queue, 'purge', ({ jobs }) => `${many(jobs, 'job')} removed.`)} />`;
+/** @param {Queue} queue */
+const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> by ${paused.by}: ${paused.reason}`;
 
-export const QueueActions = ({ queue, jobs, paused, nodes }) => html`
+/** @param {Queue} queue */
+export const QueueSummary = (queue) => html`
   <p class="lead">
-    ${queue}: ${count(jobs.running)} running, ${count(jobs.ready)} ready, ${many(nodes.length, 'node')}.
-    ${paused && html` Paused since <${Time} at=${paused.pausedAt} /> by ${paused.by}: ${paused.reason}`}
+    ${queue.queue}: ${count(queue.jobs.running)} running, ${count(queue.jobs.ready)} ready, ${many(queue.nodes.length, 'node')}.
+    <${PauseNote} ...${queue} />
   </p>
   <div class="buttons">
-    ${paused ? html`<${Resume} queue=${queue} />` : html`<${Pause} queue=${queue} />`}
-    <${Purge} queue=${queue} />
+    <${queue.paused ? Resume : Pause} queue=${queue.queue} />
+    <a class="button" href=${link('queue', queue.queue)}>Limits</a>
+  </div>`;
+
+/** @param {{ name: string }} route */
+export const title = ({ name }) => `Queue ${name}`;
+
+/** @param {{ name: string }} route */
+export async function load({ name }) {
+  // A name with a slash cannot be part of a path.
+  const [{ items }, tuning] = await Promise.all([get('queues'), name.includes('/') ? null : get(`limits/${name}`)]);
+  return { queue: items.find((/** @type {Queue} */ { queue }) => queue === name) ?? { queue: name, jobs: {}, nodes: [] }, tuning };
+}
+
+/** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning } }} props */
+export const View = ({ route: { name }, data: { queue, tuning } }) => html`
+  <h1>Queue ${name}</h1>
+  <p class="lead">Served by ${many(queue.nodes.length, 'node')}.<${PauseNote} ...${queue} /></p>
+  <div class="buttons">
+    <a class="button" href=${link('jobs', null, { queue: name })}>Show jobs</a>
+    <${queue.paused ? Resume : Pause} queue=${name} />
+    <${BulkButton} action="purge" filter=${{ queue: name }} />
   </div>
-  <${HowToAct} />`;
+  <${HowToAct} />
+  <div class="queue-counts">
+    ${STATES.map((state) => html`<a href=${link('jobs', null, { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state}</a>`)}
+  </div>
+  ${tuning && html`<${Limits} queue=${name} tuning=${tuning} />`}`;

@@ -12,6 +12,7 @@ const SENTENCES = {
   'attempt-released': ({ attempt }) => `Attempt ${attempt} was given back`,
   'lease-expired': ({ attempt }) => `Attempt ${attempt} lost its node`,
   'run-now': () => 'Made due at once',
+  rescheduled: () => 'Rescheduled',
   'key-released': () => 'Key released',
   'cancel-requested': () => 'Asked to stop',
   cancelled: () => 'Cancelled',

@@ -1,0 +1,172 @@
+// Acts on the jobs of a filter: counts them, asks, then shows the progress.
+
+import { html, useEffect, useRef, useState } from './preact.js';
+import { post } from './api.js';
+import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
+import { many, time } from './format.js';
+import { TimeField } from './parts.js';
+import { Progress } from './progress.js';
+import { mayAct } from './question.js';
+
+/** @typedef {import('./search.js').Criteria} Criteria */
+/** @typedef {import('./dialog.js').Submit} Submit */
+/** @typedef {{ id: string, total: number, relatives: number, applied: number, skipped: number, done: boolean }} Count */
+
+/** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, danger?: boolean }>} */
+const ACTIONS = {
+  'run-now': {
+    label: 'Run now…', command: 'Run # now', result: '# made due.', states: ['scheduled'],
+    text: 'Applies to scheduled jobs, including those between two attempts. Limits and order still hold.',
+  },
+  reschedule: {
+    label: 'Reschedule…', command: 'Reschedule #', result: '# rescheduled.', states: ['scheduled', 'ready'],
+    text: 'Applies to scheduled and ready jobs, unless they are claimed, debounced or would miss their deadline. You can move them again.',
+  },
+  retry: {
+    label: 'Run again…', command: 'Run # again', result: '# retried.', states: ['failed'],
+    text: 'Applies to failed jobs that were not dismissed or replaced. They continue at the failed step, oldest first.',
+  },
+  dismiss: {
+    label: 'Dismiss…', command: 'Dismiss #', result: '# dismissed.', states: ['failed'],
+    text: 'Applies to failed jobs. They no longer need attention, but you can still run each of them again.',
+  },
+  cancel: {
+    label: 'Cancel…', command: 'Cancel #', result: '# cancelled.', states: ['scheduled', 'ready', 'running', 'waiting'], danger: true,
+    text: 'Applies to unfinished jobs, which stay listed as cancelled. Running handlers are asked to stop, and may still finish.',
+  },
+  purge: {
+    label: 'Remove waiting jobs…', command: 'Remove #', result: '# removed.', states: ['scheduled', 'ready', 'waiting'], danger: true,
+    text: 'Applies to unfinished jobs that are not running. Their payloads, keys and history are deleted.',
+  },
+};
+
+/** @type {Record<string, string>} */
+const CRITERIA = { q: 'search', errorType: 'error' };
+const HOUR = 3600000;
+
+/**
+ * The actions that can apply to the jobs of a filter.
+ * @param {Criteria} filter
+ * @param {{ state: string }[]} [jobs] The jobs, if all of them are known.
+ */
+export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) {
+  const present = state ? [state] : jobs?.map((job) => job.state);
+  return Object.keys(ACTIONS).filter((action) => present?.some((one) => ACTIONS[action].states.includes(one)) ?? true);
+}
+
+/** @param {{ criteria: Criteria }} props */
+const Scope = ({ criteria }) => html`
+  <p class="job-facts bulk-scope">
+    ${Object.keys(criteria).length === 0 && html`<b>No filter: all queues and types</b>`}
+    ${Object.entries(criteria).map(([name, value]) => (
+      name === 'ids' ? html`<b>selected rows</b>` : html`<span>${CRITERIA[name] ?? name} <b>${value}</b></span>`))}
+  </p>`;
+
+/**
+ * Talks to the endpoint. Closing the dialog discards what is left of the action.
+ * @param {Criteria} request
+ */
+function useBulkAction(request) {
+  const [state, setState] = useState({});
+  const life = useRef({}).current;
+  const discard = () => life.id && post(`bulk-actions/${life.id}`, { action: 'discard' }).catch(() => { /* It expires anyway. */ });
+  useEffect(() => () => {
+    life.closed = true;
+    discard();
+  }, []);
+
+  /** @param {string} [runAt] */
+  async function prepare(runAt) {
+    setState({ busy: true });
+    try {
+      const count = await post('bulk-actions', { ...request, runAt });
+      life.id = count.id;
+      setState({ count, runAt });
+      if (life.closed) {
+        discard();
+      }
+    } catch (error) {
+      setState({ error });
+    }
+  }
+
+  /** @param {Record<string, string>} audit */
+  async function proceed(audit) {
+    let { count } = state;
+    life.stopped = false;
+    try {
+      while (!count.done && !life.stopped && !life.closed) {
+        setState({ count, audit, busy: true });
+        count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
+      }
+      setState({ count, audit });
+    } catch (error) {
+      setState({ count, audit, error });
+    }
+  }
+
+  return { ...state, prepare, proceed, stop: () => { life.stopped = true; } };
+}
+
+/** @param {{ count: Count, result: string, busy: boolean }} props */
+const Outcome = ({ count, result, busy }) => html`
+  <${Progress} done=${count.applied + count.skipped} total=${count.total} label="Jobs handled" />
+  <p role="status">
+    ${busy ? 'Keep this page open.' : result.replace('#', many(count.applied, 'job'))}
+    ${count.skipped > 0 && ` Skipped ${many(count.skipped, 'job')} that changed after the count.`}
+  </p>`;
+
+/** @param {{ action: string, criteria: Criteria, close: () => void, onDone?: () => void }} props */
+function BulkDialog({ action, criteria, close, onDone }) {
+  const { command, result, text, danger } = ACTIONS[action];
+  const { count, runAt, audit, busy, error, prepare, proceed, stop } = useBulkAction({ ...criteria, action });
+  const needsTime = action === 'reschedule' && !count;
+  const phrase = command.replace('#', count ? many(count.total, 'job') : 'jobs');
+  const asks = count?.total > 0 && !audit;
+  useEffect(() => {
+    if (!needsTime) {
+      prepare();
+    }
+  }, []);
+
+  /** @param {Submit} event */
+  function submit(event) {
+    const fields = submitted(event);
+    if (count) {
+      proceed(audit ?? fields).then(onDone);
+    } else {
+      prepare(fields.runAt && new Date(fields.runAt).toISOString());
+    }
+  }
+
+  return html`
+    <form onSubmit=${submit}>
+      <h2 id="dialog-title" aria-live="polite">
+        ${count?.total === 0 ? 'Nothing to do' : phrase}${asks && (runAt ? ` to ${time(runAt)}?` : '?')}
+      </h2>
+      <${Scope} criteria=${criteria} />
+      ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${text}</p>`}
+      ${needsTime && html`<${TimeField} name="runAt" label="Run at" filter=${{ runAt: Date.now() + HOUR }} />`}
+      ${busy && !count && html`<p class="hint" role="status">Counting…</p>`}
+      ${asks && html`
+        ${danger && html`<p class="danger">This cannot be undone.</p>`}
+        ${count.relatives > 0 && html`
+          <p class="warning">This also ${danger ? 'cancels' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
+        <${AuditFields} />
+        <p class="hint">Kept in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
+      <${Failure} error=${error} />
+      <div class="buttons">
+        ${busy && audit
+          ? html`<button type="button" onClick=${stop}>Stop</button>`
+          : html`<button type="button" onClick=${close}>${audit || count?.done ? 'Close' : 'Never mind'}</button>`}
+        ${!busy && !count?.done && html`<button class=${danger ? 'primary danger' : 'primary'}>${asks ? phrase : 'Continue'}</button>`}
+      </div>
+    </form>`;
+}
+
+/** @param {{ action: string, filter: Criteria, label?: string, primary?: boolean, onDone?: () => void }} props */
+export function BulkButton({ action, filter, label = ACTIONS[action].label, primary, onDone }) {
+  const criteria = Object.fromEntries(Object.entries(filter).filter(([, value]) => value));
+  const open = () => openDialog((close) => html`<${BulkDialog} action=${action} criteria=${criteria} close=${close} onDone=${onDone} />`);
+  return mayAct && html`<button class=${ACTIONS[action].danger ? 'danger' : primary ? 'primary' : ''} onClick=${open}>${label}</button>`;
+}

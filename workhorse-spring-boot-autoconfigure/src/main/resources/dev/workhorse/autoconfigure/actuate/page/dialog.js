@@ -1,0 +1,44 @@
+// A dialog that stays open while its action runs, even if the view behind it changes.
+
+import { html, render } from './preact.js';
+import { refresh } from './refresh.js';
+
+/** @typedef {Event & { target: HTMLFormElement }} Submit */
+
+const { who } = document.body.dataset;
+
+/** @param {(close: () => void) => unknown} content Must contain a heading with the id `dialog-title`. */
+export function openDialog(content) {
+  const dialog = document.body.appendChild(document.createElement('dialog'));
+  dialog.setAttribute('aria-labelledby', 'dialog-title');
+  dialog.addEventListener('close', () => {
+    render(null, dialog);
+    dialog.remove();
+    refresh();
+  });
+  render(content(() => dialog.close()), dialog);
+  dialog.showModal();
+}
+
+export const AuditFields = () => html`
+  ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
+  <label>Why?<input name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
+
+/**
+ * Returns the filled fields of a form, and remembers the audit for the next one.
+ * @param {Submit} event
+ * @returns {Record<string, string>}
+ */
+export function submitted(event) {
+  event.preventDefault();
+  const fields = Object.fromEntries([...new FormData(event.target)].map(([name, value]) => [name, String(value)]).filter(([, value]) => value));
+  if (fields.reason) {
+    sessionStorage.setItem('reason', fields.reason);
+    localStorage.setItem('by', fields.by ?? '');
+  }
+  return fields;
+}
+
+/** @param {{ error?: Error & { status?: number } }} props */
+export const Failure = ({ error }) => error && html`
+  <p class="warning" role="alert">${error.status ? error.message : 'The application does not answer. It is safe to try again.'}</p>`;

@@ -1,0 +1,182 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.handler.Subscription;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What an operator does with the job list and the queue view, through the visible
+ * controls.
+ */
+class JobListPageIntegrationTests {
+
+	@RegisterExtension
+	static final PageFixture page = new PageFixture(Shop.class, "workhorse.worker.queues.exports.concurrency=4");
+
+	private final Queue queue = page.bean(Queue.class);
+
+	private final Jobs jobs = page.bean(Jobs.class);
+
+	@Test
+	void removesOnlyTheJobsThatTheFilterShowsAndTheDialogCounted() throws Exception {
+		enqueue("newsletter", "mail", 450);
+		enqueue("receipt", "mail", 3);
+		Browser browser = page.open("jobs?queue=mail");
+		browser.awaitText("receipt");
+		browser.fill("Type", "newsletter");
+		browser.click("Search");
+		Polling.await("only newsletters").until(browser::text, (text) -> !text.contains("receipt"));
+		browser.click("Remove waiting jobs…");
+		assertThat(browser.awaitText("Remove 450 jobs?")).contains("This cannot be undone.");
+		page.inspect("bulk");
+		enqueue("newsletter", "mail", 1);
+		page.confirm("Remove 450 jobs");
+		assertThat(browser.awaitText("450 jobs removed.")).contains("450 of 450");
+		browser.click("Close");
+		browser.awaitText("1 job found.");
+		assertThat(this.jobs.list(JobFilter.all().inQueue("mail"), null, 10).items()).hasSize(4);
+	}
+
+	@Test
+	void reschedulesRunsAndCancelsTheJobsOfAState() throws Exception {
+		enqueue("reminder", "reminders", 2);
+		UUID later = this.queue.enqueue("reminder", 0,
+				EnqueueOptions.defaults().queue("reminders").delay(Duration.ofDays(2)));
+		Browser browser = page.open("jobs?type=reminder");
+		browser.awaitText("3 jobs found.");
+		browser.choose("State", "ready");
+		browser.awaitText("2 jobs found.");
+		browser.click("Reschedule…");
+		browser.click("Continue");
+		assertThat(browser.awaitText("Reschedule 2 jobs to")).doesNotContain("cannot be undone");
+		finish(browser, "Reschedule 2 jobs", "2 jobs rescheduled.");
+		browser.awaitText("There is no such job.");
+		browser.choose("State", "scheduled");
+		browser.awaitText("3 jobs found.");
+		browser.run("document.querySelector('[type=checkbox]').click()");
+		browser.awaitText("1 selected");
+		browser.click("Cancel…");
+		finish(browser, "Cancel 1 job", "1 job cancelled.");
+		browser.awaitText("2 jobs found.");
+		browser.click("Run now…");
+		finish(browser, "Run 2 jobs now", "2 jobs made due.");
+		assertThat(this.jobs.timeline(later)).last()
+			.extracting("kind", "by", "reason")
+			.containsExactly("cancelled", "ada", "ticket 4711");
+		assertThat(this.jobs.list(JobFilter.all().ofType("reminder").in(JobState.READY), null, 10).items()).hasSize(2);
+	}
+
+	@Test
+	void findsAnOldOrderWithItsFamilyButNoMaskedValue() throws Exception {
+		UUID order = this.queue.enqueue("order.fulfil", Map.of("order", 4711, "customer", "<b>Acme</b>", "pin", "9876"),
+				EnqueueOptions.defaults().tags("shop:eu"));
+		Polling.await("the job of the event")
+			.until(() -> !this.jobs.list(JobFilter.all().ofType("invoice.send").in(JobState.FAILED), null, 1)
+				.items()
+				.isEmpty());
+		enqueue("filler", "filler", 10_000);
+		Browser browser = page.open("jobs");
+		browser.fill("Search", "4711");
+		browser.click("Search");
+		assertThat(browser.awaitText("3 jobs found.")).contains("order 4711", "<b>Acme</b>", "pin ******", "child of",
+				"from an event of");
+		page.inspect("search");
+		browser.click("Dismiss…");
+		finish(browser, "Dismiss 1 job", "1 job dismissed.");
+		browser.fill("Search", order.toString());
+		browser.click("Search");
+		browser.awaitText("This is the id of order.fulfil");
+		browser.fill("Search", "9876");
+		browser.click("Search");
+		browser.awaitText("There is no such job.");
+		assertThat(browser.run("performance.getEntriesByType('resource').map(({ name }) => name).join()").asText())
+			.contains("/search?")
+			.doesNotContain("q=");
+	}
+
+	@Test
+	void slowsAQueueDownAndResetsIt() throws Exception {
+		Browser browser = page.open("");
+		browser.click("exports");
+		browser.click("Change limits…");
+		browser.fill("Concurrency per node", "1");
+		browser.fill("Total rate", "30");
+		page.inspect("limits-form");
+		page.confirm("Apply");
+		assertThat(browser.awaitText("by ada: ticket 4711")).contains("Concurrency per node\t4\t1",
+				"no limit\t30 per minute");
+		awaitSlots(1);
+		page.inspect("queue");
+		browser.click("Reset…");
+		page.confirm("Reset");
+		awaitSlots(4);
+	}
+
+	private static void awaitSlots(int slots) {
+		Polling.await(slots + " slots")
+			.until(() -> page.bean(Workhorse.class).workerStatus().freeSlots().get("exports") == slots);
+	}
+
+	private static void finish(Browser browser, String button, String result) throws Exception {
+		page.confirm(button);
+		browser.awaitText(result);
+		browser.click("Close");
+	}
+
+	private void enqueue(String type, String queue, int count) {
+		for (int first = 0; first < count; first += Bounds.MAX_BATCH) {
+			this.queue.enqueueAll(IntStream.range(first, Math.min(count, first + Bounds.MAX_BATCH))
+				.mapToObj((i) -> new EnqueueRequest(type, Map.of("to", "user" + i + "@example.com"),
+						EnqueueOptions.defaults().queue(queue)))
+				.toList());
+		}
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Shop {
+
+		@Bean
+		SanitizingFunction pins() {
+			return SanitizingFunction.sanitizeValue().ifKeyEndsWith(".pin");
+		}
+
+		@Bean
+		WorkhorseCustomizer handlers() {
+			return (builder) -> builder
+				.handler(HandlerDefinition.of("order.fulfil", Object.class,
+						(order, job) -> job.invokeChild("payment", "card.charge", Map.of("cents", 1999))))
+				.handler(HandlerDefinition.of("card.charge", Object.class,
+						(charge, job) -> job.emit("paid", Map.of("invoice", "R-17"))))
+				.handler(HandlerDefinition.of("invoice.send", Object.class, (paid, job) -> {
+					throw new PermanentFailureException("no address");
+				}).subscribedTo(Subscription.to("paid")));
+		}
+
+	}
+
+}
