@@ -3,6 +3,7 @@ package dev.workhorse.internal.recurring;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +59,8 @@ public final class RecurringDispatcher extends Loop {
 
 	private final UnknownZones unknownZones = new UnknownZones();
 
+	private final HeadStart headStart = new HeadStart();
+
 	private long declaredAt;
 
 	/** Whether the declaration at start is still to be stored. */
@@ -100,42 +103,73 @@ public final class RecurringDispatcher extends Loop {
 		}
 	}
 
+	/**
+	 * Begin a round in time for an occurrence that is due after a delay.
+	 */
+	public void expect(Duration delay) {
+		wake((delay.compareTo(RENEWAL) < 0) ? this.headStart.expect(delay) : delay);
+	}
+
 	@Override
 	protected Duration round() {
 		if (this.undeclared || System.nanoTime() - this.declaredAt >= RENEWAL.toNanos()) {
 			declare(this.undeclared);
 		}
-		List<DueJob> due = run(false);
-		due.forEach((job) -> {
-			OccurrenceDecided decided = new OccurrenceDecided(job.name(), job.outcome(), job.late(), job.job().queue(),
-					job.job().type());
-			this.listeners.tell((listener) -> listener.onOccurrence(decided));
-		});
-		if (due.size() == MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
+		Duration untilDue = this.headStart.take();
+		long dueAt = System.nanoTime() + untilDue.toNanos();
+		List<DueJob> due = new ArrayList<>();
+		if (!untilDue.isZero() && untilDue.compareTo(HeadStart.LENGTH) <= 0) {
+			due.addAll(announce(runEarly(untilDue)));
+		}
+		if (due.isEmpty() && !untilDue.isZero()) {
+			expect(Duration.ofNanos(dueAt - System.nanoTime()));
+		}
+		due.addAll(announce(run(false, Duration.ZERO)));
+		if (due.size() >= MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
 			return Duration.ZERO;
 		}
 		return due.stream()
 			.map(DueJob::untilNext)
 			.filter((wait) -> wait.compareTo(RENEWAL) < 0)
 			.min(Comparator.naturalOrder())
+			.map(this.headStart::expect)
 			.orElse(RENEWAL);
+	}
+
+	private List<DueJob> announce(List<DueJob> due) {
+		for (DueJob job : due) {
+			OccurrenceDecided decided = new OccurrenceDecided(job.name(), job.outcome(), job.late(), job.job().queue(),
+					job.job().type());
+			this.listeners.tell((listener) -> listener.onOccurrence(decided));
+		}
+		return due;
+	}
+
+	/**
+	 * Make the jobs that are due in a moment, and commit them then. Leaves out schedules
+	 * that have a live job, since it may end in the meantime.
+	 */
+	List<DueJob> runEarly(Duration untilDue) {
+		return HeadStart.attempt(() -> run(false, untilDue.plusMillis(1)));
 	}
 
 	/**
 	 * Make the jobs of those that somebody wants to run at once, and of no others.
 	 */
 	public void runAsked() {
-		run(true);
+		run(true, Duration.ZERO);
 	}
 
 	/**
 	 * Make the jobs of recurring jobs that are due and move these on to their next times,
 	 * all in one transaction: it does not matter how many nodes try, and when one dies.
 	 * @param onlyAsked whether to run only what somebody wants to run at once
+	 * @param ahead how far to look ahead
 	 * @return what was due and no other node had taken
 	 */
-	private List<DueJob> run(boolean onlyAsked) {
+	private List<DueJob> run(boolean onlyAsked, Duration ahead) {
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("only_asked", onlyAsked)
+			.addValue("ahead_ms", ahead.toMillis())
 			.addValue("max_bytes", HeapShare.STATEMENT)
 			.addValue("late_ms", DueJob.LATE.toMillis())
 			.addValue("declared", SqlArrays.text(declared()))
@@ -145,9 +179,16 @@ public final class RecurringDispatcher extends Loop {
 			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> read(row))
 				.stream()
 				.flatMap(Optional::stream)
+				.filter((job) -> ahead.isZero() || job.outcome() == OccurrenceOutcome.STARTED)
 				.toList();
 			if (!due.isEmpty()) {
 				moveOn(due, start(due.stream().filter(DueJob::starts).toList()));
+			}
+			if (!ahead.isZero()) {
+				due.stream()
+					.map((job) -> Objects.requireNonNull(job.job().runAt()))
+					.max(Comparator.naturalOrder())
+					.ifPresent((last) -> HeadStart.awaitClock(this.jdbc, last));
 			}
 			return due;
 		});

@@ -47,6 +47,8 @@ accepted as (
   on conflict (key_hash) where key_hash is not null do nothing
   returning
     id, queue, type, priority, concurrency_key, created_at,
+    -- an occurrence is not committed before it is due
+    occurrence is not null as due,
     case
       when key_mode in ('debounce', 'debounce-slot') then key_expires_at
       else coalesce(
@@ -58,12 +60,12 @@ run as (
   insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at)
   select
     accepted.id, accepted.queue, accepted.type,
-    case when accepted.run_at > accepted.created_at then 'scheduled' else 'ready' end,
+    case when accepted.run_at > accepted.created_at and not accepted.due then 'scheduled' else 'ready' end,
     accepted.priority, accepted.concurrency_key, accepted.run_at, accepted.created_at
   from accepted
 )
 select
   accepted.id, accepted.created_at,
   workhorse.clock() - (select moment.began_at from moment) > make_interval(secs => :wait_ms / 1000.0) as waited,
-  extract(epoch from accepted.run_at - accepted.created_at) * 1000 as delay_ms
+  case when accepted.due then 0 else extract(epoch from accepted.run_at - accepted.created_at) * 1000 end as delay_ms
 from accepted

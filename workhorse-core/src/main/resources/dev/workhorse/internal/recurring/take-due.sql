@@ -5,9 +5,10 @@
 -- what it was to do since the one before it. Locks the recurring jobs, then the runs of last jobs, and passes over
 -- those that others hold: a run that is locked is about to begin. A lingering handler counts as running. While no live
 -- node could run its job, one that does not catch up stays due until it is late.
+-- Looking ahead, it takes only schedules that have no live job.
 -- Indexes: recurring_job_next_idx, job_run_pk, job_pk.
 with moment as materialized (
-  select workhorse.clock() as at
+  select workhorse.clock() + cast(:ahead_ms as bigint) * interval '1 millisecond' as at
 ),
 locked as materialized (
   select recurring_job.*, nodes.unattended
@@ -33,6 +34,14 @@ locked as materialized (
       from workhorse.job_run
       where job_run.job_id = recurring_job.last_job_id
         and job_run.lease_until < (select moment.at from moment)
+    )
+    and (
+      cast(:ahead_ms as bigint) = 0
+      or coalesce(
+        (select false from workhorse.job_run where job_run.job_id = recurring_job.last_job_id),
+        (select false from workhorse.job_run where job_run.schedule = recurring_job.name limit 1),
+        true
+      )
     )
   order by recurring_job.next_at
   limit :most

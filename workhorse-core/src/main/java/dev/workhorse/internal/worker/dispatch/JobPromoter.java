@@ -133,7 +133,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 			this.eventDispatcher.onEvent();
 		}
 		if (promoted.nextOccurrence() != null) {
-			this.recurringDispatcher.wake(promoted.nextOccurrence());
+			this.recurringDispatcher.expect(promoted.nextOccurrence());
 		}
 		if (polls) {
 			this.recoverer.recover(promoted.leasesExpired()).forEach(this::wakeDispatcher);
