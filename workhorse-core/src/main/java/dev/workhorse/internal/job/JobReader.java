@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobReader {
 
-	private final EnqueueSettings settings;
-
 	private final PayloadText payloads;
 
+	private final RunOptions defaults;
+
 	public JobReader(EnqueueSettings settings, PayloadCodec codec) {
-		this.settings = settings;
+		this.defaults = RunOptions.of(settings.maxAttempts(), settings.retryPolicy());
 		this.payloads = new PayloadText(codec, settings.maxPayloadBytes());
 	}
 
@@ -92,7 +92,7 @@ public final class JobReader {
 				json,
 				Objects.requireNonNullElse(given.get(JobField.PRIORITY, Integer.class), JobOptions.DEFAULT_PRIORITY),
 				given.get(JobField.CONCURRENCY_KEY, String.class), given.get(JobField.RUN_AT, Instant.class),
-				tags(given), RunOptions.of(given, key, this.settings));
+				tags(given), this.defaults.withGiven(given, key));
 	}
 
 	@SuppressWarnings("unchecked")

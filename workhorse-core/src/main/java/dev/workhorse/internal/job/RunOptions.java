@@ -51,25 +51,24 @@ public final class RunOptions {
 	 * @return the options
 	 */
 	public static RunOptions of(int maxAttempts, RetryPolicy retryPolicy) {
-		ObjectNode options = defaults(maxAttempts, retryPolicy);
+		ObjectNode options = JsonNodeFactory.instance.objectNode()
+			.put(JobField.MAX_ATTEMPTS.label(), Integer.toString(maxAttempts))
+			.put(JobField.RETRY_POLICY.label(), retryPolicy.text());
 		return new RunOptions(options, options.toString());
 	}
 
-	private static ObjectNode defaults(int maxAttempts, RetryPolicy retryPolicy) {
-		return JsonNodeFactory.instance.objectNode()
-			.put(JobField.MAX_ATTEMPTS.label(), Integer.toString(maxAttempts))
-			.put(JobField.RETRY_POLICY.label(), retryPolicy.text());
-	}
-
 	/**
-	 * Resolve what the caller left out.
+	 * Add what the caller gave to these defaults.
 	 * @param options the given options
 	 * @param key the use of the key, {@code null} for none
-	 * @param defaults the defaults of this moment
 	 * @return the options
 	 */
-	static RunOptions of(GivenOptions options, @Nullable KeyUse key, EnqueueSettings defaults) {
-		ObjectNode json = defaults(defaults.maxAttempts(), defaults.retryPolicy());
+	RunOptions withGiven(GivenOptions options, @Nullable KeyUse key) {
+		boolean ttlGiven = key instanceof Idempotency idempotency && idempotency.ttl() != null;
+		if (options.fields().isEmpty() && !ttlGiven) {
+			return this;
+		}
+		ObjectNode json = this.options.deepCopy();
 		ArrayNode given = json.putArray(GIVEN);
 		for (JobField field : options.fields()) {
 			given.add(field.label());
@@ -77,12 +76,10 @@ public final class RunOptions {
 				json.put(field.label(), text(options.get(field, Object.class)));
 			}
 		}
-		if (key instanceof Idempotency idempotency && idempotency.ttl() != null) {
+		if (ttlGiven) {
 			given.add(JobField.TTL.label());
 		}
-		if (given.isEmpty()) {
-			json.remove(GIVEN);
-		}
+
 		return new RunOptions(json, json.toString());
 	}
 

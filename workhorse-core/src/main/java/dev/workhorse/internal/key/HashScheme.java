@@ -21,16 +21,26 @@ interface HashScheme {
 	 * HMAC-SHA-256 with a secret.
 	 */
 	static HashScheme hmac(byte[] secret) {
+		Mac prepared = mac(secret);
 		return (text) -> {
 			try {
-				Mac mac = Mac.getInstance("HmacSHA256");
-				mac.init(new SecretKeySpec(secret, mac.getAlgorithm()));
-				return mac.doFinal(text);
+				return ((Mac) prepared.clone()).doFinal(text);
 			}
-			catch (GeneralSecurityException ex) {
-				throw new IllegalStateException("Every Java platform has HMAC-SHA-256", ex);
+			catch (CloneNotSupportedException ex) {
+				return mac(secret).doFinal(text);
 			}
 		};
+	}
+
+	private static Mac mac(byte[] secret) {
+		try {
+			Mac mac = Mac.getInstance("HmacSHA256");
+			mac.init(new SecretKeySpec(secret, mac.getAlgorithm()));
+			return mac;
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException("Every Java platform has HMAC-SHA-256", ex);
+		}
 	}
 
 	/**
