@@ -47,6 +47,8 @@ public final class HandlerDefinition {
 
 	private boolean transactional;
 
+	private @Nullable Batching batching;
+
 	private HandlerRetention retention = HandlerRetention.CONFIGURED;
 
 	private List<Subscription> subscriptions = List.of();
@@ -137,6 +139,55 @@ public final class HandlerDefinition {
 		return of(PayloadType.of(payloadType).requireJobType(), payloadType, handler);
 	}
 
+	/**
+	 * Define a handler that takes several jobs in one call.
+	 * @param <P> the type of the payloads
+	 * @param type the job type
+	 * @param payloadType the type of each job's payload
+	 * @param size the maximum number of jobs in a call, 2 to 1,000
+	 * @param handler the handler
+	 * @return the definition
+	 */
+	public static <P> HandlerDefinition ofBatch(String type, Class<P> payloadType, int size, BatchHandler<P> handler) {
+		return ofBatch(type, ParameterizedTypeReference.<P>forType(payloadType), size, handler);
+	}
+
+	/**
+	 * Define a handler that takes several jobs in one call, with a generic payload type.
+	 * @param <P> the type of the payloads
+	 * @param type the job type
+	 * @param payloadType the type of each job's payload
+	 * @param size the maximum number of jobs in a call, 2 to 1,000
+	 * @param handler the handler
+	 * @return the definition
+	 */
+	public static <P> HandlerDefinition ofBatch(String type, ParameterizedTypeReference<P> payloadType, int size,
+			BatchHandler<P> handler) {
+		return new HandlerDefinition(type, payloadType.getType(), new Batching.OnlyBatches(handler))
+			.with((copy) -> copy.batching = new Batching(handler, size, Duration.ZERO));
+	}
+
+	/**
+	 * Let due jobs wait for a full batch. By default they do not wait.
+	 * @param linger the longest wait, 0 to 60 seconds
+	 * @return a new definition
+	 */
+	public HandlerDefinition linger(Duration linger) {
+		Batching current = this.batching;
+		if (current == null) {
+			throw new InvalidRequestException("linger", "left out unless the handler takes a batch", linger.toString());
+		}
+		return with((copy) -> copy.batching = new Batching(current.handler(), current.size(), linger));
+	}
+
+	/**
+	 * Return the batch handler and its settings.
+	 * @return {@code null} for a handler of single jobs
+	 */
+	public @Nullable Batching batching() {
+		return this.batching;
+	}
+
 	private HandlerDefinition with(Consumer<HandlerDefinition> change) {
 		HandlerDefinition copy = new HandlerDefinition(this.type, this.payloadType, this.handler);
 		copy.maxAttempts = this.maxAttempts;
@@ -144,6 +195,7 @@ public final class HandlerDefinition {
 		copy.executionTimeout = this.executionTimeout;
 		copy.noRetryFor = this.noRetryFor;
 		copy.transactional = this.transactional;
+		copy.batching = this.batching;
 		copy.retention = this.retention;
 		copy.subscriptions = this.subscriptions;
 		copy.recurrences = this.recurrences;

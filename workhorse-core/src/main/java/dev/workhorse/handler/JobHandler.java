@@ -122,4 +122,19 @@ public @interface JobHandler {
 	 */
 	String eventQueue() default "";
 
+	/**
+	 * The maximum number of jobs in one call. The method then takes a {@code List<JobItem
+	 *
+	<P>
+	 * >} and nothing else, like a {@link BatchHandler}.
+	 * @return 2 to 1,000; 0 for a handler of single jobs
+	 */
+	int batch() default 0;
+
+	/**
+	 * How long a due job waits for a full {@link #batch()}, such as {@code 200ms}.
+	 * @return at most 60 seconds; empty for no wait
+	 */
+	String linger() default "";
+
 }

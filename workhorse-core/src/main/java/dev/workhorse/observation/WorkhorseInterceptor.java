@@ -1,5 +1,6 @@
 package dev.workhorse.observation;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -46,6 +47,21 @@ public interface WorkhorseInterceptor {
 	 * @throws Exception what {@code proceed} threw
 	 */
 	default <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed)
+			throws Exception {
+		return proceed.call();
+	}
+
+	/**
+	 * Run around the call of a batch handler and its transaction. {@link #aroundAttempt}
+	 * is not called for these jobs.
+	 * @param <T> the type of the result
+	 * @param jobs the attempts, all of one type and queue
+	 * @param traceContexts the trace context of each job, in the same order
+	 * @param proceed calls the handler; call it once, on this thread
+	 * @return the result of {@code proceed}
+	 * @throws Exception if the handler throws
+	 */
+	default <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
 			throws Exception {
 		return proceed.call();
 	}

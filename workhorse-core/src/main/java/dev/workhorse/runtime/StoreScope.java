@@ -1,5 +1,6 @@
 package dev.workhorse.runtime;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -22,6 +23,12 @@ record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor
 		// the attempt restores the logging context
 		MDC.put(StoreLoops.MDC_KEY, this.name);
 		return call(proceed);
+	}
+
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		return aroundAttempt(jobs.get(0), Map.of(), proceed);
 	}
 
 	<T> T call(Callable<T> work) throws Exception {

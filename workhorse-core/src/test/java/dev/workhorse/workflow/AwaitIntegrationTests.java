@@ -16,6 +16,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -41,14 +42,15 @@ class AwaitIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("operator", "not needed");
 
+	private static final InvokeOptions DRAFT = InvokeOptions.dedupeKey("draft");
+
 	private static final Duration HOUR = Duration.ofHours(1);
 
 	private final Workhorse worker = database.builder()
 		.manual()
 		.maxAttempts(2)
 		.handler(HandlerDefinition.of("divide", Integer.class, (divisor, job) -> new Quotient(60 / divisor)))
-		.handler(HandlerDefinition.of("review", String.class,
-				(text, job) -> text + job.awaitSignal("review", String.class, HOUR)))
+		.handler(HandlerDefinition.of("review", String.class, this::review))
 		.build();
 
 	private final Workhorse caller = database.builder().workerEnabled(false).build();
@@ -111,12 +113,11 @@ class AwaitIntegrationTests {
 
 	@Test
 	void waitFollowsASupersededJobWhoseSignalsStayBehind() {
-		InvokeOptions keyed = InvokeOptions.dedupeKey("draft");
-		UUID old = this.caller.conductor().invoke("review", "old", keyed);
+		UUID old = this.caller.conductor().invoke("review", "old", DRAFT);
 		CompletableFuture<String> result = this.workflows.awaitAsync(old, String.class, HOUR);
-		this.worker.run(old);
 		this.workflows.signal(old, "review", " rejected");
-		UUID newer = this.caller.conductor().invoke("review", "new", keyed);
+		this.worker.run(old);
+		UUID newer = this.caller.conductor().invoke("review", "new", DRAFT);
 		assertThat(newer).isNotEqualTo(old);
 		this.workflows.signal(newer, "review", " approved");
 		this.worker.run(newer);
@@ -178,6 +179,14 @@ class AwaitIntegrationTests {
 			.executeWithoutResult((status) -> assertThatIllegalStateException()
 				.isThrownBy(() -> this.workflows.await(job, Void.class, HOUR))
 				.withMessageContaining("inside a transaction"));
+	}
+
+	private String review(String text, JobContext job) {
+		if (text.equals("old")) {
+			// only a running job is superseded
+			this.caller.conductor().invoke("review", "new", DRAFT);
+		}
+		return text + job.awaitSignal("review", String.class, HOUR);
 	}
 
 	private UUID enqueue(int divisor) {

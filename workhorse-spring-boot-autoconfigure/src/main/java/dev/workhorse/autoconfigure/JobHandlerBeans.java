@@ -30,7 +30,6 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
-import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -198,8 +197,7 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 	}
 
 	private static HandlerDefinition define(String type, JobHandlerMethod handler, JobHandler annotation) {
-		HandlerDefinition definition = HandlerDefinition
-			.of(type, ParameterizedTypeReference.forType(handler.payloadType()), handler)
+		HandlerDefinition definition = BatchHandlerMethod.define(type, handler, annotation)
 			.noRetryFor(annotation.noRetryFor())
 			.retention(retention(annotation))
 			.subscribedTo(JobHandlerSubscriptions.of(annotation, handler));

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -45,13 +46,21 @@ final class JobHandlerMethod implements Handler<Object> {
 		this.beanName = beanName;
 		this.method = method;
 		this.signature = JobHandlerSignature.of(method, beanClass, toString());
+		if (BatchHandlerMethod.itemType(this.signature.payloadType()) != null) {
+			BatchHandlerMethod.checkSignature(method, this.signature, toString());
+		}
 		int payload = this.signature.payloadIndex();
 		this.validation = (payload >= 0)
 				? PayloadValidation.of(method.getParameterAnnotations()[payload], beanFactory, toString()) : null;
 	}
 
 	Type payloadType() {
-		return this.signature.payloadType();
+		Type parameter = this.signature.payloadType();
+		return Objects.requireNonNullElse(BatchHandlerMethod.itemType(parameter), parameter);
+	}
+
+	boolean takesBatch() {
+		return BatchHandlerMethod.itemType(this.signature.payloadType()) != null;
 	}
 
 	boolean takesEvent() {
@@ -77,13 +86,21 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	@Override
 	public @Nullable Object handle(@Nullable Object payload, JobContext context) throws Exception {
+		validate(payload);
+		return call(this.signature.arguments(payload, context));
+	}
+
+	void validate(@Nullable Object payload) {
 		if (this.validation != null) {
 			this.validation.check(payload);
 		}
+	}
+
+	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
 		Object bean = this.beanFactory.getBean(this.beanName);
 		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
 		try {
-			return KotlinFunctions.call(target, bean, this.signature.arguments(payload, context));
+			return KotlinFunctions.call(target, bean, arguments);
 		}
 		catch (InvocationTargetException ex) {
 			throw unwrap(ex.getTargetException());

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,14 @@ final class MdcInterceptor implements WorkhorseInterceptor {
 			}
 		}
 		return proceed.call();
+	}
+
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		Map<String, String> shared = new HashMap<>(traceContexts.get(0));
+		traceContexts.forEach((context) -> shared.entrySet().retainAll(context.entrySet()));
+		return aroundAttempt(jobs.get(0), shared, proceed);
 	}
 
 }

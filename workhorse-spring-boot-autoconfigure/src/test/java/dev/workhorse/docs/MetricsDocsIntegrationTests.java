@@ -22,12 +22,14 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.JobItem;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
+import dev.workhorse.workflow.Workflows;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
@@ -95,7 +97,10 @@ class MetricsDocsIntegrationTests {
 		context.getBean(Conductor.class).invoke("good", 1);
 		context.getBean(Conductor.class).emit("shop.opened", null);
 		TestJobStore.awaitFinished(context, queue.enqueue("bad", 1));
+		Workflows workflows = context.getBean(Workflows.class);
+		workflows.await(queue.enqueue("batch", 1, EnqueueOptions.idempotencyKey("kept")), Void.class, Polling.TIMEOUT);
 		UUID slow = queue.enqueue("slow", 1);
+		workflows.signal(slow, "hurry", null);
 		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));
 		// as the worker says it when a lease is lost or a handler takes too long
 		context.getBeansOfType(WorkhorseListener.class).values().forEach((listener) -> {
@@ -202,6 +207,10 @@ class MetricsDocsIntegrationTests {
 		@JobHandler("good")
 		@Recurring(every = "PT1S")
 		void good() {
+		}
+
+		@JobHandler(value = "batch", batch = 2)
+		void batch(List<JobItem<Integer>> items) {
 		}
 
 		@JobHandler("bad")

@@ -75,6 +75,13 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 		return advance(Duration.ZERO);
 	}
 
+	void asWorker(Runnable work) {
+		this.runs.asWorker(() -> {
+			work.run();
+			return 0;
+		});
+	}
+
 	private void check(JobRun run) {
 		Throwable error = run.error();
 		if (error != null && !(error instanceof RetryLaterException) && !this.ignoresFailures) {

@@ -54,6 +54,12 @@ public final class JobTesterAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnBooleanProperty(name = OwnSchema.WORKERS, havingValue = false, matchIfMissing = true)
+	static ManualAwait workhorseManualAwait(ObjectProvider<Workhorse> workhorse, ObjectProvider<JobTester> tester) {
+		return new ManualAwait(workhorse, tester);
+	}
+
+	@Bean
 	KeyOwners workhorseKeyOwners() {
 		return new KeyOwners();
 	}

@@ -74,6 +74,11 @@ public abstract class StepContext implements JobContext {
 		return this.failedWaits;
 	}
 
+	/**
+	 * Throw if this attempt cannot sleep or wait.
+	 */
+	protected abstract void checkMaySuspend();
+
 	@Override
 	public final @Nullable String store() {
 		return this.durable.store();
@@ -123,6 +128,7 @@ public abstract class StepContext implements JobContext {
 
 	@Override
 	public void sleep(String name, Duration duration) {
+		checkMaySuspend();
 		Bounds.window("duration", duration);
 		begin(name);
 		// a sleep is stored with its end: once the job runs again, it is over
@@ -133,6 +139,7 @@ public abstract class StepContext implements JobContext {
 
 	@Override
 	public void sleepUntil(String name, Instant time) {
+		checkMaySuspend();
 		Instant until = Bounds.time("time", time);
 		begin(name);
 		if (this.record.reach(name, StepKind.SLEEP) != null) {
@@ -179,6 +186,7 @@ public abstract class StepContext implements JobContext {
 
 	private <T extends @Nullable Object> List<T> awaitChildren(Collection<String> names, Class<T> type,
 			@Nullable Duration timeout) {
+		checkMaySuspend();
 		names.forEach(this::prepare);
 		for (String name : names) {
 			if (this.record.reach(name, StepKind.CHILD) == null) {
@@ -218,6 +226,7 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private <T extends @Nullable Object> T awaitEvent(String name, EventMatch match, Class<T> type, WaitTime time) {
+		checkMaySuspend();
 		begin(name);
 		Step step = this.record.reach(name, StepKind.EVENT);
 		if (step == null || !step.ended()) {

@@ -1,5 +1,7 @@
 package dev.workhorse.internal.observation;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -8,6 +10,9 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.observation.EmitCall;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.WorkhorseInterceptor;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * Two interceptors as one.
@@ -30,6 +35,33 @@ public record Interceptors(WorkhorseInterceptor outer, WorkhorseInterceptor inne
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
 		return this.outer.aroundAttempt(job, traceContext, () -> this.inner.aroundAttempt(job, traceContext, proceed));
+	}
+
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		return this.outer.aroundBatch(jobs, traceContexts, () -> this.inner.aroundBatch(jobs, traceContexts, proceed));
+	}
+
+	/**
+	 * Warn about each interceptor of a chain that sees attempts, but would miss batches.
+	 */
+	public static void warnIfBatchesAreMissed(WorkhorseInterceptor interceptor) {
+		if (interceptor instanceof Interceptors chain) {
+			warnIfBatchesAreMissed(chain.outer());
+			warnIfBatchesAreMissed(chain.inner());
+		}
+		else if (overrides(interceptor, "aroundAttempt") && !overrides(interceptor, "aroundBatch")) {
+			LoggerFactory.getLogger(Interceptors.class)
+				.warn("{} does not apply to batch handlers; override aroundBatch as well as aroundAttempt",
+						interceptor.getClass().getName());
+		}
+	}
+
+	private static boolean overrides(WorkhorseInterceptor interceptor, String name) {
+		return Arrays.stream(ClassUtils.getUserClass(interceptor).getMethods())
+			.anyMatch((method) -> method.getName().equals(name)
+					&& method.getDeclaringClass() != WorkhorseInterceptor.class);
 	}
 
 }

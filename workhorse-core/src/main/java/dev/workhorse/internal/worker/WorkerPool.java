@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -30,11 +31,13 @@ import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.attempt.ProgressWriter;
 import dev.workhorse.internal.worker.attempt.ResultRecorder;
 import dev.workhorse.internal.worker.attempt.TransactionalRunner;
+import dev.workhorse.internal.worker.dispatch.BatchClaims;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.dispatch.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.SlotClaim;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
@@ -117,6 +120,9 @@ public final class WorkerPool {
 		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress);
 		this.recorder = new ResultRecorder(attempts, this.held, listeners);
 		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress);
+		if (handlers.values().stream().anyMatch((handler) -> handler.batching() != null)) {
+			Interceptors.warnIfBatchesAreMissed(support.interceptor());
+		}
 		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
 		this.runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held, this.recorder,
@@ -217,7 +223,14 @@ public final class WorkerPool {
 		this.recurringDispatcher.runAsked();
 		return this.claims.claimNext(this.handlers.keySet(), this.settings.queues(), jobId).map((job) -> {
 			Attempt attempt = this.runner.accept(job.queue(), List.of(job)).get(0);
-			this.runner.run(attempt);
+			if (attempt.definition().batching() != null) {
+				QueueSettings limits = this.settings.queues().getOrDefault(job.queue(), QueueSettings.DEFAULTS);
+				attempt = new BatchClaims(job.queue(), limits, this.claims, this.handlers.keySet()).runManually(attempt,
+						jobId != null, this.runner);
+			}
+			else {
+				this.runner.run(attempt);
+			}
 			finish(this.recorder);
 			return attempt;
 		});

@@ -36,6 +36,12 @@ language plpgsql volatile
 set enable_seqscan = off
 as $$
 begin
+  -- The transaction of a batch is already marked, and a lock for each item could fill the lock table.
+  if ${schema}.attempt_mark(of_job, of_fence)
+    = any (cast(nullif(current_setting('workhorse_attempt.batch', true), '') as bigint[]))
+  then
+    return true;
+  end if;
   if not ${schema}.mark_transaction(of_job, of_fence) then
     return false;
   end if;

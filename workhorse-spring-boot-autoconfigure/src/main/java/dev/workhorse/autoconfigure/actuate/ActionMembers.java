@@ -30,6 +30,9 @@ final class ActionMembers {
 	/** JMX consoles and generic clients send these with every action, empty or false. */
 	private static final Set<String> OPTIONS = Set.of("requestId", "interrupt", "digest");
 
+	private static final List<String> SIGNAL = List.of("name", "part", "signal", "payload", "key", "step", "by",
+			"reason");
+
 	private static final Pattern DRY_RUN = Pattern.compile("dry[-_]?run", Pattern.CASE_INSENSITIVE);
 
 	private ActionMembers() {
@@ -47,6 +50,9 @@ final class ActionMembers {
 			}
 			if (!hasName) {
 				require("dismiss".equals(request.get("action")) ? DISMISS : RECOVER, member, value);
+			}
+			else if ("signals".equals(request.get("part"))) {
+				require(SIGNAL, member, value);
 			}
 			else if (DRY_RUN.matcher(member).matches()) {
 				throw refusal(member, "is not supported: only actions on /dead-letters have a dry run");

@@ -16,7 +16,7 @@ final class ReadParameters {
 	private static final Map<String, List<String>> FILTERS = Map.of("jobs",
 			List.of("queue", "type", "state", "tag", "from", "until"), "dead-letters", DEAD_LETTERS,
 			"dead-letter-groups", DEAD_LETTERS, "keys", List.of("scope", "digest"), "recurring-jobs", List.of(),
-			"queues", List.of(), "nodes", List.of(), "activity", List.of());
+			"queues", List.of(), "nodes", List.of(), "signal-waits", List.of(), "activity", List.of());
 
 	/** The path, paging, Spring Security's token and the customary cache buster. */
 	private static final Set<String> NOT_FILTERS = Set.of("collection", "after", "size", "access_token", "_csrf", "_");

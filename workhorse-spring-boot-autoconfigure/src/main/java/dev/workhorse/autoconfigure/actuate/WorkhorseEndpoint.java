@@ -47,6 +47,8 @@ public final class WorkhorseEndpoint {
 
 	private final Actions actions;
 
+	private final SignalsView signals;
+
 	private final RecurringJobsView recurringJobs;
 
 	private final List<SanitizingFunction> sanitizingFunctions;
@@ -60,6 +62,7 @@ public final class WorkhorseEndpoint {
 		this.counts = counts;
 		this.view = new JobStoreView(jobs);
 		this.actions = new Actions(jobs);
+		this.signals = new SignalsView(workhorse.workflows());
 		this.recurringJobs = new RecurringJobsView(workhorse.recurringJobs());
 		this.sanitizingFunctions = sanitizingFunctions;
 		this.showValues = showValues;
@@ -136,6 +139,7 @@ public final class WorkhorseEndpoint {
 			case "recurring-jobs" -> this.recurringJobs.list(listing.after(), size);
 			case "queues" -> new PageDescriptor<>(this.view.queues(), null);
 			case "lingering-handlers" -> this.view.lingeringHandlers();
+			case "signal-waits" -> this.signals.list(listing.after(), size);
 			case "nodes" -> new PageDescriptor<>(this.jobs.workers(), null);
 			case "activity" -> ActivityDescriptor.of(this.jobs.lastHour());
 			default -> null;
@@ -161,6 +165,7 @@ public final class WorkhorseEndpoint {
 		return valid(() -> switch (collection) {
 			case "jobs", "dead-letters" -> this.view.job(id(name), values);
 			case "recurring-jobs" -> this.recurringJobs.find(name);
+			case "signal-waits" -> this.signals.ofJob(id(name));
 			case "queues" ->
 				this.view.queues().stream().filter((queue) -> queue.queue().equals(name)).findFirst().orElse(null);
 			case "keys" -> this.view.keys(name, after, Objects.requireNonNullElse(size, PAGE));
@@ -227,6 +232,30 @@ public final class WorkhorseEndpoint {
 			boolean dryRun) {
 		return (collection.equals("dead-letters"))
 				? valid(() -> this.actions.onDeadLetters(filter.get(), request, dryRun)) : null;
+	}
+
+	/**
+	 * Send a signal to a job: {@code jobs/<id>/signals}.
+	 * @param collection {@code jobs}
+	 * @param name the id of the job
+	 * @param part the last segment of the path
+	 * @param signal the name of the signal
+	 * @param payload its payload as JSON text
+	 * @param key its idempotency key; by default the step
+	 * @param step the step that must be waiting for it, if any
+	 * @param by who sends it
+	 * @param reason why
+	 * @return the outcome
+	 */
+	@WriteOperation
+	public @Nullable ActionDescriptor signal(@Selector String collection, @Selector String name, @Selector String part,
+			String signal, @Nullable String payload, @Nullable String key, @Nullable String step, @Nullable String by,
+			@Nullable String reason) {
+		if (!collection.equals("jobs") || !part.equals("signals")) {
+			return null;
+		}
+		return valid(() -> this.signals.send(id(name), new SignalsView.Signal(signal, payload, key, step),
+				ActionRequest.of("signal", by, reason, null, null, null)));
 	}
 
 	private static UUID id(String name) {

@@ -170,6 +170,29 @@ public final class WorkhorseEndpointWebExtension {
 						Boolean.TRUE.equals(dryRun)));
 	}
 
+	/**
+	 * Send a signal to a job: {@code jobs/<id>/signals}.
+	 * @param securityContext the caller
+	 * @param collection {@code jobs}
+	 * @param name the id of the job
+	 * @param part the last segment of the path
+	 * @param signal the name of the signal
+	 * @param payload its payload as JSON text
+	 * @param key its idempotency key; by default the step
+	 * @param step the step that must be waiting for it, if any
+	 * @param by who sends it
+	 * @param reason why
+	 * @return the outcome
+	 */
+	@WriteOperation
+	public WebEndpointResponse<@Nullable ActionDescriptor> signal(SecurityContext securityContext,
+			@Selector String collection, @Selector String name, @Selector String part, String signal,
+			@Nullable String payload, @Nullable String key, @Nullable String step, @Nullable String by,
+			@Nullable String reason) {
+		return response(this.endpoint.signal(collection, name, part, signal, payload, key, step,
+				who(securityContext, by), reason));
+	}
+
 	private static @Nullable String who(SecurityContext securityContext, @Nullable String by) {
 		Principal principal = securityContext.getPrincipal();
 		return (principal != null) ? principal.getName() : by;

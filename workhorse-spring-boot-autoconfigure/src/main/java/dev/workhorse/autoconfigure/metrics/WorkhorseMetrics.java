@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.autoconfigure.internal.TagNames;
+import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
@@ -72,6 +73,23 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	public void onEmit(EmitDecided decided) {
 		count("workhorse.emit", "Decisions on events", 1, "outcome", decided.outcome().label(), "event",
 				this.events.tag(decided.event()));
+	}
+
+	@Override
+	public void onSignal(UUID jobId, String name, RequestOutcome outcome) {
+		count("workhorse.signals", "Decisions on signals", 1, "outcome", outcome.label());
+	}
+
+	@Override
+	public void onAwaitEnd(UUID jobId, Duration waited, boolean ended) {
+		timer("workhorse.await", "How long callers waited for a result", "outcome", (ended) ? "ended" : "gave-up")
+			.record(waited);
+	}
+
+	@Override
+	public void onBatch(String queue, String type, int jobs) {
+		summary("workhorse.batch.size", "Jobs in one call of a batch handler", "queue", queue, "type", type)
+			.record(jobs);
 	}
 
 	@Override

@@ -144,4 +144,20 @@ final class ObservationInterceptor implements WorkhorseInterceptor, WorkhorseLis
 			.observeChecked(proceed::call);
 	}
 
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		JobContext first = jobs.get(0);
+		ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
+		// a span has one parent, so jobs of several requests start a new trace
+		context.setCarrier((Set.copyOf(traceContexts).size() == 1) ? traceContexts.get(0) : Map.of());
+		return Observation.createNotStarted(ATTEMPT, () -> context, this.registry)
+			.contextualName("handle " + first.type())
+			.lowCardinalityKeyValue("queue", first.queue())
+			.lowCardinalityKeyValue("type", first.type())
+			.highCardinalityKeyValues(messaging("process", "handle", first.queue()))
+			.highCardinalityKeyValue("messaging.batch.message_count", Integer.toString(jobs.size()))
+			.observeChecked(proceed::call);
+	}
+
 }

@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker.attempt;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,6 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
+import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,9 @@ public final class Attempt extends StepContext {
 
 	private boolean interrupted;
 
+	/** The attempts that share its thread; guarded by this object's monitor. */
+	private List<Attempt> batch = List.of();
+
 	public Attempt(ClaimedJob job, HandlerDefinition definition, DurableExecution durable,
 			Consumer<AttemptResult> recorder) {
 		super(durable, job.lease(), job.origin().depth());
@@ -104,9 +109,21 @@ public final class Attempt extends StepContext {
 
 	@Override
 	public int maxAttempts() {
-		Integer own = this.definition.maxAttempts();
-		return (own != null && !this.job.options().isGiven(JobField.MAX_ATTEMPTS))
-				? Math.max(own, this.job.options().minAttempts()) : this.job.options().maxAttempts();
+		return maxAttempts(this.definition, this.job.options());
+	}
+
+	public static int maxAttempts(HandlerDefinition handler, RunOptions options) {
+		Integer own = handler.maxAttempts();
+		return (own != null && !options.isGiven(JobField.MAX_ATTEMPTS)) ? Math.max(own, options.minAttempts())
+				: options.maxAttempts();
+	}
+
+	@Override
+	protected void checkMaySuspend() {
+		if (this.definition.batching() != null) {
+			throw new IllegalStateException(
+					"A job in a batch cannot sleep or wait; do that in a handler without 'batch'");
+		}
 	}
 
 	/**
@@ -148,7 +165,7 @@ public final class Attempt extends StepContext {
 		return this.job;
 	}
 
-	HandlerDefinition definition() {
+	public HandlerDefinition definition() {
 		return this.definition;
 	}
 
@@ -276,6 +293,13 @@ public final class Attempt extends StepContext {
 	}
 
 	/**
+	 * The length of the payload, once it is fetched.
+	 */
+	int payloadLength() {
+		return Objects.requireNonNull(this.payload).length();
+	}
+
+	/**
 	 * The latest progress as JSON text, {@code null} once it is stored.
 	 */
 	AtomicReference<@Nullable String> unstoredProgress() {
@@ -342,6 +366,15 @@ public final class Attempt extends StepContext {
 	}
 
 	/**
+	 * Enter a thread that a cancellation interrupts only once the whole batch is
+	 * cancelled.
+	 */
+	synchronized void enterThread(List<Attempt> batch) {
+		this.batch = batch;
+		enterThread();
+	}
+
+	/**
 	 * The handler has left its thread, and no interrupt of it remains.
 	 */
 	synchronized void leaveThread() {
@@ -357,7 +390,7 @@ public final class Attempt extends StepContext {
 	 * Interrupt its handler, unless that was done: each heartbeat asks for it again.
 	 */
 	synchronized void interruptOnce() {
-		if (this.thread != null && !this.interrupted) {
+		if (this.thread != null && !this.interrupted && this.batch.stream().allMatch(Attempt::isCancelled)) {
 			this.interrupted = true;
 			this.thread.interrupt();
 		}

@@ -27,7 +27,7 @@ public final class AttemptRunner {
 	private static final Logger logger = LoggerFactory.getLogger(AttemptRunner.class);
 
 	/** How long a handler whose time is over has to heed its interrupt. */
-	private static final Duration INTERRUPTED = Duration.ofSeconds(1);
+	static final Duration INTERRUPTED = Duration.ofSeconds(1);
 
 	private final Map<String, HandlerDefinition> handlers;
 
@@ -64,6 +64,10 @@ public final class AttemptRunner {
 		this.held.add(attempts);
 		this.listeners.tell((listener) -> listener.onClaim(queue, attempts.size()));
 		return attempts;
+	}
+
+	public BatchRunner batches() {
+		return new BatchRunner(this.handlerRunner, this.held, this.recorder, this.listeners, this.timer);
 	}
 
 	private HandlerDefinition handler(ClaimedJob job) {

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.attempt;
 
+import java.sql.ResultSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,9 @@ public final class AttemptTransactions {
 	private static final SqlStatement BEGIN_HANDLER_TRANSACTION = SqlStatement.load(AttemptTransactions.class,
 			"begin-handler-transaction.sql");
 
+	private static final SqlStatement BEGIN_BATCH_TRANSACTION = SqlStatement.load(AttemptTransactions.class,
+			"begin-batch-transaction.sql");
+
 	private static final SqlStatement END_TRANSACTIONS = SqlStatement.load(AttemptTransactions.class,
 			"end-transactions.sql");
 
@@ -42,6 +46,13 @@ public final class AttemptTransactions {
 				(row, index) -> row.getBoolean("has_lease"))) {
 			throw new LeaseLostException("Starting the handler");
 		}
+	}
+
+	/**
+	 * Mark the transaction of a batch. Its leases are checked before it commits.
+	 */
+	void beginBatch(List<Lease> leases) {
+		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
 	}
 
 	/**

@@ -42,6 +42,14 @@ public final class HandlerRunner {
 		this.interceptor = interceptor;
 	}
 
+	void run(BatchCall batch) {
+		batch.run(this.interceptor, this.transactions, this::payload);
+	}
+
+	void fetchPayload(Attempt attempt) {
+		attempt.fetchPayload(this.attempts);
+	}
+
 	AttemptResult run(Attempt attempt) {
 		long start = System.nanoTime();
 		try {
@@ -61,7 +69,7 @@ public final class HandlerRunner {
 	/**
 	 * Refuse to start a job that has no attempt or no time left.
 	 */
-	private static @Nullable AttemptResult refuse(Attempt attempt) {
+	static @Nullable AttemptResult refuse(Attempt attempt) {
 		int started = attempt.attempt() - 1;
 		if (attempt.job().crashes() >= ClaimedJob.MAX_CRASHES) {
 			return notRun(attempt, "node-died",

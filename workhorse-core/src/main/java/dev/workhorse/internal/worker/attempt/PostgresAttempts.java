@@ -174,6 +174,27 @@ public final class PostgresAttempts {
 		return result.recordedAs(ending);
 	}
 
+	/**
+	 * Record the successes of a batch within the transaction of its handler.
+	 * @throws BatchRollback if an attempt has lost its lease
+	 */
+	List<AttemptResult> recordAllWithin(List<AttemptResult> batch) {
+		Set<Lease> recorded = new HashSet<>(recordSteps(batch).keySet());
+		List<AttemptResult> wereLocked = new ArrayList<>();
+		for (AttemptResult result : batch) {
+			Lease lease = result.attempt().lease();
+			if (!recorded.contains(lease) && lease.hold(this.jdbc)) {
+				wereLocked.add(result);
+			}
+		}
+		recorded.addAll(recordSteps(wereLocked).keySet());
+		List<Lease> lost = leases(batch).stream().filter((lease) -> !recorded.contains(lease)).toList();
+		if (!lost.isEmpty()) {
+			throw new BatchRollback(lost);
+		}
+		return batch;
+	}
+
 	private Map<Lease, String> recordSteps(List<AttemptResult> batch) {
 		this.progress.store(this.jdbc, batch.stream().map(AttemptResult::attempt).toList());
 		Map<Lease, String> recorded = suspend(

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.attempt;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -44,7 +45,10 @@ public final class TransactionalRunner {
 	AttemptResult run(Attempt attempt, Callable<AttemptResult> handler) throws Exception {
 		TransactionStatus status = this.transactionManager.getTransaction(definition(attempt));
 		try {
-			AttemptResult result = handle(attempt, handler, status);
+			AttemptResult result = handle(List.of(attempt), status, () -> {
+				this.attempts.transactions().begin(attempt.lease());
+				return handler.call();
+			});
 			// whoever ends the attempt first decides
 			if (!attempt.beginCommit()) {
 				throw new IllegalStateException("The attempt was over when its handler returned");
@@ -62,6 +66,32 @@ public final class TransactionalRunner {
 		}
 	}
 
+	/**
+	 * Run a batch handler and commit the results of all its items, or none.
+	 */
+	void runBatch(List<Attempt> batch, Callable<List<AttemptResult>> handler) throws Exception {
+		TransactionStatus status = this.transactionManager.getTransaction(definition(batch.get(0)));
+		try {
+			List<AttemptResult> results = handle(batch, status, () -> {
+				this.attempts.transactions().beginBatch(batch.stream().map(Attempt::lease).toList());
+				return handler.call();
+			});
+			for (Attempt attempt : batch) {
+				if (!attempt.beginCommit()) {
+					throw new BatchRollback(List.of());
+				}
+			}
+			List<AttemptResult> recorded = this.attempts.recordAllWithin(results);
+			this.transactionManager.commit(status);
+			recorded.forEach(this.held::recorded);
+		}
+		catch (Throwable ex) {
+			rollBack(status, ex);
+			batch.forEach(Attempt::reopen);
+			throw ex;
+		}
+	}
+
 	private void rollBack(TransactionStatus status, Throwable cause) {
 		try {
 			if (!status.isCompleted()) {
@@ -73,20 +103,18 @@ public final class TransactionalRunner {
 		}
 	}
 
-	private AttemptResult handle(Attempt attempt, Callable<AttemptResult> handler, TransactionStatus status)
-			throws Exception {
+	private <T> T handle(List<Attempt> running, TransactionStatus status, Callable<T> handler) throws Exception {
 		if (!this.jobStore.isActive()) {
 			throw new IllegalStateException("The transaction manager of transactional handlers does not expose its "
 					+ "connection for the job store's DataSource; give the job store one that does");
 		}
-		AttemptResult result;
+		T result;
 		try {
-			this.attempts.transactions().begin(attempt.lease());
 			result = handler.call();
 		}
 		finally {
 			// from here on an interrupt would only hurt the connection
-			attempt.leaveThread();
+			running.forEach(Attempt::leaveThread);
 		}
 		if (status.isRollbackOnly()) {
 			throw new UnexpectedRollbackException("The handler returned, but its transaction is marked as "

@@ -44,6 +44,10 @@ public final class JobClaimer {
 
 	private final Set<String> repeatable;
 
+	private final BatchClaims batches;
+
+	private final BatchLinger linger;
+
 	/** The place behind which the next large claim begins. */
 	private ClaimPlace resumesFrom = ClaimPlace.START;
 
@@ -59,8 +63,11 @@ public final class JobClaimer {
 		this.countsStarts = settings.hasRate();
 		this.lateStarts = new LateStarts(claims, settings);
 		this.types = handlers.keySet();
+		this.batches = new BatchClaims(queue, settings, claims, this.types);
+		this.linger = new BatchLinger(claims.jdbc(), queue, handlers);
 		this.repeatable = handlers.values()
 			.stream()
+			.filter((handler) -> handler.batching() == null)
 			.filter((handler) -> !Integer.valueOf(1).equals(handler.maxAttempts()))
 			.map(HandlerDefinition::type)
 			.collect(Collectors.toSet());
@@ -97,6 +104,10 @@ public final class JobClaimer {
 		return !this.types.isEmpty();
 	}
 
+	BatchClaims batches() {
+		return this.batches;
+	}
+
 	LateStarts lateStarts() {
 		return this.lateStarts;
 	}
@@ -105,14 +116,17 @@ public final class JobClaimer {
 	 * Claim jobs for free slots.
 	 */
 	SlotClaim forFreeSlots(int free) {
-		if (this.types.isEmpty()) {
-			return SlotClaim.NOTHING;
+		BatchLinger.Claimable claimable = this.linger.check();
+		if (claimable.types().isEmpty()) {
+			return claimable.adjust(SlotClaim.NOTHING);
 		}
-		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request(this.limited.most(free), null))
-				: new SlotClaim(this.claims.claim(request(free, null)).jobs(), SlotClaim.UNTIL_WOKEN);
+		int most = Math.min(claimable.most(), (this.limited != null) ? this.limited.most(free) : free);
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, most, ClaimPlace.START);
+		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
+				: new SlotClaim(this.claims.claim(request).jobs(), SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
-		return claimed;
+		return claimable.adjust(claimed);
 	}
 
 	private ClaimRequest request(int most, @Nullable Collection<String> ahead) {

@@ -63,6 +63,14 @@ public final class PostgresClaims {
 		this.longestPayload = longestPayload;
 	}
 
+	SchemaJdbc jdbc() {
+		return this.jdbc;
+	}
+
+	PostgresClaims withLongestPayload(int bytes) {
+		return new PostgresClaims(this.jdbc, this.worker, this.lease, bytes);
+	}
+
 	public Claim claim(ClaimRequest request) {
 		ClaimPlace after = request.after();
 		MapSqlParameterSource values = values(request).addValue("after_rank", after.rank())

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -232,7 +233,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	private void releaseStale() {
 		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
 			if (this.executor.remove(oldest)) {
-				oldest.attempt.release();
+				oldest.release();
 				oldest.dispatcher().releaseSlot();
 				oldest.dispatcher().wake();
 				oldest.dispatcher().speed.record(oldest.attempt.sinceClaim().toNanos() * slots());
@@ -273,7 +274,11 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			long sentAt = System.nanoTime();
 			SlotClaim claimed = this.claimer.forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
-			execute(claimed.jobs(), false, sentAt);
+			int taken = execute(claimed.jobs(), false, sentAt);
+			if (this.moreToClaim && taken < free) {
+				// jobs of a batch share a slot
+				return Duration.ZERO;
+			}
 			if (!this.moreToClaim) {
 				return claimed.untilNext();
 			}
@@ -290,12 +295,34 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
 
-	private void execute(List<ClaimedJob> jobs, boolean ahead, long sentAt) {
-		if (!jobs.isEmpty()) {
-			this.inFlight.addAndGet(jobs.size());
-			this.nodeSlots.take(jobs.size());
-			this.runner.accept(this.queue, jobs).forEach((attempt) -> execute(new Task(attempt, ahead, sentAt)));
+	/**
+	 * Hand claimed jobs to the handler threads.
+	 * @return how many slots they take
+	 */
+	private int execute(List<ClaimedJob> jobs, boolean ahead, long sentAt) {
+		if (jobs.isEmpty()) {
+			return 0;
 		}
+		List<Task> single = new ArrayList<>(jobs.size());
+		List<Attempt> forBatches = new ArrayList<>();
+		for (Attempt attempt : this.runner.accept(this.queue, jobs)) {
+			if (attempt.definition().batching() != null) {
+				forBatches.add(attempt);
+			}
+			else {
+				single.add(new Task(attempt, null, ahead, sentAt));
+			}
+		}
+		execute(single);
+		List<Batch> batches = this.claimer.batches().form(forBatches, forBatches.size(), this.runner);
+		execute(batches.stream().map((batch) -> new Task(batch.attempts().get(0), batch, false, sentAt)).toList());
+		return single.size() + batches.size();
+	}
+
+	private void execute(List<Task> tasks) {
+		this.inFlight.addAndGet(tasks.size());
+		this.nodeSlots.take(tasks.size());
+		tasks.forEach(this::execute);
 	}
 
 	private void execute(Task task) {
@@ -309,14 +336,15 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 	}
 
-	private void run(Attempt attempt) {
+	private void run(Attempt attempt, @Nullable Batch batch) {
 		long start = System.nanoTime();
 		boolean ran = false;
 		try {
 			synchronized (this.busy) {
 				this.busy.add(Thread.currentThread());
 			}
-			ran = this.runner.run(attempt);
+			ran = (batch != null) ? this.runner.batches().run(batch.attempts(), batch.budget())
+					: this.runner.run(attempt);
 		}
 		finally {
 			synchronized (this.busy) {
@@ -347,13 +375,19 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 		private final Attempt attempt;
 
+		/** The batch that begins with the attempt, if any. */
+		private final @Nullable Batch batch;
+
 		private final boolean ahead;
 
 		/** When its claim was sent. */
 		private final long sentAt;
 
-		Task(Attempt attempt, boolean ahead, long sentAt) {
+		private final long queuedAt = System.nanoTime();
+
+		Task(Attempt attempt, @Nullable Batch batch, boolean ahead, long sentAt) {
 			this.attempt = attempt;
+			this.batch = batch;
 			this.ahead = ahead;
 			this.sentAt = sentAt;
 		}
@@ -362,8 +396,16 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			return QueueDispatcher.this;
 		}
 
+		private List<Attempt> attempts() {
+			return (this.batch != null) ? this.batch.attempts() : List.of(this.attempt);
+		}
+
+		void release() {
+			attempts().forEach(Attempt::release);
+		}
+
 		Duration untilStale() {
-			return MAX_WAIT_AHEAD.minus(this.attempt.sinceClaim());
+			return MAX_WAIT_AHEAD.minusNanos(System.nanoTime() - this.queuedAt);
 		}
 
 		boolean isStale() {
@@ -375,17 +417,17 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		@Override
 		public void run() {
 			if (isStale() || (this.ahead && QueueDispatcher.this.runner.isResultBufferFull())) {
-				this.attempt.release();
+				release();
 			}
 			if (QueueDispatcher.this.claimer.countsStarts() && this.attempt.job().limited() != null) {
-				this.attempt.onHandlerCall(this::checkStart);
+				attempts().forEach((each) -> each.onHandlerCall(() -> checkStart(each)));
 			}
-			QueueDispatcher.this.run(this.attempt);
+			QueueDispatcher.this.run(this.attempt, this.batch);
 		}
 
-		private void checkStart() {
+		private void checkStart(Attempt started) {
 			if (QueueDispatcher.this.claimer.lateStarts()
-				.onHandlerCall(Objects.requireNonNull(this.attempt.job().limited()),
+				.onHandlerCall(Objects.requireNonNull(started.job().limited()),
 						Duration.ofNanos(System.nanoTime() - this.sentAt))) {
 				wake();
 			}

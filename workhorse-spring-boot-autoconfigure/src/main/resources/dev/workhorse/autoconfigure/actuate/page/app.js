@@ -12,12 +12,13 @@ import * as queue from './queue.js';
 import * as failed from './failed.js';
 import * as keys from './keys.js';
 import * as recurring from './recurring.js';
+import * as signals from './signals.js';
 import * as nodes from './nodes.js';
 import * as stores from './stores.js';
 import { showsAllStores } from './store.js';
 
-const views = { overview, stores, jobs, job, queue, failed, recurring, keys, nodes };
-const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', keys: 'Keys', nodes: 'Nodes' };
+const views = { overview, stores, jobs, job, queue, failed, recurring, signals, keys, nodes };
+const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
 
 const INTERVAL = 3000;
 

@@ -8,17 +8,19 @@ import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Release } from './keys.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
+import { SignalWait, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
 
 const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`jobs/${name}`);
+export const load = ({ name }) => get(`jobs/${name}`).then(withSignalWait);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} /></h1>
   <p class="lead">${stands(job)}</p>
+  <${SignalWait} wait=${job.signalWait} />
   <${Actions} job=${job} />
   <div class="columns wide-first">
     <div>

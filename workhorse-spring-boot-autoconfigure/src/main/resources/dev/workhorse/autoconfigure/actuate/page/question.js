@@ -12,7 +12,8 @@ let ask;
 
 /**
  * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
- * button, and run({ by, reason }), which does it and returns a message. Set danger if it cannot be undone.
+ * button, and run({ by, reason }), which does it and returns a message. Set danger if it cannot be undone. The values of
+ * optional fields are passed to run, too.
  */
 export const act = (action) => ask(action);
 
@@ -62,6 +63,7 @@ export function Question() {
           <p>${action.text}</p>
           ${action.danger && html`<p class="danger">This cannot be undone.</p>`}
           ${action.warning && html`<p class="warning">${action.warning}</p>`}
+          ${action.fields}
           ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
           <label>Why?<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
           <p class="hint">Kept in the timeline${who && `, with your name ${who}`}.</p>

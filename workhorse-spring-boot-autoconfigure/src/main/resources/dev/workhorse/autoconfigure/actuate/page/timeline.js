@@ -28,6 +28,8 @@ const SENTENCES = {
   sleeping: ({ reason }) => `Step ${reason} sleeps`,
   'waiting-for-child': ({ reason }) => `Step ${reason} waits for a child`,
   'waiting-for-event': ({ reason }) => `Step ${reason} waits for an event`,
+  'waiting-for-signal': ({ reason }) => `Step ${reason} waits for a signal`,
+  signal: ({ by, reason }) => (by ? 'Signal sent' : `Signal ${reason} sent`),
   'child-started': ({ reason }) => `Child ${reason} started`,
 };
 

@@ -1,0 +1,40 @@
+package dev.workhorse.handler;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One job of a batch. Give it at most one result, from any thread, before the handler
+ * returns. Results are stored after the call.
+ *
+ * @param <P> the type of the payload
+ * @see BatchHandler
+ */
+public interface JobItem<P extends @Nullable Object> {
+
+	/**
+	 * Return the payload of the job.
+	 * @return the payload
+	 */
+	P payload();
+
+	/**
+	 * Return the attempt of this job. Its steps cannot sleep or wait.
+	 * @return the context
+	 */
+	JobContext context();
+
+	/**
+	 * Let this job succeed. If the result cannot be stored, the job fails instead.
+	 * @param result the result, {@code null} for none
+	 * @throws IllegalStateException if the item already has a result, or the call is over
+	 */
+	void succeed(@Nullable Object result);
+
+	/**
+	 * Fail this attempt, as if a handler of this job alone had thrown the error.
+	 * @param error the error
+	 * @throws IllegalStateException if the item already has a result, or the call is over
+	 */
+	void fail(Throwable error);
+
+}

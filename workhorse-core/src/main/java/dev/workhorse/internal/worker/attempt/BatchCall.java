@@ -1,0 +1,142 @@
+package dev.workhorse.internal.worker.attempt;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.observation.TraceContext;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One call of a batch handler. Decides the result of each item from how the call ended.
+ */
+final class BatchCall {
+
+	private static final Logger logger = LoggerFactory.getLogger(BatchCall.class);
+
+	private final List<BatchItem> all;
+
+	/** Those that the handler gets: unreadable ones are removed. */
+	private final List<BatchItem> items;
+
+	private final List<Attempt> attempts;
+
+	private final HandlerDefinition definition;
+
+	private final long start = System.nanoTime();
+
+	BatchCall(List<BatchItem> items) {
+		this.all = items;
+		this.items = new ArrayList<>(items);
+		this.attempts = items.stream().map(BatchItem::context).toList();
+		this.definition = this.attempts.get(0).definition();
+	}
+
+	List<Attempt> attempts() {
+		return this.attempts;
+	}
+
+	/**
+	 * Call the handler. Nothing that it throws gets past this method.
+	 */
+	void run(WorkhorseInterceptor interceptor, TransactionalRunner transactions,
+			Function<Attempt, @Nullable Object> payloads) {
+		try {
+			List<Map<String, String>> traces = this.attempts.stream()
+				.map((attempt) -> TraceContext.read(attempt.job().origin().traceContext()))
+				.toList();
+			interceptor.aroundBatch(List.copyOf(this.attempts), traces, () -> {
+				// within the interceptors, because a codec may depend on the tenant
+				this.items.forEach((item) -> item.read(payloads));
+				this.items.removeIf(BatchItem::hasFailed);
+				if (this.items.isEmpty()) {
+					return false;
+				}
+				if (this.definition.transactional()) {
+					handleInTransaction(transactions);
+				}
+				else {
+					handle();
+				}
+				return true;
+			});
+		}
+		catch (Throwable ex) {
+			failWith(ex);
+		}
+	}
+
+	private void handle() throws Exception {
+		this.attempts.forEach(Attempt::handlerCalled);
+		try {
+			Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
+		}
+		finally {
+			this.items.forEach(BatchItem::close);
+		}
+	}
+
+	private void handleInTransaction(TransactionalRunner transactions) throws Exception {
+		try {
+			transactions.runBatch(this.items.stream().map(BatchItem::context).toList(), () -> {
+				handle();
+				this.attempts.forEach(Attempt::leaveThread);
+				if (this.items.stream().anyMatch(BatchItem::hasFailed)) {
+					throw new BatchRollback(List.of());
+				}
+				return this.items.stream().map((item) -> item.result(duration())).toList();
+			});
+		}
+		catch (BatchRollback rollback) {
+			// Counts if the lease is back after the rollback, because the handler itself
+			// ended the job. Otherwise that batch would be repeated forever.
+			for (BatchItem item : this.items) {
+				if (rollback.lost().contains(item.context().lease())) {
+					item.overrule(new LeaseLostException("Committing the batch"));
+				}
+			}
+		}
+	}
+
+	private void failWith(Throwable error) {
+		List<BatchItem> failing = this.items.stream().filter((item) -> !item.isDecided()).toList();
+		if (failing.isEmpty() && this.definition.transactional()
+				&& this.items.stream().noneMatch(BatchItem::hasFailed)) {
+			failing = this.items;
+		}
+		failing.forEach((item) -> item.overrule(error));
+		if (failing.isEmpty()) {
+			logger.warn("The handler of '{}' threw after every item had a result; the results stand: {}",
+					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+		}
+	}
+
+	/**
+	 * End the attempts that no commit, timeout or stop has ended.
+	 */
+	List<AttemptResult> end() {
+		Duration duration = duration();
+		List<AttemptResult> results = new ArrayList<>();
+		for (BatchItem item : this.all) {
+			if (item.context().end()) {
+				boolean rolledBack = this.definition.transactional() && !item.hasFailed();
+				results.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));
+			}
+		}
+		return results;
+	}
+
+	Duration duration() {
+		return Duration.ofNanos(System.nanoTime() - this.start);
+	}
+
+}

@@ -1,0 +1,76 @@
+// The jobs that wait for a signal, and the dialog that answers them.
+import { html } from './preact.js';
+import { get, post } from './api.js';
+import { JobLink, Table, Time } from './parts.js';
+import { Act, HowToAct } from './question.js';
+import { link } from './route.js';
+
+/** @typedef {{ jobId: string, type: string, step: string, signal: string, since: string, until?: string }} Wait */
+/** @typedef {{ filter: Record<string, string> }} Route */
+
+/** @type {Record<string, string>} */
+const OUTCOMES = {
+  accepted: 'The signal was sent.',
+  replayed: 'This answer had already been sent.',
+  conflict: 'Not sent: somebody has already given a different answer.',
+  'not-waiting': 'Not sent: the job is no longer waiting for this answer.',
+  'already-finished': 'Not sent: the job has ended.',
+  'too-many-signals': 'Not sent: the job has reached its limit of 1,000 signals.',
+};
+
+/** @param {{ target: HTMLInputElement }} event */
+function requireJson({ target }) {
+  try {
+    JSON.parse(target.value);
+    target.setCustomValidity('');
+  } catch {
+    target.setCustomValidity('Enter JSON, such as {"approved": true} or "text" in quotes.');
+  }
+}
+
+/** @param {{ wait: Wait }} props */
+const Answer = ({ wait: { jobId, type, step, signal } }) => html`
+  <${Act} label="Answer…" title=${`Send the signal ${signal}?`} confirm="Send the signal"
+    text=${`The job ${type} continues with this payload. The first answer is final.`}
+    fields=${html`<label>Payload (JSON)<input name="payload" required autofocus autocomplete="off" onInput=${requireJson} /></label>`}
+    run=${async (/** @type {Record<string, string>} */ form) => {
+      const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...form });
+      return OUTCOMES[outcome];
+    }} />`;
+
+/** @type {{ name: string, kind?: string, cell: (wait: Wait) => unknown }[]} */
+const COLUMNS = [
+  { name: 'job', kind: 'main', cell: ({ jobId, type }) => html`<${JobLink} id=${jobId}>${type} <code>${jobId.slice(-6)}</code><//>` },
+  { name: 'signal', cell: ({ signal }) => signal },
+  { name: 'step', kind: 'wide', cell: ({ step }) => step },
+  { name: 'since', kind: 'wide', cell: ({ since }) => html`<${Time} at=${since} />` },
+  { name: 'waits', cell: ({ until }) => html`until <${Time} at=${until} />` },
+  { name: '', cell: (wait) => html`<${Answer} wait=${wait} />` },
+];
+
+export const title = () => 'Signals';
+
+/** @param {Route} route */
+export const load = ({ filter }) => get('signal-waits', filter);
+
+/** @param {{ route: Route, data: { items: Wait[], next?: string } }} props */
+export const View = ({ route, data: { items, next } }) => html`
+  <h1>Waiting for a signal</h1>
+  <${Table} label="Waiting jobs" columns=${COLUMNS} rows=${items.map((wait) => ({ key: wait.jobId, ...wait }))}
+    empty=${next ? 'None on this page.' : 'No job is waiting for a signal.'} />
+  <p class="pages">
+    ${route.filter.after && html`<a href=${link('signals')}>Oldest</a>`}
+    ${next && html`<a href=${link('signals', null, { after: next })}>Newer</a>`}
+  </p>
+  ${items.length > 0 && html`<${HowToAct} />`}`;
+
+/**
+ * Adds the signal that a job waits for.
+ * @param {{ id: string, state: string }} job
+ */
+export const withSignalWait = async (job) => (job.state === 'waiting'
+  ? { ...job, signalWait: (await get(`signal-waits/${job.id}`)).items[0] } : job);
+
+/** @param {{ wait?: Wait }} props */
+export const SignalWait = ({ wait }) => wait && html`
+  <p>It waits for the signal <strong>${wait.signal}</strong> until <${Time} at=${wait.until} />. <${Answer} wait=${wait} /></p>`;

@@ -1,0 +1,92 @@
+package dev.workhorse.docs.expenses;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobType;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.JobItem;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.workflow.SignalOptions;
+import dev.workhorse.workflow.Workflows;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/**
+ * The manual's examples of results, signals and batch handlers.
+ */
+@SpringBootApplication(proxyBeanMethods = false)
+class Expenses {
+
+	final List<List<Email>> sent = new ArrayList<>();
+
+	private final Queue queue;
+
+	private final Workflows workflows;
+
+	Expenses(Queue queue, Workflows workflows) {
+		this.queue = queue;
+		this.workflows = workflows;
+	}
+
+	// tag::await[]
+	Decision submit(Expense expense, String requestKey) {
+		UUID jobId = this.queue.enqueue(expense, EnqueueOptions.idempotencyKey(requestKey));
+		return this.workflows.await(jobId, Decision.class, Duration.ofSeconds(10));
+	}
+	// end::await[]
+
+	// tag::signal[]
+	@JobHandler
+	Decision review(Expense expense, JobContext job) {
+		if (expense.euros() < 100) {
+			return Decision.APPROVED;
+		}
+		return job.awaitSignal("review", Decision.class, Duration.ofDays(3));
+	}
+
+	void decide(UUID jobId, Decision decision, Audit audit) {
+		this.workflows.signal(jobId, "review", decision, SignalOptions.idempotencyKey("review").audit(audit));
+	}
+	// end::signal[]
+
+	// tag::batch[]
+	@JobHandler(batch = 100, linger = "200ms")
+	void send(List<JobItem<Email>> items) {
+		Set<Email> rejected = sendAll(items.stream().map(JobItem::payload).toList());
+		for (JobItem<Email> item : items) {
+			if (rejected.contains(item.payload())) {
+				item.fail(new PermanentFailureException("Address rejected"));
+			}
+		}
+	}
+	// end::batch[]
+
+	private Set<Email> sendAll(List<Email> emails) {
+		this.sent.add(emails);
+		return emails.stream().filter((email) -> !email.to().contains("@")).collect(Collectors.toSet());
+	}
+
+	enum Decision {
+
+		APPROVED, REJECTED
+
+	}
+
+	@JobType("expense.review")
+	record Expense(int euros) {
+	}
+
+	@JobType("email.send")
+	record Email(String to) {
+	}
+
+}

@@ -1,0 +1,93 @@
+package dev.workhorse.docs.expenses;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.Queue;
+import dev.workhorse.docs.expenses.Expenses.Decision;
+import dev.workhorse.docs.expenses.Expenses.Email;
+import dev.workhorse.docs.expenses.Expenses.Expense;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.JobFailedException;
+import dev.workhorse.test.JobTester;
+import dev.workhorse.workflow.AwaitTimeoutException;
+import dev.workhorse.workflow.JobNotSucceededException;
+import dev.workhorse.workflow.Workflows;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests for results, signals and batches in a test without workers.
+ */
+@JdbcTest
+@AutoConfigureWorkhorse(strict = true)
+class ExpensesIntegrationTests {
+
+	private static final Duration HOUR = Duration.ofHours(1);
+
+	@Autowired
+	private Expenses expenses;
+
+	@Autowired
+	private Queue queue;
+
+	@Autowired
+	private Workflows workflows;
+
+	@Autowired
+	private JobTester jobs;
+
+	@Test
+	void awaitRunsTheJobInTheTransactionOfTheTest() {
+		assertThat(this.expenses.submit(new Expense(5), "small")).isEqualTo(Decision.APPROVED);
+	}
+
+	@Test
+	void awaitTimesOutAtOnceUntilTheSignalIsSent() {
+		UUID job = this.queue.enqueue(new Expense(500));
+		assertThatExceptionOfType(AwaitTimeoutException.class)
+			.isThrownBy(() -> this.workflows.await(job, Decision.class, HOUR));
+		this.expenses.decide(job, Decision.REJECTED, new Audit("manager", "over budget"));
+		assertThat(this.workflows.awaitAsync(job, Decision.class, HOUR)).isCompletedWithValue(Decision.REJECTED);
+	}
+
+	@Test
+	void signalThatIsSentBeforeTheJobStartsIsKept() {
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.workflows.signal(job, "review", Decision.REJECTED);
+		assertThat(this.workflows.await(job, Decision.class, HOUR)).isEqualTo(Decision.REJECTED);
+	}
+
+	@Test
+	void batchDoesNotLingerAndAnyFailedItemFailsTheTest() {
+		UUID good = this.queue.enqueue(new Email("billing@example.com"));
+		UUID bad = this.queue.enqueue(new Email("nowhere"));
+		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.jobs::runDue)
+			.havingCause()
+			.withMessage("Address rejected");
+		assertThat(this.expenses.sent).extracting(List::size).containsExactly(2);
+		assertThat(this.workflows.awaitAsync(good, Void.class, HOUR)).isCompleted();
+		assertThatExceptionOfType(JobNotSucceededException.class)
+			.isThrownBy(() -> this.workflows.await(bad, Void.class, HOUR));
+	}
+
+	@Test
+	@Transactional(propagation = Propagation.NOT_SUPPORTED)
+	void awaitInATransactionOfTheApplicationFailsAsInProduction(@Autowired TransactionTemplate transaction) {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> transaction.execute((status) -> this.expenses.submit(new Expense(5), "small")))
+			.withMessageContaining("inside a transaction");
+	}
+
+}
