@@ -173,6 +173,7 @@ public final class JobSchema {
 	 * The version of a schema, {@code null} if it is absent.
 	 */
 	static @Nullable Integer version(JdbcTemplate jdbc, String name, boolean shared) {
+		Distribution.check(jdbc, name);
 		if (shared) {
 			SharedSchema.checkNames(jdbc, name);
 		}
