@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
@@ -99,6 +100,7 @@ class MetricsDocsIntegrationTests {
 		TestJobStore.awaitFinished(context, queue.enqueue("bad", 1));
 		Workflows workflows = context.getBean(Workflows.class);
 		workflows.await(queue.enqueue("batch", 1, EnqueueOptions.idempotencyKey("kept")), Void.class, Polling.TIMEOUT);
+		workflows.enqueueGroup(new EnqueueRequest("good", 1), List.of());
 		UUID slow = queue.enqueue("slow", 1);
 		workflows.signal(slow, "hurry", null);
 		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));

@@ -48,6 +48,7 @@ public final class WorkhorseEndpoint {
 	private final Actions actions;
 
 	private final SignalsView signals;
+	private final LinksView links;
 
 	private final RecurringJobsView recurringJobs;
 
@@ -60,6 +61,7 @@ public final class WorkhorseEndpoint {
 		this.workhorse = workhorse;
 		this.jobs = jobs;
 		this.counts = counts;
+		this.links = new LinksView(jobs, workhorse.workflows());
 		this.view = new JobStoreView(jobs);
 		this.actions = new Actions(jobs);
 		this.signals = new SignalsView(workhorse.workflows());
@@ -168,6 +170,7 @@ public final class WorkhorseEndpoint {
 			case "signal-waits" -> this.signals.ofJob(id(name));
 			case "queues" ->
 				this.view.queues().stream().filter((queue) -> queue.queue().equals(name)).findFirst().orElse(null);
+			case "links" -> this.links.find(id(name), after, size);
 			case "keys" -> this.view.keys(name, after, Objects.requireNonNullElse(size, PAGE));
 			default -> null;
 		});
@@ -200,6 +203,7 @@ public final class WorkhorseEndpoint {
 			case "queues" -> this.actions.onQueue(name, request);
 			case "recurring-jobs" -> this.recurringJobs.act(name, request);
 			case "lingering-handlers" -> this.actions.onLingeringHandlers(id(name), request);
+			case "links" -> this.links.act(id(name), request);
 			case "keys" -> this.actions.onScope(name, request);
 			default -> null;
 		});

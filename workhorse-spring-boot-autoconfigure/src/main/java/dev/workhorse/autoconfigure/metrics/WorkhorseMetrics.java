@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.autoconfigure.internal.TagNames;
+import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
@@ -174,6 +175,16 @@ final class WorkhorseMetrics implements WorkhorseListener {
 			.baseUnit("jobs")
 			.tags(tags)
 			.register(this.registry);
+	}
+
+	@Override
+	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
+		counter("workhorse.dependents", "Dependent jobs and callbacks whose wait ended", "outcome", outcome.label(),
+				"queue", queue, "type", type)
+			.increment();
+		if (outcome == DependentOutcome.FAILED) {
+			deadLetters(queue, type).increment();
+		}
 	}
 
 	@Override

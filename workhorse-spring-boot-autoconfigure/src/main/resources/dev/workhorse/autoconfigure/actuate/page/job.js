@@ -7,6 +7,7 @@ import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Release } from './keys.js';
+import { AwaitedPrerequisites, Links, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
@@ -15,13 +16,15 @@ const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`jobs/${name}`).then(withSignalWait);
+export const load = ({ name }) => get(`jobs/${name}`).then(withSignalWait).then(withLinks);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} /></h1>
   <p class="lead">${stands(job)}</p>
   <${SignalWait} wait=${job.signalWait} />
+  <${AwaitedPrerequisites} job=${job} />
   <${Actions} job=${job} />
+  <${Links} job=${job} />
   <div class="columns wide-first">
     <div>
       <section><h2>What happened</h2><${Timeline} job=${job} /></section>

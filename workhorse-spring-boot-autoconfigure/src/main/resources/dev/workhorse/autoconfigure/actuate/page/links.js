@@ -1,0 +1,85 @@
+// The prerequisites and dependents of a job as a graph, and the progress of a group.
+
+import { html } from './preact.js';
+import { get, post } from './api.js';
+import { many, number } from './format.js';
+import { JobLink, State } from './parts.js';
+import { Progress } from './progress.js';
+import { Act } from './question.js';
+
+/** @typedef {{ id: string, type?: string, state: string, kind: string }} Linked */
+/** @typedef {Record<'total' | 'pending' | 'succeeded' | 'failed' | 'cancelled' | 'removed', number>} Counts */
+/** @typedef {{ progress: Counts, prerequisites: Linked[], dependents: Linked[], dependentsCapped: boolean }} Graph */
+/** @typedef {{ id: string, type: string, state: string, attempt: number, links: Graph }} Job */
+
+const MAX_NAMED = 3;
+
+const LIVE = ['scheduled', 'ready', 'running', 'waiting'];
+
+/** @type {Record<string, string>} */
+const AS_PREREQUISITE = { after: 'must succeed', 'after-end': 'must end', member: 'member' };
+
+/** @type {Record<string, string>} */
+const AS_DEPENDENT = { after: 'after success', 'after-end': 'after any end', member: 'callback' };
+
+/** @param {Job} job */
+export const withLinks = async (job) => ({ ...job, links: await get(`links/${job.id}`) });
+
+/** @param {Graph} links */
+const isGroup = ({ prerequisites }) => prerequisites[0]?.kind === 'member';
+
+/** @param {{ job: Job }} props */
+export function AwaitedPrerequisites({ job: { state, attempt, links } }) {
+  const { pending } = links.progress;
+  const live = links.prerequisites.filter((job) => LIVE.includes(job.state));
+  const named = live.filter((job) => job === live.find(({ type }) => type === job.type)).slice(0, MAX_NAMED);
+  const intro = named.length < pending ? ', including ' : ': ';
+  return state === 'waiting' && attempt === 0 && pending > 0 && html`
+    <ul class="concerns" aria-label="Jobs that it waits for"><li><div>
+      <p>It waits for ${many(pending, isGroup(links) ? 'member' : 'prerequisite')}${named.map(({ id, type }, index) =>
+        html`${index ? ', ' : intro}<${JobLink} id=${id}>${type}<//>`)}. <em>Run now</em> does not end this wait.</p>
+    </div></li></ul>`;
+}
+
+/** @param {{ job: Job }} props */
+export function Links({ job: { id, type, state, links } }) {
+  const { progress, prerequisites, dependents, dependentsCapped } = links;
+  const hidden = progress.total - prerequisites.length;
+  return prerequisites.length + dependents.length > 0 && html`
+    <section>
+      <h2>${isGroup(links) ? 'Group' : 'Dependencies'}</h2>
+      ${isGroup(links) && html`<${Group} id=${id} counts=${progress} />`}
+      <div class="graph">
+        <${Column} side="before" label="Prerequisites" jobs=${prerequisites} roles=${AS_PREREQUISITE}
+          more=${hidden > 0 && `and ${number(hidden)} more`} />
+        <div class="vertex current"><strong>${type}</strong><${State} state=${state} /><small>this job</small></div>
+        <${Column} side="after" label="Dependents" jobs=${dependents} roles=${AS_DEPENDENT} more=${dependentsCapped && 'and more'} />
+      </div>
+    </section>`;
+}
+
+/** @param {{ id: string, counts: Counts }} props */
+function Group({ id, counts: { total, pending, ...ended } }) {
+  const states = Object.entries(ended).filter(([, count]) => count > 0).map(([state, count]) => `${number(count)} ${state}`);
+  /** @param {object} audit */
+  const cancel = async (audit) => {
+    const { jobs } = await post(`links/${id}`, { action: 'cancel-members', ...audit });
+    return `${many(jobs, 'member')} cancelled or asked to stop.`;
+  };
+  return html`
+    <${Progress} done=${total - pending} total=${total} label="Members that have ended"
+      text=${[`${number(total - pending)} of ${number(total)} ended`, ...states].join(' · ')} />
+    ${pending > 0 && html`<div class="buttons"><${Act} danger label="Cancel members…" title="Cancel the remaining members?"
+      confirm="Cancel the members" text="Jobs that existed before the group continue, and the callback still runs." run=${cancel} /></div>`}`;
+}
+
+/** @param {{ side: string, label: string, jobs: Linked[], roles: Record<string, string>, more: string | false }} props */
+const Column = ({ side, label, jobs, roles, more }) => jobs.length > 0 && html`
+  <ul class=${side} aria-label=${label}>
+    ${jobs.map(({ id, type, state, kind }) => html`
+      <li key=${id}><div class="vertex">
+        ${type ? html`<${JobLink} id=${id}>${type}<//>` : 'no longer stored'}<${State} state=${state} />
+        <small>${roles[kind]} · ${id.slice(-12)}</small>
+      </div></li>`)}
+    ${more && html`<li><div class="vertex"><small>${more}</small></div></li>`}
+  </ul>`;
