@@ -68,6 +68,8 @@ final class TestJobStore implements DisposableBean {
 			  select min(run_at)
 			  from ${schema}.job_run
 			  where state in ('scheduled', 'waiting') and after_id is null and run_at > test_clock.now
+			), (
+			  select min(check_at) from ${schema}.job_waiter where check_at > test_clock.now
 			))
 			returning now
 			""";
@@ -80,6 +82,8 @@ final class TestJobStore implements DisposableBean {
 			  )
 			  or exists (select from ${schema}.event where dispatched_at is null)
 			  or exists (select from ${schema}.follow_up)
+			  or exists (select from ${schema}.link_notice)
+			  or exists (select from ${schema}.job_waiter where check_at <= ${schema}.clock())
 			""";
 
 	private final JdbcTemplate jdbc;

@@ -1,9 +1,12 @@
 package dev.workhorse.test;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.runtime.Workhorse;
 
 /**
@@ -77,6 +80,18 @@ enum Scenario {
 	TIMEOUT("[failed TimeoutException] []", (app) -> app.enqueue("hang", null)),
 
 	CHILDREN("[succeeded, succeeded, succeeded] [child, child, parent]", (app) -> app.enqueue("parent", 2)),
+
+	GROUP_AND_ITS_DEPENDENT("[succeeded, succeeded, succeeded] [member, callback, dependent]", (app) -> {
+		UUID group = app.workhorse()
+			.workflows()
+			.enqueueGroup(new EnqueueRequest("note", "callback"), List.of(new EnqueueRequest("note", "member")))
+			.jobId();
+		app.enqueue("note", "dependent", EnqueueOptions.defaults().priority(9).after(group));
+	}),
+
+	FAILED_PREREQUISITE("[failed DataIntegrityViolationException, failed prerequisite-failed] []",
+			(app) -> app.enqueue("note", "never",
+					EnqueueOptions.defaults().after(app.workhorse().queue().enqueue("dangle")))),
 
 	MISSPELT_TYPE("[ready, succeeded] [right]", (app) -> {
 		app.enqueue("ntoe", "wrong");
