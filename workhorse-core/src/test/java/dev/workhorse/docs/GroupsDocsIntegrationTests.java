@@ -1,0 +1,79 @@
+package dev.workhorse.docs;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.workflow.Workflows;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class GroupsDocsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private final Workhorse node = database.builder()
+		.manual()
+		.handler(HandlerDefinition.of("invoice.render", Integer.class, (number, job) -> number + ".pdf"))
+		.handler(HandlerDefinition.of("invoice.mail", Integer.class, (number, job) -> attachment(job)))
+		.handler(HandlerDefinition.of("import.row", String.class, (row, job) -> row))
+		.handler(HandlerDefinition.of("import.done", String.class, (file, job) -> file))
+		.build();
+
+	private final Workflows workflows = this.node.workflows();
+
+	// tag::result[]
+	String attachment(JobContext job) {
+		return this.workflows.prerequisites(job.jobId()).findFirst().orElseThrow().result(String.class);
+	}
+	// end::result[]
+
+	@Test
+	void dependentReadsAResult() {
+		Queue queue = this.node.queue();
+		// tag::after[]
+		UUID pdf = queue.enqueue("invoice.render", 4711, EnqueueOptions.idempotencyKey("render-4711"));
+		UUID mail = queue.enqueue("invoice.mail", 4711, EnqueueOptions.idempotencyKey("mail-4711").after(pdf));
+		// end::after[]
+		assertThat(runDue()).containsExactly(pdf, mail);
+		assertThat(this.node.jobs().find(mail).orElseThrow().result()).contains("4711.pdf");
+	}
+
+	// tag::group[]
+	UUID importFile(String file, List<String> rows) {
+		EnqueueRequest callback = new EnqueueRequest("import.done", file, EnqueueOptions.idempotencyKey(file));
+		List<EnqueueRequest> members = rows.stream().map((row) -> new EnqueueRequest("import.row", row)).toList();
+		return this.workflows.enqueueGroup(callback, members).jobId();
+	}
+	// end::group[]
+
+	@Test
+	void fileIsImportedOnce() {
+		UUID group = importFile("prices.csv", List.of("tea", "coffee"));
+		importFile("prices.csv", List.of("tea", "coffee"));
+		assertThat(runDue()).hasSize(3).endsWith(group);
+	}
+
+	private List<UUID> runDue() {
+		this.node.start();
+		List<UUID> ran = Stream.generate(this.node::runNext)
+			.takeWhile(Optional::isPresent)
+			.map((run) -> run.orElseThrow().jobId())
+			.toList();
+		this.node.stop(Duration.ZERO);
+		return ran;
+	}
+
+}
