@@ -62,3 +62,11 @@ create table if not exists stock_counts (
   node bigint not null,
   counted_at timestamptz not null default now()
 );
+
+-- One row for each callback of an import. A second one would show.
+create table if not exists imports (
+  job_id uuid not null,
+  name text not null,
+  lines integer not null,
+  event_types integer not null
+);

@@ -22,7 +22,7 @@ import org.springframework.core.io.ClassPathResource;
  */
 record Delivery(String id, String event, ObjectNode body) {
 
-	private static final ClassPathResource RECORDED = new ClassPathResource("deliveries/github-webhooks.ndjson");
+	static final ClassPathResource RECORDED = new ClassPathResource("deliveries/github-webhooks.ndjson");
 
 	/**
 	 * Read the deliveries that come with the application.

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import dev.workhorse.sample.feed.ChangesTour.Step;
+import dev.workhorse.sample.imports.WebhookImports;
 import dev.workhorse.sample.stock.StockCounts;
 import dev.workhorse.sample.webhooks.Summary;
 
@@ -23,12 +24,13 @@ final class FeedReport {
 	private FeedReport() {
 	}
 
-	static String of(FeedResult result) {
+	static String of(FeedResult result, List<Answer> uploads, List<WebhookImports.Imported> imported) {
 		FeedReport report = new FeedReport();
 		report.deliveries(result);
 		report.clicks(result);
 		report.changes(result);
 		report.paid(result);
+		report.imports(uploads, imported);
 		report.stockCounts(result.stockCounts());
 		report.events(Summary.of(result.handled()).events());
 		return report.box();
@@ -85,6 +87,15 @@ final class FeedReport {
 	private void paid(FeedResult result) {
 		title("A payment, reported twice");
 		row("jobs", result.paid().size(), "one for each listener: " + String.join(", ", result.paid()));
+	}
+
+	private void imports(List<Answer> uploads, List<WebhookImports.Imported> imported) {
+		title("The webhook file, imported twice as a group");
+		answer("first import", uploads.get(0));
+		answer("second import", uploads.get(1));
+		imported.forEach(
+				(summary) -> row("members", summary.lines(), "with %d kinds of event".formatted(summary.eventTypes())));
+		row("callbacks", imported.size(), "counted in SQL");
 	}
 
 	private void stockCounts(StockCounts.Summary counts) {

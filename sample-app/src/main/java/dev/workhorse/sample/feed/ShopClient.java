@@ -33,6 +33,13 @@ final class ShopClient {
 			.body(delivery.body()));
 	}
 
+	Answer importWebhooks() {
+		return answer(this.http.post()
+			.uri("/imports/github-webhooks")
+			.contentType(MediaType.parseMediaType("application/x-ndjson;charset=UTF-8"))
+			.body(Delivery.RECORDED));
+	}
+
 	Answer order(String orderId, String amount) {
 		return answer(this.http.post()
 			.uri("/orders")

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.sample.feed.ChangesTour.Step;
+import dev.workhorse.sample.imports.WebhookImports;
 import dev.workhorse.sample.stock.StockCounts;
 import dev.workhorse.sample.webhooks.HandledDeliveries;
 import org.slf4j.Logger;
@@ -49,16 +50,20 @@ final class WebhookFeed {
 
 	private final StockCounts stockCounts;
 
+	private final WebhookImports imports;
+
 	private final JsonMapper json;
 
 	private final ExecutorService feeder = Executors.newSingleThreadExecutor((task) -> new Thread(task, "feed"));
 
 	private final ExecutorService senders = Executors.newFixedThreadPool(SENDERS);
 
-	WebhookFeed(Jobs jobs, HandledDeliveries handled, StockCounts stockCounts, JsonMapper json) {
+	WebhookFeed(Jobs jobs, HandledDeliveries handled, StockCounts stockCounts, WebhookImports imports,
+			JsonMapper json) {
 		this.jobs = jobs;
 		this.handled = handled;
 		this.stockCounts = stockCounts;
+		this.imports = imports;
 		this.json = json;
 	}
 
@@ -71,8 +76,16 @@ final class WebhookFeed {
 	private void report(String url) {
 		try {
 			logger.info("Sending webhooks to {}/webhooks/github", url);
-			FeedResult result = run(new ShopClient(url, this.json));
-			logger.info("What became of them:\n\n{}", FeedReport.of(result));
+			ShopClient client = new ShopClient(url, this.json);
+			FeedResult result = run(client);
+			List<Answer> uploads = List.of(client.importWebhooks(), client.importWebhooks());
+			Set<UUID> groups = FeedResult.jobs(uploads);
+			awaitFinished(groups);
+			List<WebhookImports.Imported> imported = groups.stream()
+				.map(this.imports::summaries)
+				.flatMap(List::stream)
+				.toList();
+			logger.info("What became of them:\n\n{}", FeedReport.of(result, uploads, imported));
 			logger.info("Still serving on {} - try: curl {}", url, url);
 			logger.info("See its jobs in a browser: {}/actuator/workhorse", url);
 		}

@@ -50,9 +50,15 @@ class WebhookFeedIntegrationTests {
 			assertThat(sample.count("select count(*) from handled_deliveries")).isEqualTo(DELIVERIES);
 			assertThat(sample.count("select count(*) from captures")).isOne();
 			assertThat(sample.getJson("/summary").path("ranExactlyOnce").asInt()).isEqualTo(DELIVERIES);
+			assertThat(report).containsPattern("first import +202 +accepted")
+				.containsPattern("second import +202 +replayed");
+			assertRow(report, "members", DELIVERIES);
+			assertRow(report, "callbacks", 1);
+
 			sample.restart();
 			report = awaitReport(output, 2);
 			assertRow(report, "accepted", 0);
+			assertRow(report, "callbacks", 1);
 			assertRow(report, "replayed", sent - TAMPERED);
 			assertRow(report, "conflicts", TAMPERED);
 			assertRow(report, "ran exactly once", DELIVERIES);
