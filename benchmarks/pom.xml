@@ -37,6 +37,11 @@
 			<version>${db-scheduler.version}</version>
 		</dependency>
 		<dependency>
+			<groupId>dev.dbos</groupId>
+			<artifactId>transact</artifactId>
+			<version>${dbos.version}</version>
+		</dependency>
+		<dependency>
 			<groupId>org.jobrunr</groupId>
 			<artifactId>jobrunr</artifactId>
 			<version>${jobrunr.version}</version>

@@ -40,6 +40,11 @@ final class BenchmarkDatabase implements AutoCloseable {
 			select id, 'default', 'benchmark', ?, 0, coalesce(run_at, created_at) from job
 			""";
 
+	static final String TRUNCATE = """
+			truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event, workhorse.follow_up,
+			  workhorse.recurring_job, workhorse.checkpoint, workhorse.job_waiter, workhorse.job_link, workhorse.link_notice
+			""";
+
 	private final OwnPostgresServer server;
 
 	private final TestDatabase database;
@@ -80,8 +85,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 	}
 
 	void truncate() {
-		this.jdbc.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event,"
-				+ " workhorse.follow_up, workhorse.recurring_job");
+		this.jdbc.execute(TRUNCATE);
 	}
 
 	/**
