@@ -16,6 +16,7 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.workflow.Workflows;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -61,6 +62,10 @@ final class Caller {
 
 	Conductor conductor() {
 		return this.workhorse.conductor();
+	}
+
+	Workflows workflows() {
+		return this.workhorse.workflows();
 	}
 
 	Jobs jobs() {

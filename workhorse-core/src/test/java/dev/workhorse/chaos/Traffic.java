@@ -43,8 +43,8 @@ interface Traffic {
 		return List.of(new RecurringTraffic(), new RetryTraffic(), new BulkTraffic(), new OrderedTraffic(),
 				new RatedTraffic(), new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(),
 				new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(),
-				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new PostingTraffic(),
-				new RedriveTraffic());
+				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new LinkedTraffic(),
+				new PostingTraffic(), new RedriveTraffic());
 	}
 
 }

@@ -94,6 +94,7 @@ final class Cluster {
 				}
 				changed |= world.claims.removeIf((claim) -> claim.node.crashed && claim.leaseUntil < world.now);
 			}
+			Links.check(world, world.nodes.get(this.node));
 			for (Job job : world.jobs((each) -> each.state == Job.State.PENDING && !each.isBehind())) {
 				job.after = null;
 				job.promoted = (job.wait != null) ? DurableSteps.mustResume(world, job) : job.dueAt <= world.now;

@@ -1,8 +1,10 @@
 package dev.workhorse.model;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -81,6 +83,24 @@ final class Job {
 	/** The started job of the same key that must end first. */
 	@Nullable Job after;
 
+	/** The job that took its key. */
+	@Nullable Job newer;
+
+	final List<Job> redrives = new ArrayList<>();
+
+	List<Job> prerequisites = List.of();
+
+	boolean needsSuccess;
+
+	/** Whether its links have yet to release it. */
+	boolean unreleased;
+
+	/** Whether it was released although a prerequisite had not succeeded. */
+	boolean sawFailure;
+
+	/** Whether it failed because a prerequisite had. */
+	boolean failedAtLink;
+
 	@Nullable String schedule;
 
 	/** The place from which the job first began. */
@@ -149,6 +169,10 @@ final class Job {
 	/** Whether it waits for its first attempt. */
 	boolean isNew() {
 		return this.state == State.PENDING && this.attempts == 0 && this.retryRequests.isEmpty();
+	}
+
+	boolean isHeld() {
+		return isLive() && this.unreleased;
 	}
 
 	boolean isBehind() {

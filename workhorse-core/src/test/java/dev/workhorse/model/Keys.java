@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -67,6 +68,7 @@ final class Keys {
 		boolean debounced = mode.debounces() || mode == Mode.DEBOUNCE_SLOT;
 		makeDue(job, mode, (debounced) ? job.keyExpiresAt : now + Time.minutes(request.options().delay()));
 		if (mode.hasKey()) {
+			Optional.ofNullable(holder(request)).ifPresent((earlier) -> earlier.newer = job);
 			job.request = request;
 			bind(job);
 		}

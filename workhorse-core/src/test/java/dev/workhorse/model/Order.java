@@ -9,6 +9,7 @@ final class Order {
 		Violation.require(job.state == Job.State.PENDING, "Only waiting jobs are claimed", job);
 		Violation.require(job.dueAt <= world.now || job.mayRunEarly, "No job is claimed before it is due", job);
 		Violation.require(!world.paused.contains(job.options.queue()), "A paused queue is not claimed", job);
+		Violation.require(!job.isHeld(), "A job waits for its prerequisites", job, job.prerequisites);
 		Violation.require(!job.isBehind(), "A job waits for the started job of its key", job, job.after);
 		for (Job other : orderedWith(world, job)) {
 			Violation.require(!other.holdsGroup, "A started job holds up its ordered group", job, other);
@@ -26,7 +27,7 @@ final class Order {
 		boolean turns = world.queues.get(queue).takesTurns();
 		for (Job left : world
 			.jobs((job) -> job.state == Job.State.PENDING && job.promoted && job.options.queue().equals(queue))) {
-			if (mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
+			if (left.isHeld() || mayWaitForGroup(world, left) || world.limits.mayHoldBack(left)) {
 				continue;
 			}
 			Violation.require(!claims.isEmpty() || world.limits.mayBeFull(queue),
@@ -56,7 +57,8 @@ final class Order {
 		if (!world.queues.get(job.options.queue()).ordered()) {
 			return List.of();
 		}
-		return world.jobs((other) -> other != job && other.isLive() && other.options.sharesGroupWith(job.options));
+		return world.jobs((other) -> other != job && other.isLive() && !other.isHeld()
+				&& other.options.sharesGroupWith(job.options));
 	}
 
 }

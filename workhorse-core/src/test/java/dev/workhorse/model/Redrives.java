@@ -23,6 +23,7 @@ final class Redrives {
 		job.origin = dead.origin;
 		job.place = (job.isRecoveredOccurrence()) ? Place.ANY : job.place;
 		dead.redriven = true;
+		Links.onRedrive(dead, job);
 		if (dead.request != null && dead.request.mode().replaces()) {
 			job.request = dead.request;
 			world.keys.restore(dead, job);
@@ -37,6 +38,8 @@ final class Redrives {
 		public Runnable send(World world) {
 			Job dead = world.job(this.job);
 			Step.assume(Recovery.isDead(dead));
+			// which of several redrives a link follows depends on when it is checked
+			Step.assume(!dead.redriven || !Links.isNeeded(world, dead));
 			try {
 				UUID id = world.api().jobs().redrive(dead.id, "r" + this.request, World.AUDIT).jobId();
 				return () -> startOver(world, dead, id, this.request);

@@ -28,6 +28,7 @@ final class Retention {
 			for (Job job : world.jobs((each) -> each.state != Job.State.REMOVED && !kept.contains(each.id))) {
 				Violation.require(isOver(job, world.now), "A job is kept for its retention", job);
 				Violation.require(job.parent == null || !job.parent.isLive(), "A child is kept for its parent", job);
+				Violation.require(!Links.isNeeded(world, job), "A prerequisite is kept for its waiter", job);
 				world.keys.free(job);
 				job.state = Job.State.REMOVED;
 				world.reached("removed by retention");

@@ -33,6 +33,10 @@ final class Retries {
 				world.reached("parent and child retried");
 			}
 		}
+		for (Job dependent : world.jobs((job) -> Links.failedWith(job, jobs))) {
+			Violation.require(jobs.contains(dependent), "A dependent is retried with its prerequisite", dependent);
+			world.reached("dependent retried");
+		}
 		jobs.forEach((job) -> revive(world, job, request));
 	}
 
@@ -69,6 +73,7 @@ final class Retries {
 		job.recovered = true;
 		job.dismissed = false;
 		job.failedAtChild = false;
+		job.failedAtLink = false;
 		job.retryRequests.add(request);
 		job.define(job.program, (job.options.deadlineTime() < world.now) ? job.options.untimed() : job.options,
 				job.content);
@@ -125,7 +130,9 @@ final class Retries {
 				return;
 			}
 			List<Job> jobs = retry.jobIds().stream().map(world.jobs::get).toList();
-			Violation.require(jobs.contains(dead) && jobs.stream().allMatch(dead::isRelatedTo),
+			Violation.require(
+					jobs.contains(dead)
+							&& jobs.stream().allMatch((job) -> dead.isRelatedTo(job) || Links.failedWith(job, jobs)),
 					"A retry takes the job and only its relatives", dead, jobs);
 			revive(world, jobs, this.request);
 		}
@@ -158,7 +165,8 @@ final class Retries {
 				.toList();
 			Violation.expect((long) jobs.size(), count, "number of retried jobs", jobs);
 			for (Job job : jobs) {
-				Violation.require(!job.dismissed && open.stream().anyMatch(job::isRelatedTo),
+				Violation.require(
+						!job.dismissed && (open.stream().anyMatch(job::isRelatedTo) || Links.failedWith(job, jobs)),
 						"Bulk recovery takes each open dead letter once", job);
 			}
 			open.stream().filter((job) -> !jobs.contains(job)).forEach((job) -> checkRefused(world, job));

@@ -48,6 +48,7 @@ public final class WorkhorseEndpoint {
 	private final Actions actions;
 
 	private final SignalsView signals;
+
 	private final LinksView links;
 
 	private final RecurringJobsView recurringJobs;
