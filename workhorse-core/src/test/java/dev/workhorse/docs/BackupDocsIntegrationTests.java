@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -12,12 +13,13 @@ import java.util.function.Consumer;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
+import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
@@ -62,26 +64,43 @@ class BackupDocsIntegrationTests {
 	void runningNodeTakesOverTheRestoredSecret() throws Exception {
 		this.original.jdbc().update("update workhorse.key_secret set generated = default, check_value = null");
 		UUID job = enqueue(this.original.queue(), "kept");
-		afterRestoreUnderANode((queue) -> assertThat(enqueue(queue, "kept")).isEqualTo(job));
+		List<Consumer<Workhorse>> requests = List.of((node) -> enqueue(node.queue(), "kept"),
+				(node) -> node.queue()
+					.enqueueAll(List.of(new EnqueueRequest("ship", "letter"),
+							new EnqueueRequest("ship", "parcel", EnqueueOptions.idempotencyKey("kept")))),
+				(node) -> node.conductor().emit("shipped", 1, EmitOptions.dedupeKey("kept")));
+		for (Consumer<Workhorse> request : requests) {
+			afterRestoreUnderANode((node) -> this.restored.transaction().executeWithoutResult((status) -> {
+				assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> request.accept(node))
+					.withMessageContaining("send it again");
+				assertThat(enqueue(node.queue(), "kept")).isEqualTo(job);
+			}));
+			assertThat(this.restored.count("job") + this.restored.count("event")).isOne();
+		}
 	}
 
 	@Test
 	void runningNodeWithoutThePepperRefusesKeys() throws Exception {
 		this.original.jdbc().update("update workhorse.key_secret set check_value = null");
 		enqueue(this.original.builder().pepper("the pepper of another installation").build().queue(), "kept");
-		afterRestoreUnderANode((queue) -> assertThatExceptionOfType(KeySecretException.class)
-			.isThrownBy(() -> enqueue(queue, "kept")));
+		afterRestoreUnderANode((node) -> {
+			for (String advice : List.of("send it again", "workhorse.keys.pepper")) {
+				assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> enqueue(node.queue(), "kept"))
+					.withMessageContaining(advice);
+			}
+		});
 	}
 
-	private void afterRestoreUnderANode(Consumer<Queue> eventually) throws Exception {
+	private void afterRestoreUnderANode(Consumer<Workhorse> check) throws Exception {
+		this.restored.jdbc().update("update workhorse.key_secret set generated = default, check_value = null");
 		Workhorse node = this.restored.builder()
 			.workerEnabled(false)
-			.maintenanceInterval(Duration.ofMillis(100))
+
 			.build();
 		node.start();
 		try {
 			restore(dump());
-			Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> eventually.accept(node.queue()));
+			check.accept(node);
 		}
 		finally {
 			node.stop(Duration.ZERO);

@@ -117,19 +117,19 @@ class ModelIntegrationTests {
 		}
 	}
 
-@Test
-void declaredStoresKeepTheContractBesideANeighbourWithTheSameKeys() {
-try (Store first = new Store(); Store second = new Store()) {
-first.declareBeside(second);
-second.declareBeside(first);
-for (long seed = SEED; seed < SEED + TestSize.of(1, 10); seed++) {
-Sequence inFirst = Sequence.draw(first, seed, logger::debug);
-List<Store.Row> rows = first.read();
-assertThat(inFirst.violation()).isNull();
-assertThat(Sequence.draw(second, seed, logger::debug)).isEqualTo(inFirst);
-assertThat(first.read()).isNotEmpty().isEqualTo(rows);
-}
-}
-}
+	@Test
+	void declaredStoresKeepTheContractBesideANeighbourWithTheSameKeys() {
+		try (Store first = new Store(); Store second = new Store()) {
+			first.declareBeside(second);
+			second.declareBeside(first);
+			for (long seed = SEED; seed < SEED + TestSize.of(1, 10); seed++) {
+				Sequence inFirst = Sequence.draw(first, seed, logger::debug);
+				List<Store.Row> rows = first.read();
+				assertThat(inFirst.violation()).isNull();
+				assertThat(Sequence.draw(second, seed, logger::debug)).isEqualTo(inFirst);
+				assertThat(first.read()).isNotEmpty().isEqualTo(rows);
+			}
+		}
+	}
 
 }

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * A node with three stores in two databases. Each job writes a row as its tenant.
  */
-final class StoresNode {
+public final class StoresNode {
 
 	private StoresNode() {
 	}

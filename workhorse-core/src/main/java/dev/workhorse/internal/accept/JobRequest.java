@@ -11,6 +11,7 @@ import dev.workhorse.EnqueueKey;
 import dev.workhorse.JobField;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonDifference;
+import dev.workhorse.internal.key.SecretCheck;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,18 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 		EnqueueKey key = Objects.requireNonNull(held.key());
 		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false,
 				new Conflict(key.scope(), key.preview(), held.digest().text(), key.length(), jobId, fields, pointers));
+	}
+
+	/**
+	 * The secret that the keys of the requests were hashed with.
+	 */
+	static SecretCheck secretOf(List<JobRequest> requests) {
+		for (JobRequest request : requests) {
+			if (request.key() != null) {
+				return request.key().digest().secret();
+			}
+		}
+		return SecretCheck.NONE;
 	}
 
 }

@@ -45,6 +45,7 @@ final class KeyDecider {
 	Decision decide(Session session, JobRequest request) {
 		List<JobRequest> single = List.of(request);
 		for (int round = 0; round < Rounds.MOST; round++) {
+			JobRequest.secretOf(single).verify(session.jdbc(), round);
 			boolean likelyHeld = round == 0 && this.recentKeys.isLikelyHeld(request);
 			List<Decision> decisions = decide(session, single, List.of(ask(session, request, likelyHeld)));
 			if (!decisions.isEmpty()) {
@@ -104,6 +105,7 @@ final class KeyDecider {
 	List<Decision> decideWithinSavepoint(Session session, RequestBatch batch) {
 		List<JobRequest> requests = batch.distinct();
 		for (int round = 0; round < Rounds.MOST; round++) {
+			JobRequest.secretOf(requests).verify(session.jdbc(), round);
 			boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
 			List<Answer> answers = bounded(session, requests, () -> (held)
 					? this.statements.decideHeld(session, requests) : this.statements.acceptAll(session, requests));

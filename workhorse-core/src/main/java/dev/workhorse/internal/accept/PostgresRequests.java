@@ -71,7 +71,8 @@ final class PostgresRequests {
 		// wait
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(request), session).addValue("waited_after_ms",
 				SINGLE_WAIT_MILLIS - request.delayMillis(), Types.BIGINT);
-		List<Boolean> waited = session.jdbc().query(ACCEPT_JOB, values, (row, index) -> row.getBoolean(1));
+		List<Boolean> waited = session.jdbc()
+			.query(ACCEPT_JOB, JobRequest.secretOf(List.of(request)).addTo(values), (row, index) -> row.getBoolean(1));
 		if (waited.isEmpty()) {
 			return null;
 		}
@@ -116,7 +117,8 @@ final class PostgresRequests {
 			MapSqlParameterSource values = bounded(RequestColumn.parameters(slice), session)
 				.addValue("batch_at", (accepted.isEmpty()) ? null : accepted.get(0).at().toString(), Types.VARCHAR)
 				.addValue("wait_ms", (requests.size() == 1) ? SINGLE_WAIT_MILLIS : BATCH_WAIT_MILLIS);
-			accepted.addAll(session.jdbc().query(ACCEPT_JOBS, values, Accepted::read));
+			accepted
+				.addAll(session.jdbc().query(ACCEPT_JOBS, JobRequest.secretOf(requests).addTo(values), Accepted::read));
 		}
 		return accepted;
 	}

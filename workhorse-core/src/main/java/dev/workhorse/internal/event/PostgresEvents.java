@@ -22,6 +22,7 @@ import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.ReceivedTimes;
 import dev.workhorse.internal.key.Rounds;
+import dev.workhorse.internal.key.SecretCheck;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.sql.DisplayText;
@@ -161,7 +162,10 @@ public final class PostgresEvents {
 
 	private EmitDecided decide(Session session, String event, MapSqlParameterSource values, List<KeyDigest> keys,
 			Supplier<String> shown) {
+		SecretCheck secret = (keys.isEmpty()) ? SecretCheck.NONE : keys.get(0).secret();
+		secret.addTo(values);
 		for (int round = 0; round < Rounds.MOST; round++) {
+			secret.verify(session.jdbc(), round);
 			Answer answer = this.keyWait
 				.bounded(session, keys, shown,
 						() -> session.jdbc().query(EMIT_EVENT, bound(values, session), Answer::read))

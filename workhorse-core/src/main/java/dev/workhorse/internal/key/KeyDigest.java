@@ -12,8 +12,15 @@ public final class KeyDigest {
 
 	private final byte[] bytes;
 
-	KeyDigest(byte[] bytes) {
+	private final SecretCheck secret;
+
+	KeyDigest(byte[] bytes, SecretCheck secret) {
 		this.bytes = bytes;
+		this.secret = secret;
+	}
+
+	public SecretCheck secret() {
+		return this.secret;
 	}
 
 	/**

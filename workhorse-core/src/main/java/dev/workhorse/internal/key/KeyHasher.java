@@ -2,6 +2,7 @@ package dev.workhorse.internal.key;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.workhorse.EnqueueKey;
@@ -12,13 +13,13 @@ import dev.workhorse.EnqueueKey;
  */
 public final class KeyHasher {
 
-	private final HashScheme scheme;
+	private final Function<byte[], KeyDigest> hash;
 
 	/**
 	 * Create a hasher that hashes as the schema requires.
 	 */
 	public KeyHasher(KeySecret secret) {
-		this((text) -> secret.scheme().hash(text));
+		this.hash = secret::digest;
 	}
 
 	/**
@@ -30,7 +31,7 @@ public final class KeyHasher {
 	}
 
 	KeyHasher(HashScheme scheme) {
-		this.scheme = scheme;
+		this.hash = (text) -> new KeyDigest(scheme.hash(text), SecretCheck.NONE);
 	}
 
 	/**
@@ -64,7 +65,7 @@ public final class KeyHasher {
 	public KeyDigest digest(KeySpace space, List<String> parts) {
 		// no part can contain NUL, so the parts cannot run into each other
 		String text = space.label() + '\0' + String.join("\0", parts);
-		return new KeyDigest(this.scheme.hash(text.getBytes(StandardCharsets.UTF_8)));
+		return this.hash.apply(text.getBytes(StandardCharsets.UTF_8));
 	}
 
 }

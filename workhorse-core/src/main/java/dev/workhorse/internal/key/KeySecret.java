@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class KeySecret {
 	 */
 	public void check() {
 		try {
-			scheme();
+			current();
 		}
 		catch (DataAccessException ex) {
 			DatabaseFailure.log(logger, "Could not check the key secret yet", ex);
@@ -74,24 +75,42 @@ public final class KeySecret {
 	public void forgetIfReplaced() {
 		Known known = this.known;
 		if (known != null && known.noted() && !Arrays.equals(find().checkValue(), known.scheme().hash(CHECKED_TEXT))) {
-			this.known = null;
-			logger.error("The key secret in schema '{}' was replaced while this node was running. "
-					+ "Check the jobs accepted since then for duplicates, and stop all nodes before the next restore",
-					this.transaction.jdbc().schema());
+			forget();
 		}
 	}
 
-	HashScheme scheme() {
+	private void forget() {
+		this.known = null;
+		logger.error(
+				"The key secret in schema '{}' was replaced while this node was running; stop all nodes before the next restore",
+				this.transaction.jdbc().schema());
+	}
+
+	private void verify(SchemaJdbc jdbc, byte[] checkValue) {
+		if (!Arrays.equals(find(jdbc).checkValue(), checkValue)) {
+			forget();
+			throw new KeySecretException(
+					"The key secret in schema '%s' was replaced, as by a restore, and the request was not accepted; send it again"
+						.formatted(jdbc.schema()));
+		}
+	}
+
+	KeyDigest digest(byte[] text) {
+		Known current = current();
+		return new KeyDigest(current.scheme().hash(text), current.check());
+	}
+
+	private Known current() {
 		Known known = this.known;
 		if (known != null && (known.noted() || (known.isFresh() && this.transaction.isActive()))) {
-			return known.scheme();
+			return known;
 		}
 		return load();
 	}
 
 	// Without a lock: a thread that waited here could hold the connection that the other
 	// one waits for.
-	private HashScheme load() {
+	private Known load() {
 		Stored stored = find();
 		checkBlankPepper(stored);
 		HashScheme scheme = stored.scheme(this.pepper);
@@ -110,8 +129,11 @@ public final class KeySecret {
 					+ ((stored.wraps()) ? REBIND : ""))
 				.formatted(this.transaction.jdbc().schema(), difference(stored)));
 		}
-		this.known = new Known(scheme, noted, System.nanoTime());
-		return scheme;
+		SecretCheck check = (noted) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
+				: SecretCheck.NONE;
+		Known loaded = new Known(scheme, check, noted, System.nanoTime());
+		this.known = loaded;
+		return loaded;
 	}
 
 	// Version 0 accepted a pepper of white space, and its keys cannot be found without
@@ -140,9 +162,12 @@ public final class KeySecret {
 	}
 
 	private Stored find() {
-		Stored stored = DataAccessUtils.singleResult(this.transaction.query(FIND_KEY_SECRET,
-				new MapSqlParameterSource(), (row, index) -> new Stored(row.getBytes("generated"),
-						row.getBytes("check_value"), row.getBoolean("wraps"))));
+		return this.transaction.execute((session) -> find(session.jdbc()));
+	}
+
+	private Stored find(SchemaJdbc jdbc) {
+		Stored stored = DataAccessUtils.singleResult(jdbc.query(FIND_KEY_SECRET, new MapSqlParameterSource(), (row,
+				index) -> new Stored(row.getBytes("generated"), row.getBytes("check_value"), row.getBoolean("wraps"))));
 		if (stored == null) {
 			throw new KeySecretException(
 					("Schema '%1$s' has lost the secret that its keys are hashed with; restore the "
@@ -161,10 +186,11 @@ public final class KeySecret {
 	 * The secret as this node knows it.
 	 *
 	 * @param scheme hashes with the secret
+	 * @param check lets statements notice another secret
 	 * @param noted whether the schema tells other nodes that it is in use
 	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
 	 */
-	private record Known(HashScheme scheme, boolean noted, long since) {
+	private record Known(HashScheme scheme, SecretCheck check, boolean noted, long since) {
 
 		boolean isFresh() {
 			return System.nanoTime() - this.since < FRESH.toNanos();

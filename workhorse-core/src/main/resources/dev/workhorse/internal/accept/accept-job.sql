@@ -4,6 +4,7 @@
 -- new key a tenth more. The row tells whether it waited. Locks nothing that exists; waits only for an open
 -- transaction that is inserting the same key, as long as it is told to. Where the key is held nothing is written.
 -- Index: job_key_hash_uq.
+-- Stores no key that was hashed with a secret which the schema no longer has.
 with accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
@@ -22,6 +23,8 @@ with accepted as (
       case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most_wait
     offset 0
   ) as moment
+  where cast(:secret_check as bytea) is null
+    or :secret_check = (select check_value from workhorse.key_secret where id = 1)
   on conflict (key_hash) where key_hash is not null do nothing
   returning id, queue, type, priority, concurrency_key, created_at
 )

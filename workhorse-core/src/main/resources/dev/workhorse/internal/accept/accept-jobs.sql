@@ -2,6 +2,7 @@
 -- others are held, for decide-held.sql to decide. It does not look first, so no plan that was made while the tables
 -- were small reads all of them when they have grown.
 -- Locks nothing that exists; inserts in the order of the key hashes. Index: job_key_hash_uq.
+-- Stores no key that was hashed with a secret which the schema no longer has.
 with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 ),
@@ -43,6 +44,8 @@ accepted as (
     cast(request.trace_context as jsonb), cast(request.occurrence as jsonb), request.follow_up
   from request
   cross join moment
+  where cast(:secret_check as bytea) is null
+    or :secret_check = (select check_value from workhorse.key_secret where id = 1)
   order by request.key_hash
   on conflict (key_hash) where key_hash is not null do nothing
   returning

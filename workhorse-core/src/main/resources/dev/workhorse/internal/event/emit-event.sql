@@ -2,6 +2,7 @@
 -- neither when another transaction won the key in the meantime (emit again in a new statement).
 -- Locks nothing that exists; waits only for an open transaction that is emitting with the same key. Where the key is
 -- held nothing is written. Index: event_key_hash_uq.
+-- Stores no key that was hashed with a secret which the schema no longer has.
 with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 ),
@@ -21,6 +22,10 @@ emitted as (
     cast(:trace_context as jsonb), cast(:emitted_by as uuid)
   from bound
   where not exists (select from held)
+    and (
+      cast(:secret_check as bytea) is null
+      or :secret_check = (select check_value from workhorse.key_secret where id = 1)
+    )
   on conflict (key_hash) where key_hash is not null do nothing
   returning id
 )

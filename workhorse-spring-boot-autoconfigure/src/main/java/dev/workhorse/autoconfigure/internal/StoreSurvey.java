@@ -46,6 +46,7 @@ public final class StoreSurvey<T> {
 
 	/**
 	 * Create a survey.
+	 * @param workhorse serves the stores
 	 * @param staleness how old the data of a new answer may be
 	 * @param question called as the tenant of each store
 	 */
@@ -57,6 +58,7 @@ public final class StoreSurvey<T> {
 
 	/**
 	 * Return the answers by store, without the stores that fail or have not answered yet.
+	 * @return the answers
 	 */
 	public synchronized Map<String, T> answers() {
 		List<StoreStatus> stores = this.workhorse.stores().stream().filter((store) -> store.problem() == null).toList();

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
-import org.springframework.security.config.annotation.web.builders.HttpSecurity;
-import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -146,12 +143,10 @@ class StoresIntegrationTests {
 		browser.look(1280, 900, false);
 		browser.open(address("workhorse"));
 		assertThat(browser.awaitText("Total of 2 stores")).contains("stranger");
-		browser.picture(Path.of("/tmp/wh/stores-1.png"));
 		browser.click("globex");
 		browser.awaitText("Overview");
 		browser.click("Jobs");
 		assertThat(browser.awaitText("plan.globex")).doesNotContain("plan.acme");
-		browser.picture(Path.of("/tmp/wh/stores-2.png"));
 		browser.click("Stores");
 		browser.awaitText("Total of 2 stores");
 		browser.assertAccessible();
@@ -237,11 +232,6 @@ class StoresIntegrationTests {
 		@Bean
 		PersistenceManagedTypes entities() {
 			return PersistenceManagedTypes.of(Memo.class.getName());
-		}
-
-		@Bean
-		SecurityFilterChain open(HttpSecurity http) {
-			return http.csrf((csrf) -> csrf.disable()).build();
 		}
 
 		@Bean

@@ -14,6 +14,7 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
  */
 public record SlotClaim(List<ClaimedJob> jobs, Duration untilNext) {
 
+	/** The wait of a dispatcher that relies on wake-ups and polls. */
 	public static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
 	static final SlotClaim NOTHING = new SlotClaim(List.of(), UNTIL_WOKEN);
