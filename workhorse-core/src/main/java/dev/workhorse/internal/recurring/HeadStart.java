@@ -38,12 +38,12 @@ final class HeadStart {
 	}
 
 	/**
-	 * Return the time until the earliest expected occurrence, and forget it.
+	 * Return the time until the earliest expected occurrence, if any, and forget it.
 	 */
-	synchronized Duration take() {
+	synchronized @Nullable Duration take() {
 		Long at = this.dueAt;
 		this.dueAt = null;
-		return (at != null) ? Duration.ofNanos(Math.max(0, at - System.nanoTime())) : Duration.ZERO;
+		return (at != null) ? Duration.ofNanos(Math.max(0, at - System.nanoTime())) : null;
 	}
 
 	/**

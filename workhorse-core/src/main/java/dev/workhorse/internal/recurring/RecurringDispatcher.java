@@ -3,7 +3,6 @@ package dev.workhorse.internal.recurring;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +36,9 @@ public final class RecurringDispatcher extends Loop {
 	private static final SqlStatement TAKE_DUE = SqlStatement.load(RecurringDispatcher.class, "take-due.sql");
 
 	private static final SqlStatement MOVE_ON = SqlStatement.load(RecurringDispatcher.class, "move-on.sql");
+
+	private static final SqlStatement FIND_NEXT_OCCURRENCE = SqlStatement.load(RecurringDispatcher.class,
+			"find-next-occurrence.sql");
 
 	private static final int MOST = 1_000;
 
@@ -116,16 +118,18 @@ public final class RecurringDispatcher extends Loop {
 			declare(this.undeclared);
 		}
 		Duration untilDue = this.headStart.take();
-		long dueAt = System.nanoTime() + untilDue.toNanos();
-		List<DueJob> due = new ArrayList<>();
-		if (!untilDue.isZero() && untilDue.compareTo(HeadStart.LENGTH) <= 0) {
-			due.addAll(announce(runEarly(untilDue)));
+		if (untilDue != null) {
+			if (!untilDue.isZero() && untilDue.compareTo(HeadStart.LENGTH) <= 0) {
+				announce(runEarly(untilDue));
+			}
+			// before the run, so that each occurrence is either taken or expected
+			this.jdbc
+				.query(FIND_NEXT_OCCURRENCE, ownSchedules(), (row, index) -> Duration.ofMillis(row.getLong("delay_ms")))
+				.forEach(this::expect);
 		}
-		if (due.isEmpty() && !untilDue.isZero()) {
-			expect(Duration.ofNanos(dueAt - System.nanoTime()));
-		}
-		due.addAll(announce(run(false, Duration.ZERO)));
-		if (due.size() >= MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
+		List<DueJob> due = run(false, Duration.ZERO);
+		announce(due);
+		if (due.size() == MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
 			return Duration.ZERO;
 		}
 		return due.stream()
@@ -136,13 +140,17 @@ public final class RecurringDispatcher extends Loop {
 			.orElse(RENEWAL);
 	}
 
-	private List<DueJob> announce(List<DueJob> due) {
+	private MapSqlParameterSource ownSchedules() {
+		return new MapSqlParameterSource("declared", SqlArrays.text(declared())).addValue("unknown_zones",
+				SqlArrays.text(unknownZones()));
+	}
+
+	private void announce(List<DueJob> due) {
 		for (DueJob job : due) {
 			OccurrenceDecided decided = new OccurrenceDecided(job.name(), job.outcome(), job.late(), job.job().queue(),
 					job.job().type());
 			this.listeners.tell((listener) -> listener.onOccurrence(decided));
 		}
-		return due;
 	}
 
 	/**
@@ -168,12 +176,11 @@ public final class RecurringDispatcher extends Loop {
 	 * @return what was due and no other node had taken
 	 */
 	private List<DueJob> run(boolean onlyAsked, Duration ahead) {
-		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("only_asked", onlyAsked)
+		MapSqlParameterSource values = ownSchedules().addValue("most", MOST)
+			.addValue("only_asked", onlyAsked)
 			.addValue("ahead_ms", ahead.toMillis())
 			.addValue("max_bytes", HeapShare.STATEMENT)
-			.addValue("late_ms", DueJob.LATE.toMillis())
-			.addValue("declared", SqlArrays.text(declared()))
-			.addValue("unknown_zones", SqlArrays.text(unknownZones()));
+			.addValue("late_ms", DueJob.LATE.toMillis());
 		return this.jdbc.inTransaction(() -> {
 			RecoveredOccurrences.holdOffReleases(this.jdbc);
 			List<DueJob> due = this.jdbc.query(TAKE_DUE, values, (row, index) -> read(row))

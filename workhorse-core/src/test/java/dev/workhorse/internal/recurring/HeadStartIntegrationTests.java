@@ -75,6 +75,24 @@ class HeadStartIntegrationTests {
 		assertThat(this.dispatchers.planned("busy")).containsExactly(DUE, next);
 	}
 
+	@Test
+	void roundThatComesTooEarlyStillExpectsTheOccurrence() {
+		RecurringDispatcher node = declare("too early");
+		database.clock().freezeAt(DUE.minusSeconds(10));
+		node.start();
+		try {
+			Polling.await("the first round")
+				.until(() -> node.overdue().toSeconds() < -20 && node.overdue().toSeconds() > -60);
+			node.expect(Duration.ZERO);
+			Polling.await("a round at the due time")
+				.atMost(Duration.ofSeconds(15))
+				.until(() -> node.overdue().toSeconds() < -1 && node.overdue().toSeconds() > -11);
+		}
+		finally {
+			node.stop(System.nanoTime() + Polling.TIMEOUT.toNanos());
+		}
+	}
+
 	private RecurringDispatcher declare(String name) {
 		database.clock().freezeAt(DUE.minus(EARLY));
 		return this.dispatchers.start(Map.of(name, Recurrence.cron("@hourly")));
