@@ -23,6 +23,14 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the attempts of {{ $labels.type }} fail"
           description: "Look at the errors of its jobs at /actuator/workhorse. Attempts that are left are retried."
 
+      - alert: WorkhorseJobsRetrying
+        expr: max by (type) (workhorse_retrying_jobs) >= 10
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} jobs of type {{ $labels.type }} are being retried"
+          description: "Repair the cause, then choose Retry all now at /actuator/workhorse."
+
       - alert: WorkhorseDeadLetters
         expr: sum by (type) (increase(workhorse_dead_letters_total[10m])) > 0
         labels:

@@ -303,6 +303,16 @@ public interface JobContext {
 	void progress(@Nullable Object value);
 
 	/**
+	 * Add a line to the log of this attempt. If the attempt fails, its last 100 lines, up
+	 * to 8,000 characters, are stored with the error. In Spring Boot, set
+	 * {@code workhorse.attempt-log.level} to capture SLF4J logging instead of calling
+	 * this.
+	 * @param line the line, which is cut at 1,000 characters
+	 */
+	default void log(String line) {
+	}
+
+	/**
 	 * The event that the job was created for.
 	 * @return the event, or {@code null} if the job was made in another way
 	 */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the step
  * @param kind {@code checkpoint}, {@code child}, {@code sleep} or {@code event}
- * @param state {@code done} or {@code waiting}, for a child the state of its job
+ * @param state {@code done}, {@code waiting}, {@code timed-out}, or {@code abandoned} if
+ * the job ended first; for a child the state of its job
  * @param at when it was done or began
  * @param until when a wait is over at the latest, {@code null} for no limit
  * @param jobId the child, {@code null} for other steps

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import dev.workhorse.Bounds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,54 @@ public interface Jobs {
 	 */
 	default List<JobStep> steps(UUID jobId) {
 		throw notImplemented("steps");
+	}
+
+	/**
+	 * Return the end of a job's {@link #timeline}.
+	 * @param jobId the job
+	 * @return the latest 1,000 entries, oldest first
+	 */
+	default Excerpt<TimelineEntry> recentTimeline(UUID jobId) {
+		List<TimelineEntry> all = timeline(jobId);
+		int skipped = Math.max(0, all.size() - Bounds.MAX_PAGE);
+		return new Excerpt<>(all.subList(skipped, all.size()), skipped > 0);
+	}
+
+	/**
+	 * Explain why a job failed or waits.
+	 * @param jobId the job
+	 * @return the diagnosis, or nothing if the job is not stored
+	 */
+	default Optional<JobDiagnosis> diagnose(UUID jobId) {
+		throw notImplemented("diagnose");
+	}
+
+	/**
+	 * Group the jobs whose last attempt failed and that have attempts left. Looks at the
+	 * 10,000 that are due first.
+	 * @return the groups, the largest first
+	 */
+	default Excerpt<ErrorGroup> retryingByError() {
+		throw notImplemented("retryingByError");
+	}
+
+	/**
+	 * Count the jobs of {@link #retryingByError()}. Nodes share the counts, as they share
+	 * {@link #statistics}.
+	 * @param maxAge how old the counts may be
+	 * @return the counts by job type
+	 */
+	default Map<String, Long> countRetrying(Duration maxAge) {
+		throw notImplemented("countRetrying");
+	}
+
+	/**
+	 * Group dead letters as {@link #deadLetterGroups} does, and also by root cause.
+	 * @param filter selects the dead letters
+	 * @return the groups, the one that failed last first
+	 */
+	default Excerpt<ErrorGroup> deadLettersByError(DeadLetterFilter filter) {
+		throw notImplemented("deadLettersByError");
 	}
 
 	/**

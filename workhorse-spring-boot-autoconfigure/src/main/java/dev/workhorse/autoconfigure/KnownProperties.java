@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.logging.LogLevel;
 
 /**
  * The names and types of all {@code workhorse.*} properties.
@@ -31,6 +32,7 @@ final class KnownProperties {
 	 */
 	KnownProperties(List<ConfigurationPropertyName> configured) {
 		add(ROOT, WorkhorseProperties.class);
+		add(ROOT.append("attempt-log.level"), LogLevel.class);
 		add(ROOT.append("enabled"), Boolean.class);
 		add(ROOT.append("metrics.interval"), Duration.class);
 		add(ROOT.append("web.problem-details"), Boolean.class);

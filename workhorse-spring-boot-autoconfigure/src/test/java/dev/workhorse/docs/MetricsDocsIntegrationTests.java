@@ -78,7 +78,7 @@ class MetricsDocsIntegrationTests {
 			context.getBean(Shop.class).end.countDown();
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
-			assertThat(alerts).hasSize(5);
+			assertThat(alerts).hasSize(6);
 			Polling.await("what the alerts ask for").until(() -> missing(alerts, registry.scrape()), List::isEmpty);
 			List<String> queries = dashboard();
 			assertThat(queries).hasSizeGreaterThan(10);
@@ -101,6 +101,7 @@ class MetricsDocsIntegrationTests {
 		Workflows workflows = context.getBean(Workflows.class);
 		workflows.await(queue.enqueue("batch", 1, EnqueueOptions.idempotencyKey("kept")), Void.class, Polling.TIMEOUT);
 		workflows.enqueueGroup(new EnqueueRequest("good", 1), List.of());
+		queue.enqueue("flaky", 1);
 		UUID slow = queue.enqueue("slow", 1);
 		workflows.signal(slow, "hurry", null);
 		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));
@@ -205,6 +206,11 @@ class MetricsDocsIntegrationTests {
 		private final CountDownLatch end = new CountDownLatch(1);
 
 		private final Set<UUID> running = ConcurrentHashMap.newKeySet();
+
+		@JobHandler(value = "flaky", retryPolicy = "fixed:PT1H")
+		void flaky(int payload) {
+			throw new IllegalStateException("The provider is down");
+		}
 
 		@JobHandler("good")
 		@Recurring(every = "PT1S")

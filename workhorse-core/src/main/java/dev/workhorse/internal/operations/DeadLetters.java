@@ -6,6 +6,7 @@ import java.sql.Types;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -14,6 +15,8 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +50,17 @@ final class DeadLetters {
 
 	List<DeadLetterGroup> groups(DeadLetterFilter filter) {
 		return this.transaction.query(GROUP_DEAD_LETTERS,
-				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter),
+				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", false),
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
+	}
+
+	Excerpt<ErrorGroup> byError(DeadLetterFilter filter) {
+		List<ErrorGroup> groups = this.transaction.query(GROUP_DEAD_LETTERS,
+				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", true),
+				ErrorGroups::deadLetters);
+		return new Excerpt<>(groups, groups.size() >= Bounds.MAX_PAGE || areCountsCapped(filter));
 	}
 
 	boolean areCountsCapped(DeadLetterFilter filter) {

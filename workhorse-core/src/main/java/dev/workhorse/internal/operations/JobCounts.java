@@ -49,6 +49,9 @@ final class JobCounts {
 
 	private static final SqlStatement COUNT_LIVING_NODES = SqlStatement.load(JobCounts.class, "count-living-nodes.sql");
 
+	private static final SqlStatement COUNT_RETRYING_JOBS = SqlStatement.load(JobCounts.class,
+			"count-retrying-jobs.sql");
+
 	private static final SqlStatement FIND_STATISTICS = SqlStatement.load(JobCounts.class, "find-statistics.sql");
 
 	private static final SqlStatement STORE_STATISTICS = SqlStatement.load(JobCounts.class, "store-statistics.sql");
@@ -56,7 +59,7 @@ final class JobCounts {
 	/** What is counted, by its name in the stored statistics. */
 	private static final Map<String, SqlStatement> COUNTS = Map.of("jobs", COUNT_LIVE_JOBS, "unhandled",
 			LIST_UNHANDLED_TYPES, "oldestReady", FIND_OLDEST_READY, "keys", COUNT_LIVE_KEYS, "deadLetters",
-			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVING_NODES);
+			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVING_NODES, "retrying", COUNT_RETRYING_JOBS);
 
 	private static final JobStatistics NONE = new JobStatistics(Instant.EPOCH, List.of(), Map.of(), Map.of(), List.of(),
 			List.of(), 0);
@@ -117,11 +120,21 @@ final class JobCounts {
 	}
 
 	JobStatistics statistics(Duration maxAge) {
+		Stored stored = current(maxAge);
+		return (stored != null) ? stored.statistics() : NONE;
+	}
+
+	Map<String, Long> retrying(Duration maxAge) {
+		Stored stored = current(maxAge);
+		return (stored != null) ? stored.retrying() : Map.of();
+	}
+
+	private @Nullable Stored current(Duration maxAge) {
 		Stored stored = this.transaction.execute((session) -> find(session, maxAge));
 		if (stored == null || !stored.fresh()) {
 			stored = this.transaction.write("take statistics", (session) -> take(session, maxAge));
 		}
-		return (stored != null) ? stored.statistics() : NONE;
+		return stored;
 	}
 
 	private @Nullable Stored find(Session session, Duration maxAge) {
@@ -149,14 +162,19 @@ final class JobCounts {
 	 * Statistics as they are stored.
 	 *
 	 * @param statistics the statistics
+	 * @param retrying the jobs that are being retried, by type
 	 * @param fresh whether they are young enough
 	 */
-	private record Stored(JobStatistics statistics, boolean fresh) {
+	private record Stored(JobStatistics statistics, Map<String, Long> retrying, boolean fresh) {
 
 		static Stored read(ResultSet row, int index) throws SQLException {
 			try {
 				JsonNode content = mapper.readTree(row.getString("content"));
-				return new Stored(JobCounts.read(SqlValues.instant(row, "taken_at"), content), row.getBoolean("fresh"));
+				Map<String, Long> retrying = new TreeMap<>();
+				content.path("retrying")
+					.forEach((count) -> retrying.put(text(count, "type"), count.get("jobs").asLong()));
+				return new Stored(JobCounts.read(SqlValues.instant(row, "taken_at"), content), retrying,
+						row.getBoolean("fresh"));
 			}
 			catch (JsonProcessingException ex) {
 				throw new SQLException(ex);

@@ -16,8 +16,11 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.DeclaredSubscription;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDetails.AttemptError;
+import dev.workhorse.operations.JobDiagnosis;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
@@ -41,10 +44,6 @@ abstract class JobQueries implements Jobs {
 
 	private static final SqlStatement FIND_ATTEMPT_ERRORS = SqlStatement.load(JobQueries.class,
 			"find-attempt-errors.sql");
-
-	private static final SqlStatement FIND_TIMELINE = SqlStatement.load(JobQueries.class, "find-timeline.sql");
-
-	private static final SqlStatement LIST_STEPS = SqlStatement.load(JobQueries.class, "list-steps.sql");
 
 	private static final SqlStatement LIST_JOBS = SqlStatement.load(JobQueries.class, "list-jobs.sql");
 
@@ -86,17 +85,27 @@ abstract class JobQueries implements Jobs {
 
 	@Override
 	public List<TimelineEntry> timeline(UUID jobId) {
-		return this.transaction.query(FIND_TIMELINE, new MapSqlParameterSource("id", jobId),
-				(row, index) -> new TimelineEntry(SqlValues.instant(row, "at"), row.getString("kind"),
-						row.getObject("attempt", Integer.class), row.getString("by"), row.getString("reason")));
+		return new ArrayList<>(new JobHistory(this.transaction, jobId).latestEntries(Integer.MAX_VALUE, true).items());
+	}
+
+	@Override
+	public Excerpt<TimelineEntry> recentTimeline(UUID jobId) {
+		return new JobHistory(this.transaction, jobId).latestEntries(Bounds.MAX_PAGE, true);
 	}
 
 	@Override
 	public List<JobStep> steps(UUID jobId) {
-		return this.transaction.query(LIST_STEPS, new MapSqlParameterSource("id", jobId),
-				(row, index) -> new JobStep(row.getString("name"), row.getString("kind"), row.getString("state"),
-						SqlValues.instant(row, "at"), SqlValues.instantOrNull(row, "until"),
-						row.getObject("child_id", UUID.class)));
+		return new JobHistory(this.transaction, jobId).firstSteps(Bounds.MAX_PAGE);
+	}
+
+	@Override
+	public Optional<JobDiagnosis> diagnose(UUID jobId) {
+		return new Diagnoses(this.transaction, this::limits).find(jobId);
+	}
+
+	@Override
+	public Excerpt<ErrorGroup> retryingByError() {
+		return ErrorGroups.retrying(this.transaction);
 	}
 
 	@Override

@@ -23,6 +23,8 @@ import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobSearch;
@@ -309,6 +311,16 @@ public final class PostgresJobs extends JobQueries {
 	@Override
 	public List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
 		return this.deadLetters.groups(filter);
+	}
+
+	@Override
+	public Excerpt<ErrorGroup> deadLettersByError(DeadLetterFilter filter) {
+		return this.deadLetters.byError(filter);
+	}
+
+	@Override
+	public Map<String, Long> countRetrying(Duration maxAge) {
+		return this.counts.retrying(maxAge);
 	}
 
 	@Override

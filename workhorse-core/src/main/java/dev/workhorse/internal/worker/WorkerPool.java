@@ -126,7 +126,7 @@ public final class WorkerPool {
 		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
 		this.runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held, this.recorder,
-				listeners, node.timer());
+				listeners, node.timer(), settings.name());
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
 		Map<String, JsonNode> configured = new LinkedHashMap<>();

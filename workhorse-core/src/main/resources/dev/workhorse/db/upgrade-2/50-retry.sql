@@ -84,37 +84,38 @@ create function ${schema}.successor(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off
 as $$
+declare
+  member uuid := of_job;
+  failed boolean;
+  newer uuid;
+  redriven uuid;
+  parent uuid;
 begin
-  return (
-    select successor.id
-    from ${schema}.lineage(of_job) as line
-    cross join lateral (
-      select coalesce(
-        (select job.newer_id from ${schema}.job where job.id = line.id),
-        (
-          select cast(job_event.details ->> 'as' as uuid)
-          from ${schema}.job_event
-          where job_event.job_id = line.id
-            and job_event.kind in ('redriven', 'superseded')
-          order by job_event.id desc
-          limit 1
-        ),
-        (
-          select ${schema}.successor(${schema}.served_parent(job.parent_id, job.redrive_of))
-          from ${schema}.job
-          where job.id = line.id
-            and job.redrive_of is not null
-        )
-      ) as id
-      from ${schema}.job_outcome
-      where job_outcome.job_id = line.id
-        and job_outcome.state in ('failed', 'superseded')
-      limit 1
-    ) as successor
-    where successor.id is not null
-    order by line.distance
-    limit 1
-  );
+  while member is not null loop
+    select
+      job.newer_id, job.redrive_of, job.parent_id,
+      (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = member)
+    into newer, redriven, parent, failed
+    from ${schema}.job
+    where job.id = member;
+    if failed then
+      newer := coalesce(newer, (
+        select cast(details ->> 'as' as uuid)
+        from ${schema}.job_event
+        where job_id = member and kind in ('redriven', 'superseded')
+        order by id desc
+        limit 1
+      ));
+      if newer is null and redriven is not null then
+        newer := ${schema}.successor(${schema}.served_parent(parent, redriven));
+      end if;
+      if newer is not null then
+        return newer;
+      end if;
+    end if;
+    member := parent;
+  end loop;
+  return null;
 end
 $$;
 

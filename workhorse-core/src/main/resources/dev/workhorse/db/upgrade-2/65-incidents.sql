@@ -44,6 +44,14 @@ begin
 end
 $$;
 
+-- Rules out errors by their class alone, which costs far less than reading them. Any class may match a simple name.
+--changeset workhorse:2-error-may-match splitStatements:false
+create function ${schema}.error_may_match(class_name text, name text) returns boolean
+language sql immutable
+as $$
+  select name is null or name !~ '[.-]' or pg_catalog.starts_with(name || ' ', class_name || ' ')
+$$;
+
 -- A job enters this index only after an attempt has failed.
 --changeset workhorse:2-job-run-retrying-idx runInTransaction:false
 drop index concurrently if exists ${schema}.job_run_retrying_idx;

@@ -1,4 +1,4 @@
--- Reads what happened to a job and its key, in order: what is out of the ordinary from the events, the rest from the
+-- Reads the latest history of a job and its key: what is out of the ordinary from the events, the rest from the
 -- rows that exist anyway. Locks nothing. Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk,
 -- job_wait_pk, job_child_uq, event_job_idx.
 with entry as (
@@ -37,6 +37,7 @@ with entry as (
     null, null, job_wait.name
   from workhorse.job_wait
   where job_wait.job_id = :id
+    and (:with_children or job_wait.kind <> 'child')
   union all
   select
     2, event.emitted_at, 'signal', null, event.audit ->> 'by',
@@ -47,6 +48,7 @@ with entry as (
   select 2, child.created_at, 'child-started', null, null, child.child_name
   from workhorse.job as child
   where child.parent_id = :id
+    and :with_children
   union all
   select cast(9223372036854775806 as bigint), job_run.started_at, 'running', job_run.attempt, null, null
   from workhorse.job_run
@@ -61,5 +63,7 @@ with entry as (
     and job_outcome.state <> 'cancelled'
 )
 select at, kind, attempt, by, reason
-from entry
-order by at, place
+from (
+  select *, row_number() over () as tie from entry order by at desc, place desc, tie desc limit :most
+) as latest
+order by at, place, tie

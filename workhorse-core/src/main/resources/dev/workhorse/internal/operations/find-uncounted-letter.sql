@@ -5,7 +5,7 @@ where job_outcome.state = 'failed'
   and not job_outcome.dismissed
   and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
   and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
-  and (cast(:error_type as text) is null or job_outcome.error_type = :error_type)
+  and workhorse.error_may_match(job_outcome.error_type, cast(:error_type as text))
 order by job_outcome.finished_at desc, job_outcome.job_id desc
 offset :looked
 limit 1

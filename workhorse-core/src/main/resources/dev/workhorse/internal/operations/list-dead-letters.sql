@@ -24,7 +24,7 @@ judged as (
     looked.error_type, looked.error ->> 'message' as error_message,
     (cast(:queue as text) is null or job.queue = :queue)
       and (cast(:type as text) is null or job.type = :type)
-      and (cast(:error_type as text) is null or looked.error_type is not distinct from :error_type) as passes
+      and (cast(:error_type as text) is null or workhorse.error_matches(looked.error, :error_type)) as passes
   from looked
   join workhorse.job on job.id = looked.job_id
 )

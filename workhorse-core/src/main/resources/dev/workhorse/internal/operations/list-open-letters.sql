@@ -38,7 +38,8 @@ with letter as materialized (
     and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
     and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
     and job_outcome.finished_at <= cast(:started_at as timestamptz)
-    and (cast(:error_type as text) is null or job_outcome.error_type = :error_type)
+    and workhorse.error_may_match(job_outcome.error_type, cast(:error_type as text))
+    and (cast(:error_type as text) is null or workhorse.error_matches(job_outcome.error, :error_type))
 )
 select
   letter.id, letter.due_at, letter.origin_id,

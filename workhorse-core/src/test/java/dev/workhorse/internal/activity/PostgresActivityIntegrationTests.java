@@ -33,6 +33,17 @@ class PostgresActivityIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2026-12-17T12:00:01Z"));
 
 	@Test
+	void countersBeyondTheCapShareOneQueueWithoutLosingCounts() {
+		PostgresActivity activity = activity();
+		for (int queue = 0; queue < 20_005; queue++) {
+			activity.onAttemptEnd(new AttemptEnded(JOB, "q" + queue, "send", 1, AttemptOutcome.FAILED, Duration.ZERO));
+		}
+		JobActivity hour = activity.lastHour();
+		assertThat(hour.queues().get("other").failed()).endsWith(5L);
+		assertThat(hour.total().failed()).endsWith(20_005L);
+	}
+
+	@Test
 	void countsOfAllNodesBelongToTheMinuteThatIsOver() {
 		PostgresActivity one = activity();
 		PostgresActivity other = activity();

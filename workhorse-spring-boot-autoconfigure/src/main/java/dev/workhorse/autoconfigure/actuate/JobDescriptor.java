@@ -79,13 +79,18 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 				redriveOf, List.of(), null, null, payload, result, null, null, List.of(), errors, timeline);
 	}
 
-	static JobDescriptor of(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, Values values) {
+	static JobDescriptor of(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, int maxErrors,
+			Values values) {
 		return new JobDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(), job.attempt(),
 				job.maxAttempts(), job.tags(), job.createdAt(), job.runAt(), job.startedAt(), job.finishedAt(),
 				job.redriveOf(), job.redrivenAs(), job.newerJob(), job.parentId(),
 				values.json("payload", job.payload()), values.json("result", job.result()),
 				values.json("progress", job.progress()), job.key(), steps,
-				job.errors().stream().map((error) -> ErrorDescriptor.of(error, values)).toList(),
+				job.errors()
+					.stream()
+					.skip(Math.max(0, job.errors().size() - maxErrors))
+					.map((error) -> ErrorDescriptor.of(error, values))
+					.toList(),
 				timeline.stream().map((entry) -> EntryDescriptor.of(entry, values)).toList());
 	}
 

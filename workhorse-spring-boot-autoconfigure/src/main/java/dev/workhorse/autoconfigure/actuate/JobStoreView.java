@@ -12,6 +12,7 @@ import java.util.UUID;
 import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
@@ -19,6 +20,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.operations.QueueCount;
+import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.WorkerNode;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +76,10 @@ final class JobStoreView {
 	@Nullable Extended job(UUID id, Values values) {
 		return this.jobs.find(id).map((job) -> {
 			List<JobStep> steps = this.jobs.steps(id);
-			return new Extended(JobDescriptor.of(job, steps, this.jobs.timeline(id), values))
+			Excerpt<TimelineEntry> timeline = this.jobs.recentTimeline(id);
+			return new Extended(JobDescriptor.of(job, steps, timeline.items(), Bounds.MAX_PAGE, values))
+				.with("timelineCapped", timeline.capped())
+				.with("errorsCapped", job.errors().size() > Bounds.MAX_PAGE)
 				.with("dismissed", job.isDismissed())
 				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
 		}).orElse(null);

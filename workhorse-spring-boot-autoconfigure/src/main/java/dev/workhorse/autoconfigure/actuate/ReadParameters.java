@@ -13,10 +13,12 @@ final class ReadParameters {
 
 	private static final List<String> DEAD_LETTERS = List.of("queue", "type", "errorType", "from", "until");
 
-	private static final Map<String, List<String>> FILTERS = Map.of("jobs",
-			List.of("queue", "type", "state", "tag", "from", "until"), "dead-letters", DEAD_LETTERS,
-			"dead-letter-groups", DEAD_LETTERS, "keys", List.of("scope", "digest"), "recurring-jobs", List.of(),
-			"queues", List.of(), "nodes", List.of(), "signal-waits", List.of(), "activity", List.of());
+	private static final Map<String, List<String>> FILTERS = Map.ofEntries(
+			Map.entry("jobs", List.of("queue", "type", "state", "tag", "from", "until")),
+			Map.entry("dead-letters", DEAD_LETTERS), Map.entry("dead-letter-groups", DEAD_LETTERS),
+			Map.entry("dead-letter-causes", DEAD_LETTERS), Map.entry("keys", List.of("scope", "digest")),
+			Map.entry("recurring-jobs", List.of()), Map.entry("queues", List.of()), Map.entry("nodes", List.of()),
+			Map.entry("signal-waits", List.of()), Map.entry("activity", List.of()), Map.entry("retrying", List.of()));
 
 	/** The path, paging, Spring Security's token and the customary cache buster. */
 	private static final Set<String> NOT_FILTERS = Set.of("collection", "after", "size", "access_token", "_csrf", "_");

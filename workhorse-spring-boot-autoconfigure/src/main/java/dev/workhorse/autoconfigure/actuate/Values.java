@@ -59,6 +59,21 @@ final class Values {
 		}
 	}
 
+	/**
+	 * Show an event filter, whose pointer {@code /card/number} is sanitized as
+	 * {@code payload.card.number}.
+	 */
+	@Nullable Object filter(@Nullable String json) {
+		Object filter = json("filter", json);
+		if (!(filter instanceof Map<?, ?> conditions)) {
+			return filter;
+		}
+		Map<String, @Nullable Object> result = new LinkedHashMap<>();
+		conditions.forEach((pointer, value) -> result.put(pointer.toString(), sanitized(
+				"payload" + pointer.toString().replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.'), value, 1)));
+		return result;
+	}
+
 	@Nullable Object text(String path, @Nullable String value) {
 		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.shown) : null;
 	}

@@ -136,6 +136,9 @@ public final class WorkhorseEndpoint {
 		return valid(() -> switch (listing.collection()) {
 			case "jobs" -> this.view.jobs(listing.jobFilter(), listing.after(), size);
 			case "dead-letters" -> this.view.deadLetters(listing.deadLetterFilter(), listing.after(), size, values);
+			case "dead-letter-causes" ->
+				ErrorGroupsView.of(this.jobs.deadLettersByError(listing.deadLetterFilter()), values);
+			case "retrying" -> ErrorGroupsView.of(this.jobs.retryingByError(), values);
 			case "dead-letter-groups" -> this.view.deadLetterGroups(listing.deadLetterFilter(), values);
 			case "keys" -> (listing.digest() != null) ? this.view.keysByDigest(listing.digest(), listing.scope())
 					: this.view.keys(listing.scope(), listing.after(), size);
@@ -167,6 +170,7 @@ public final class WorkhorseEndpoint {
 			Values values) {
 		return valid(() -> switch (collection) {
 			case "jobs", "dead-letters" -> this.view.job(id(name), values);
+			case "diagnoses" -> DiagnosisView.find(this.jobs, id(name), values);
 			case "recurring-jobs" -> this.recurringJobs.find(name);
 			case "signal-waits" -> this.signals.ofJob(id(name));
 			case "queues" ->

@@ -41,6 +41,8 @@ final class JobGauges {
 
 	private final Gauge deadLetters;
 
+	private final Gauge retrying;
+
 	private final Gauge nodes;
 
 	private final Gauge capped;
@@ -68,6 +70,9 @@ final class JobGauges {
 		this.deadLetters = new Gauge(MultiGauge.builder("workhorse.dead.letters.left")
 			.description("Dead letters that were neither run again nor replaced by a newer job")
 			.baseUnit("jobs"), registry);
+		this.retrying = new Gauge(MultiGauge.builder("workhorse.retrying")
+			.description("Jobs whose last attempt failed and that have attempts left, up to 10,000 in total")
+			.baseUnit("jobs"), registry);
 		this.capped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.nodes = new Gauge(
@@ -79,7 +84,7 @@ final class JobGauges {
 
 	/**
 	 * Show the latest numbers.
-	 * @param statistics the counts over the whole job store
+	 * @param stores the counts of each job store
 	 * @param freeSlots the free slots of this node, by queue
 	 */
 	void update(List<Count> stores, Map<String, Integer> freeSlots) {
@@ -89,6 +94,7 @@ final class JobGauges {
 		Map<Tags, Double> types = new HashMap<>();
 		Map<Tags, Double> modes = new HashMap<>();
 		Map<Tags, Double> deadLetters = new HashMap<>();
+		Map<Tags, Double> retrying = new HashMap<>();
 		Map<Tags, Double> nodes = new HashMap<>();
 		Map<Tags, Double> flags = new HashMap<>();
 		for (Count store : stores) {
@@ -107,6 +113,8 @@ final class JobGauges {
 			statistics.deadLetters()
 				.forEach((type) -> deadLetters.merge(queue(store, type.queue()).and("type", type.type()),
 						(double) type.jobs(), Double::sum));
+			store.retrying()
+				.forEach((type, jobs) -> retrying.merge(store.tags().and("type", type), (double) jobs, Double::sum));
 			nodes.merge(store.tags(), (double) statistics.nodes(), Math::max);
 			capped(statistics.jobs(), store.deadLettersCapped())
 				.forEach((tags, flag) -> flags.merge(tags, flag, Math::max));
@@ -119,6 +127,7 @@ final class JobGauges {
 		this.unhandled.update(types);
 		this.keys.update(modes);
 		this.deadLetters.update(deadLetters);
+		this.retrying.update(retrying);
 		this.nodes.update(nodes);
 		this.freeSlots.update(slots);
 		this.capped.update(flags);
@@ -191,13 +200,14 @@ final class JobGauges {
 	 * The figures of one job store.
 	 *
 	 * @param statistics its jobs and keys
+	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
 	 * @param tags stores with the same tags are added up
 	 */
-	record Count(JobStatistics statistics, boolean deadLettersCapped, Tags tags) {
+	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Tags tags) {
 
 		Count of(String store) {
-			return new Count(this.statistics, this.deadLettersCapped, Tags.of("store", store));
+			return new Count(this.statistics, this.retrying, this.deadLettersCapped, Tags.of("store", store));
 		}
 
 	}

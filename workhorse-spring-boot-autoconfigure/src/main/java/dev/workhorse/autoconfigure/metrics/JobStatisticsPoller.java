@@ -107,8 +107,8 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	private JobGauges.Count count() {
 		// slightly less than the interval, or this node's own last count would be reused
 		JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
-		return new JobGauges.Count(statistics, this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()),
-				Tags.empty());
+		return new JobGauges.Count(statistics, this.workhorse.jobs().countRetrying(this.interval),
+				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), Tags.empty());
 	}
 
 	@Override

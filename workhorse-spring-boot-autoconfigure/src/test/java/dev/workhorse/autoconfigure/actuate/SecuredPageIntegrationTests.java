@@ -5,6 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.operations.Jobs;
@@ -22,6 +23,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.HttpMethod;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
@@ -47,7 +49,9 @@ class SecuredPageIntegrationTests {
 
 	private static final String POLICY = "default-src 'self'; script-src 'self'; style-src 'self'";
 
-	private static final UserDetails GRACE = User.withUsername("grace").password("{noop}hopper").build();
+	private static final UserDetails GRACE = User.withUsername("grace").password("{noop}hopper").roles("OPS").build();
+
+	private static final UserDetails READER = User.withUsername("reader").password("{noop}hopper").build();
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
@@ -60,16 +64,22 @@ class SecuredPageIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void userActsUnderTheNameOfTheLogin(Class<?> application, String place) throws Exception {
+	void linkSurvivesTheLoginAndOnlyOperatorsAct(Class<?> application, String place) throws Exception {
 		try (ConfigurableApplicationContext shop = start(application, place); Browser browser = new Browser()) {
-			UUID job = shop.getBean(Queue.class).enqueue("later", 1, EnqueueOptions.defaults().tags("order:7"));
-			browser.open(address(shop));
-			browser.awaitText("Please sign in");
-			browser.type("username", "grace");
-			browser.type("password", "hopper");
-			browser.click("Sign in");
-			browser.awaitText("live");
-			browser.run("location.hash = '#/job/%s'".formatted(job));
+			UUID job = shop.getBean(Queue.class)
+				.enqueue("later", 1, EnqueueOptions.idempotency(Idempotency.key("größe+" + place)));
+			// cookies ignore ports, so only another host name gets a session of its own
+			String readersPage = address(shop).replace("localhost", "127.0.0.1");
+			signIn(browser, readersPage, "reader");
+			browser.click("Keys");
+			browser.fill("Key", "größe+" + place);
+			browser.click("Who holds it?");
+			assertThat(browser.awaitText("All keys")).doesNotContain("Release…");
+			browser.click(job.toString().substring(24));
+			assertThat(browser.awaitText("What happened")).contains("You have read-only access")
+				.doesNotContain("Cancel…");
+
+			signIn(browser, browser.run("location.href").asText().replace("127.0.0.1", "localhost"), "grace");
 			browser.click("Cancel…");
 			assertThat(browser.awaitText("Cancel the job?")).doesNotContain("Who are you?");
 			browser.type("reason", "ordered twice");
@@ -78,10 +88,20 @@ class SecuredPageIntegrationTests {
 			assertThat(shop.getBean(Jobs.class).timeline(job)).last()
 				.extracting(TimelineEntry::by, TimelineEntry::reason)
 				.containsExactly("grace", "ordered twice");
+			browser.open(readersPage + "#/keys");
+			browser.awaitText("You have read-only access");
 			assertThat(browser.takeComplaints())
 				.filteredOn((complaint) -> complaint.contains("Content Security Policy"))
 				.isEmpty();
 		}
+	}
+
+	private static void signIn(Browser browser, String address, String user) throws Exception {
+		browser.open(address);
+		browser.awaitText("Please sign in");
+		browser.type("username", user);
+		browser.type("password", "hopper");
+		browser.click("Sign in");
 	}
 
 	private static String address(ConfigurableApplicationContext shop) {
@@ -113,7 +133,8 @@ class SecuredPageIntegrationTests {
 		}
 
 		static SecurityFilterChain chain(HttpSecurity http, Customizer<CsrfConfigurer<HttpSecurity>> csrf) {
-			return http.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated())
+			return http.authorizeHttpRequests(
+					(requests) -> requests.requestMatchers(HttpMethod.POST).hasRole("OPS").anyRequest().authenticated())
 				.formLogin(Customizer.withDefaults())
 				.csrf(csrf)
 				.headers((headers) -> headers.contentSecurityPolicy((policy) -> policy.policyDirectives(POLICY)))
@@ -122,7 +143,7 @@ class SecuredPageIntegrationTests {
 
 		@Bean
 		InMemoryUserDetailsManager users() {
-			return new InMemoryUserDetailsManager(GRACE);
+			return new InMemoryUserDetailsManager(GRACE, READER);
 		}
 
 	}
@@ -142,7 +163,7 @@ class SecuredPageIntegrationTests {
 
 		@Bean
 		InMemoryUserDetailsManager users() {
-			return new InMemoryUserDetailsManager(GRACE);
+			return new InMemoryUserDetailsManager(GRACE, READER);
 		}
 
 	}
@@ -154,7 +175,8 @@ class SecuredPageIntegrationTests {
 
 		@Bean
 		SecurityWebFilterChain security(ServerHttpSecurity http) {
-			return http.authorizeExchange((exchanges) -> exchanges.anyExchange().authenticated())
+			return http.authorizeExchange(
+					(exchanges) -> exchanges.pathMatchers(HttpMethod.POST).hasRole("OPS").anyExchange().authenticated())
 				.formLogin(Customizer.withDefaults())
 				.headers((headers) -> headers.contentSecurityPolicy((policy) -> policy.policyDirectives(POLICY)))
 				.build();
@@ -162,7 +184,7 @@ class SecuredPageIntegrationTests {
 
 		@Bean
 		MapReactiveUserDetailsService users() {
-			return new MapReactiveUserDetailsService(List.of(GRACE));
+			return new MapReactiveUserDetailsService(List.of(GRACE, READER));
 		}
 
 	}

@@ -50,6 +50,8 @@ public final class Attempt extends StepContext {
 
 	private final AtomicReference<@Nullable String> unstoredProgress = new AtomicReference<>();
 
+	private final AttemptNotes notes = new AttemptNotes();
+
 	private final AtomicBoolean leaseLost = new AtomicBoolean();
 
 	private final AtomicBoolean cancelled = new AtomicBoolean();
@@ -152,6 +154,15 @@ public final class Attempt extends StepContext {
 	@Override
 	public void progress(@Nullable Object value) {
 		this.unstoredProgress.set(write("progress", value));
+	}
+
+	@Override
+	public void log(String line) {
+		this.notes.log(line);
+	}
+
+	AttemptNotes notes() {
+		return this.notes;
 	}
 
 	/**

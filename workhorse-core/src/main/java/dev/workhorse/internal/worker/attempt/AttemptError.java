@@ -1,11 +1,12 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.workhorse.internal.durable.FailedWaits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -24,6 +25,8 @@ final class AttemptError {
 
 	private static final int MOST_CAUSES = 5;
 
+	private static final int MAX_CAUSE_DEPTH = 50;
+
 	private static final int MOST_FRAMES = 30;
 
 	/** NUL, and halves of surrogate pairs. */
@@ -36,10 +39,26 @@ final class AttemptError {
 		return json(error.getClass().getName(), message(error), stack(error));
 	}
 
-	static String json(Throwable error, FailedWaits failedWaits) {
+	static String json(Throwable error, Attempt attempt) {
 		ObjectNode json = object(error.getClass().getName(), message(error), stack(error));
-		failedWaits.describe(error, json);
+		json.put("cause", rootCause(error));
+		attempt.failedWaits().describe(error, json);
+		attempt.notes().addTo(json);
 		return json.toString();
+	}
+
+	// Causes can form a cycle, and getCause() is application code that may throw.
+	private static @Nullable String rootCause(Throwable error) {
+		try {
+			return Stream.iterate(error.getCause(), Objects::nonNull, Throwable::getCause)
+				.limit(MAX_CAUSE_DEPTH)
+				.reduce((outer, inner) -> inner)
+				.map((cause) -> cause.getClass().getName())
+				.orElse(null);
+		}
+		catch (Throwable ex) {
+			return null;
+		}
 	}
 
 	static String json(String type, @Nullable String message, @Nullable String stack) {
@@ -117,7 +136,7 @@ final class AttemptError {
 		return stack.toString();
 	}
 
-	private static @Nullable String storable(@Nullable String text, int longest) {
+	static @Nullable String storable(@Nullable String text, int longest) {
 		if (text == null) {
 			return null;
 		}

@@ -41,10 +41,14 @@ public final class AttemptRunner {
 
 	private final Listeners listeners;
 
+	private final String node;
+
 	private final ScheduledExecutorService timer;
 
 	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
-			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer) {
+			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
+			String node) {
+		this.node = node;
 		this.handlers = handlers;
 		this.durable = durable;
 		this.handlerRunner = handlerRunner;
@@ -61,6 +65,7 @@ public final class AttemptRunner {
 		List<Attempt> attempts = jobs.stream()
 			.map((job) -> new Attempt(job, handler(job), this.durable, this.recorder::record))
 			.toList();
+		attempts.forEach((attempt) -> attempt.notes().runsOn(this.node));
 		this.held.add(attempts);
 		this.listeners.tell((listener) -> listener.onClaim(queue, attempts.size()));
 		return attempts;

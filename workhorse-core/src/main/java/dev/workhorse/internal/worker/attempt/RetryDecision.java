@@ -27,7 +27,7 @@ final class RetryDecision {
 
 	static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
 		attempt.fail(error);
-		String json = AttemptError.json(error, attempt.failedWaits());
+		String json = AttemptError.json(error, attempt);
 		if (isPermanent(error, attempt)) {
 			log(Level.WARN, "Failed permanently", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);

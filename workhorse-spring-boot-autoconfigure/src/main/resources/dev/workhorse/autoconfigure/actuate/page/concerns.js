@@ -1,7 +1,8 @@
 // Finds what needs somebody, the worst first, each with its next step.
 
 import { html } from './preact.js';
-import { count, many, number, since, simpleName } from './format.js';
+import { count, many, number, since } from './format.js';
+import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { Time } from './parts.js';
 import { lingering } from './lingering.js';
@@ -26,11 +27,11 @@ export function concerns(queues, failures, handlers) {
 const look = (href) => html`<a class="button" href=${href}>Look</a>`;
 
 function failed(group) {
-  const { type, errorType, jobs, firstAt, latestAt, errorMessage } = group;
+  const { type, errorName: errorType, jobs, firstAt, latestAt } = group;
   return {
     key: `failed/${type}/${errorType}`,
     level: 'bad',
-    what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <code>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`,
+    what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
     details: jobs > 1 && html`the last one at <${Time} at=${latestAt} />`,
     buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAgain} jobs=${jobs} run=${onGroup(group)} />`],
   };

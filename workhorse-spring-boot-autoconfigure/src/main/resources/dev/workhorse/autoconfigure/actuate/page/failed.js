@@ -2,9 +2,10 @@
 
 import { html, useState } from './preact.js';
 import { get } from './api.js';
-import { many, number, simpleName } from './format.js';
+import { many, number } from './format.js';
+import { ErrorText } from './error.js';
 import { link } from './route.js';
-import { HowToAct } from './question.js';
+import { HowToAct, mayAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
 import { Dismiss, RunAgain, StartOver, onGroup, onPicked } from './recover.js';
 
@@ -12,19 +13,16 @@ export const title = () => 'Failed';
 
 export async function load({ filter }) {
   const { after, ...group } = filter;
-  const [failures, letters] = await Promise.all([get('dead-letter-groups', group), get('dead-letters', filter)]);
+  const [failures, letters] = await Promise.all([get('dead-letter-causes', group), get('dead-letters', filter)]);
   return { failures: failures.items, capped: failures.capped, letters };
 }
-
-const ErrorText = ({ errorType, errorMessage }) => html`
-  <code title=${errorType}>${simpleName(errorType ?? 'no error')}${errorMessage && `: ${errorMessage}`}</code>`;
 
 /** @param {{ jobs: number, run: import('./recover.js').Run }} props */
 const Choices = (props) => html`<${RunAgain} ...${props} /> <${StartOver} ...${props} /> <${Dismiss} ...${props} />`;
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
-  { name: 'type', cell: ({ type, errorType }) => html`<a href=${link('failed', null, { type, errorType })}>${type}</a>` },
+  { name: 'type', cell: ({ type, errorName: errorType }) => html`<a href=${link('failed', null, { type, errorType })}>${type}</a>` },
   { name: 'latest error', kind: 'main', cell: ErrorText },
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
@@ -45,7 +43,7 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
   const pick = (id) => setPicked(picked.includes(id) ? picked.filter((other) => other !== id) : [...picked, id]);
   const ids = letters.items.filter((letter) => picked.includes(letter.id) && isOpen(letter)).map(({ id }) => id);
   const columns = [
-    { name: '', kind: 'pick', cell: (letter) => isOpen(letter) && html`
+    { name: '', kind: 'pick', cell: (letter) => mayAct && isOpen(letter) && html`
       <input type="checkbox" aria-label=${`Pick ${letter.type}, ${letter.id}`} checked=${picked.includes(letter.id)} onChange=${() => pick(letter.id)} />` },
     { name: 'job', cell: ({ id, type, tags }) => html`<${JobLink} id=${id}>${type}<//><${Tags} tags=${tags} />` },
     { name: 'error', kind: 'main', cell: ErrorText },
@@ -65,7 +63,7 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
     <h2>By error</h2>
     ${capped && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
     <${Table} label="Failed jobs by error" columns=${groupColumns(group)} empty="Nothing waits to be run again."
-      rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorType}`, ...failure }))} />
+      rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
     <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} run=${onPicked(ids, filter.type)} />` : `${many(letters.items.length, 'job')}`}</p>

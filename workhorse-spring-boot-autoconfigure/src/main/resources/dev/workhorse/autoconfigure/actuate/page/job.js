@@ -6,6 +6,10 @@ import { duration, many, since } from './format.js';
 import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
+import { Children } from './children.js';
+import { errorLabel } from './error.js';
+import { Holds } from './holds.js';
+import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
 import { AwaitedPrerequisites, Links, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
@@ -16,17 +20,20 @@ const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`jobs/${name}`).then(withSignalWait).then(withLinks);
+export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} /></h1>
   <p class="lead">${stands(job)}</p>
   <${SignalWait} wait=${job.signalWait} />
   <${AwaitedPrerequisites} job=${job} />
+  <${ReportedProgress} value=${job.progress} />
+  <${Holds} holds=${job.holds.filter(({ kind }) => !(kind === 'signal' && job.signalWait))} queue=${job.queue} />
   <${Actions} job=${job} />
   <${Links} job=${job} />
   <div class="columns wide-first">
     <div>
+      <${Children} parent=${job.id} ...${job.children} />
       <section><h2>What happened</h2><${Timeline} job=${job} /></section>
       <${Value} name="Payload" value=${job.payload} />
       <${Value} name="Result" value=${job.result} />
@@ -34,17 +41,17 @@ export const View = ({ data: job }) => html`
     </div>
     <div>
       <${Facts} job=${job} />
-      <${Steps} steps=${job.steps} />
+      <${Steps} steps=${job.steps} capped=${job.stepsCapped} />
     </div>
   </div>`;
 
-function stands({ state, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
+function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
     case 'scheduled': return html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
-    case 'ready': return `It has been due for ${since(runAt)} and waits for a free worker.`;
-    case 'running': return `Attempt ${attempt} of ${maxAttempts} has been running for ${since(startedAt)}.`;
-    case 'waiting': return 'It is suspended until what it waits for has happened, and holds no worker.';
+    case 'ready': return `It has been due for ${since(runAt)}${holds.length ? '' : ' and waits for its turn'}.`;
+    case 'running': return `Attempt ${attempt} of ${maxAttempts} has been running for ${since(startedAt)}${node ? ` on ${node}` : ''}.`;
+    case 'waiting': return 'It takes up no worker while it waits.';
     case 'succeeded': return html`Attempt ${attempt} succeeded${after}, at <${Time} at=${finishedAt} />.`;
     case 'cancelled': return html`Cancelled at <${Time} at=${finishedAt} />.`;
     default:
@@ -73,7 +80,7 @@ const OUTCOMES = {
   'not-a-dead-letter': 'The job has not failed for good.',
 };
 
-function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, errors } }) {
+function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, errors, failedAttempts } }) {
   const run = (action, options) => async (audit) => {
     const { outcome, jobId, jobs } = await post(`jobs/${id}`, { action, ...options, ...audit });
     if (outcome === 'retried') {
@@ -85,7 +92,7 @@ function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, erro
   /** @type {import('./recover.js').Run} */
   const recover = (action, audit) => run(action)(audit);
   const isOpen = state === 'failed' && !newerJob && redrivenAs.length === 0;
-  const errorType = errors.at(-1)?.type;
+  const errorType = errors.at(-1)?.type && errorLabel({ errorType: errors.at(-1).type, cause: failedAttempts.at(-1)?.cause });
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
   return html`
     <div class="buttons">
@@ -113,10 +120,11 @@ const Value = ({ name, value }) => value != null && html`
 function Facts({ job }) {
   const facts = {
     id: html`<code>${job.id}</code>`,
-    queue: html`<a href=${link('jobs', null, { queue: job.queue })}>${job.queue}</a>`,
+    queue: html`<a href=${link('queue', job.queue)}>${job.queue}</a>`,
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
     key: job.key && html`<${Key} ...${job.key} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
+    node: job.node,
     priority: job.priority,
     accepted: html`<${Time} at=${job.createdAt} />`,
     parent: job.parentId && html`<${JobLink} id=${job.parentId} />`,
@@ -135,7 +143,7 @@ const Key = ({ jobId, scope, preview, mode, expiresAt }) => html`
     ? html`until <${Time} at=${expiresAt} />` : 'as long as the job is stored'}</span>${' '}
   <${Release} path=${`jobs/${jobId}`} />`;
 
-function Steps({ steps }) {
+function Steps({ steps, capped }) {
   const columns = [
     { name: 'step', kind: 'main', cell: ({ name, jobId }) => (jobId ? html`<${JobLink} id=${jobId}>${name}<//>` : name) },
     { name: 'kind', cell: ({ kind }) => kind },
@@ -145,6 +153,7 @@ function Steps({ steps }) {
   return steps.length > 0 && html`
     <section>
       <h2>Steps</h2>
+      ${capped && html`<p class="hint">Showing the latest ${steps.length} steps.</p>`}
       <${Table} label="Steps" columns=${columns} rows=${steps.map((step) => ({ key: step.name, ...step }))} />
     </section>`;
 }

@@ -7,24 +7,26 @@ import { link } from './route.js';
 import { Chart, Spark } from './chart.js';
 import { HowToAct } from './question.js';
 import { Table } from './parts.js';
+import { OccasionalRetries, incidents } from './retrying.js';
 import { concerns } from './concerns.js';
 
 export const title = () => 'Overview';
 
 export async function load() {
-  const [queues, failures, handlers, activity] = await Promise.all([
-    get('queues'), get('dead-letter-groups'), get('lingering-handlers'), get('activity')]);
-  return { queues: queues.items, failures: failures.items.map((group) => ({ ...group, capped: failures.capped })), handlers: handlers.items, activity };
+  const [queues, failures, handlers, activity, retrying] = await Promise.all([
+    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying')]);
+  return { queues: queues.items, failures: failures.items.map((group) => ({ ...group, capped: failures.capped })), handlers: handlers.items, activity, retrying };
 }
 
-export function View({ data: { queues, failures, handlers, activity } }) {
-  const found = concerns(queues, failures, handlers);
+export function View({ data: { queues, failures, handlers, activity, retrying } }) {
+  const found = [...incidents(retrying), ...concerns(queues, failures, handlers)];
   const finished = sum(activity.total.succeeded);
   return html`
     <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>
     <p class="lead">
       ${finished ? `${many(finished, 'job')} finished in the last hour.` : 'No job has finished in the last hour.'}
       ${found.length > 0 && ' Everything else is on time.'}
+      <${OccasionalRetries} ...${retrying} />
     </p>
     ${found.length > 0 && html`<ul class="concerns">${found.map((concern) => html`<${Concern} key=${concern.key} ...${concern} />`)}</ul>`}
     ${found.length > 0 && html`<${HowToAct} />`}
@@ -47,9 +49,10 @@ function verdict(concerned, queues) {
   return queues ? 'Everything is on time' : 'There are no jobs yet';
 }
 
-const Concern = ({ level, what, details, buttons }) => html`
+const Concern = ({ level, what, details, figure, buttons }) => html`
   <li class=${level}>
     <div><p>${what}</p><p class="details">${details}</p></div>
+    ${figure}
     <div class="buttons">${buttons}</div>
   </li>`;
 

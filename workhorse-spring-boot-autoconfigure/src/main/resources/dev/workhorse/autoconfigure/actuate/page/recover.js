@@ -9,7 +9,7 @@ import { Act } from './question.js';
 /** @typedef {'retry' | 'redrive' | 'dismiss'} Action */
 /** @typedef {{ by?: string, reason: string }} Audit */
 /** @typedef {(action: Action, audit: Audit) => Promise<unknown>} Run Sends an action and returns the message to show. */
-/** @typedef {{ type: string, errorType: string, jobs: number, latestAt: string }} Group */
+/** @typedef {{ type: string, errorName: string, jobs: number, latestAt: string }} Group */
 
 /** @param {number} [jobs] */
 const subject = (jobs) => (jobs ? many(jobs, 'job') : 'the job');
@@ -53,7 +53,7 @@ function report(action, jobs, type) {
  * @param {{ queue?: string, from?: string }} [filter] The filter that the group was found with.
  * @returns {Run}
  */
-export const onGroup = ({ type, errorType, latestAt }, { queue, from } = {}) => async (action, audit) => {
+export const onGroup = ({ type, errorName: errorType, latestAt }, { queue, from } = {}) => async (action, audit) => {
   const until = new Date(Date.parse(latestAt) + 1).toISOString();
   const { jobs } = await post('dead-letters', { action, type, errorType, queue: queue || null, from: from || null, until, ...audit });
   return report(action, jobs, type);

@@ -1,7 +1,7 @@
 // The timeline of a job and its key, in order. Attempts that failed the same way share a line.
 
 import { html } from './preact.js';
-import { many, simpleName } from './format.js';
+import { AttemptError, AttemptLog } from './attempt.js';
 import { Time } from './parts.js';
 
 const SENTENCES = {
@@ -35,34 +35,38 @@ const SENTENCES = {
 
 const LEVELS = { succeeded: 'good', accepted: 'good', 'attempt-failed': 'bad', failed: 'bad', 'lease-expired': 'bad' };
 
-const isSame = (one, other) => one?.type === other?.type && one?.message === other?.message;
+const isSame = (one, other) => one?.type === other?.type && one?.message === other?.message && one?.cause === other?.cause;
 
 /** Adds the error of each attempt, and joins those that follow each other with the same one. */
-function entries({ timeline, errors }) {
+function entries({ timeline, errors, failedAttempts }) {
   const joined = [];
   for (const entry of timeline) {
-    const error = entry.kind !== 'failed' && errors.find(({ at, attempt }) => at === entry.at && attempt === entry.attempt);
+    const isOfEntry = ({ at, attempt }) => at === entry.at && attempt === entry.attempt;
+    const failures = entry.kind === 'attempt-failed' ? failedAttempts.filter(isOfEntry) : [];
+    const found = entry.kind !== 'failed' && errors.find(isOfEntry);
+    const error = found && { ...found, cause: failures[0]?.cause };
     const before = joined.at(-1);
     if (error && entry.kind === 'attempt-failed' && before?.kind === entry.kind && isSame(before.error, error)) {
-      Object.assign(before, { last: entry.attempt, until: entry.at, error });
+      Object.assign(before, { last: entry.attempt, until: entry.at, error, failures: [...before.failures, ...failures] });
     } else {
-      joined.push({ ...entry, error });
+      joined.push({ ...entry, error, failures });
     }
   }
   return joined;
 }
 
-const ErrorText = ({ error: { type, message, stack } }) => html`
-  <p><code title=${type}>${type ? simpleName(type) : 'no exception'}${message && `: ${message}`}</code></p>
-  ${stack && html`<details><summary>stack trace, ${many(stack.split('\n').length, 'line')}</summary><pre tabindex="0">${stack}</pre></details>`}`;
+const nodes = ({ failures }) => [...new Set(failures.map(({ node }) => node).filter(Boolean))].join(', ');
 
-const Entry = ({ entry }) => html`
+const Entry = ({ entry, lastFailure }) => html`
   <li class=${LEVELS[entry.kind]}>
     <strong>${(SENTENCES[entry.kind] ?? (() => entry.kind))(entry)}</strong>
     ${' '}<span class="details"><${Time} at=${entry.at} />${entry.until && html` to <${Time} at=${entry.until} />`}
-    ${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
-    ${entry.error?.type && html`<${ErrorText} error=${entry.error} />`}
+    ${nodes(entry) && ` on ${nodes(entry)}`}${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
+    ${entry.error?.type && html`<${AttemptError} ...${entry.error} />`}
+    ${entry.failures.map((failure) => html`<${AttemptLog} key=${failure.at} ...${failure} open=${failure === lastFailure} />`)}
   </li>`;
 
 export const Timeline = ({ job }) => html`
-  <ol class="timeline">${entries(job).map((entry, place) => html`<${Entry} key=${place} entry=${entry} />`)}</ol>`;
+  ${job.timelineCapped && html`<p class="hint">Showing the latest ${job.timeline.length} entries.</p>`}
+  ${job.errorsCapped && html`<p class="hint">Showing the latest ${job.errors.length} errors.</p>`}
+  <ol class="timeline">${entries(job).map((entry, place) => html`<${Entry} key=${place} entry=${entry} lastFailure=${job.failedAttempts.at(-1)} />`)}</ol>`;

@@ -1,0 +1,52 @@
+package dev.workhorse.internal.worker.attempt;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node and the last log lines of an attempt. They are stored with its error, so a
+ * success writes nothing.
+ */
+final class AttemptNotes {
+
+	private static final int MAX_LINES = 100;
+
+	private static final int MAX_LINE_LENGTH = 1_000;
+
+	private static final int MAX_LENGTH = 8_000;
+
+	private final Deque<String> lines = new ArrayDeque<>(0);
+
+	private int length;
+
+	private long droppedLines;
+
+	private @Nullable String node;
+
+	synchronized void runsOn(String node) {
+		this.node = node;
+	}
+
+	synchronized void log(String line) {
+		String kept = String.valueOf(AttemptError.storable(line, MAX_LINE_LENGTH));
+		this.lines.addLast(kept);
+		this.length += kept.length();
+		while (this.lines.size() > MAX_LINES || this.length > MAX_LENGTH) {
+			this.length -= this.lines.removeFirst().length();
+			this.droppedLines++;
+		}
+	}
+
+	synchronized void addTo(ObjectNode error) {
+		error.put("node", this.node);
+		if (!this.lines.isEmpty()) {
+			ArrayNode log = error.put("droppedLines", this.droppedLines).putArray("log");
+			this.lines.forEach(log::add);
+		}
+	}
+
+}

@@ -1,0 +1,87 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Jobs of one type whose last error has the same class and root cause. Only Workhorse
+ * implements this interface.
+ */
+public interface ErrorGroup {
+
+	/**
+	 * Return the job type.
+	 * @return the type
+	 */
+	String type();
+
+	/**
+	 * Return the name that selects exactly this class and cause in an error filter.
+	 * @return the name, or {@code null} if no error is stored
+	 */
+	@Nullable String errorName();
+
+	/**
+	 * Return the class of the exception.
+	 * @return the full class name, or {@code null} if no error is stored
+	 */
+	@Nullable String errorType();
+
+	/**
+	 * Return the class of the root cause.
+	 * @return the simple class name, or {@code null} if there is no cause
+	 */
+	@Nullable String cause();
+
+	/**
+	 * Return the message of the latest error.
+	 * @return the message, or {@code null}
+	 */
+	@Nullable String errorMessage();
+
+	/**
+	 * Return the size of the group.
+	 * @return the number of jobs
+	 */
+	long jobs();
+
+	/**
+	 * Return how often the worst of these jobs has been tried.
+	 * @return the highest number of a failed attempt
+	 */
+	int highestAttempt();
+
+	/**
+	 * Return when the failures began.
+	 * @return the time of the first failure
+	 */
+	Instant firstAt();
+
+	/**
+	 * Return when a job last failed.
+	 * @return the time of the latest failure
+	 */
+	Instant latestAt();
+
+	/**
+	 * Return the job that failed last.
+	 * @return its id
+	 */
+	UUID latestJob();
+
+	/**
+	 * Return when the next retry is due.
+	 * @return the time, or {@code null} if none is scheduled
+	 */
+	@Nullable Instant nextAttemptAt();
+
+	/**
+	 * Count the failed attempts of these jobs in each of the last 60 minutes.
+	 * @return the counts, oldest first; empty for dead letters
+	 */
+	List<Long> failedAttempts();
+
+}

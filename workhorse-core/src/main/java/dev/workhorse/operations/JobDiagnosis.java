@@ -1,0 +1,57 @@
+package dev.workhorse.operations;
+
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why a job failed or waits. Every part is bounded, however large the job is.
+ * Only Workhorse implements this interface.
+ */
+public interface JobDiagnosis {
+
+	/**
+	 * Return the node that runs the job.
+	 * @return its name, or {@code null} if the job is not running
+	 */
+	@Nullable String node();
+
+	/**
+	 * Return what keeps the job from running.
+	 * @return the reasons; empty if it only waits for its time or its turn
+	 */
+	List<JobHold> holds();
+
+	/**
+	 * Return the latest 25 failed attempts.
+	 * @return the attempts, oldest first
+	 */
+	Excerpt<FailedAttempt> failedAttempts();
+
+	/**
+	 * Count the stored children, up to {@link Jobs#COUNT_LIMIT} in total.
+	 * @return the counts by state
+	 */
+	Map<JobState, Long> childCounts();
+
+	/**
+	 * Return up to 20 of the counted children.
+	 * @return failed children first, then live ones, then the others
+	 */
+	Excerpt<ChildJob> children();
+
+	/**
+	 * Return the latest 100 steps, without children if there are more than 20.
+	 * @return the steps in order
+	 */
+	Excerpt<JobStep> steps();
+
+	/**
+	 * Return the latest 100 timeline entries, without those of children if there are more
+	 * than 20.
+	 * @return the entries, oldest first
+	 */
+	Excerpt<TimelineEntry> timeline();
+
+}

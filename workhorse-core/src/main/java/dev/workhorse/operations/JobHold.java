@@ -1,0 +1,61 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reason why a job is not running. Only Workhorse implements this interface.
+ */
+public interface JobHold {
+
+	/**
+	 * Return what holds the job. It waits for an {@code event}, a {@code signal}, a
+	 * {@code sleep}, its {@code children}, a {@code predecessor} with its key, another
+	 * occurrence of its {@code schedule}, its {@code debounce} window or a
+	 * {@code lingering-handler}; its queue is {@code paused}; its type is
+	 * {@code unhandled}; or a setting of its queue holds it: {@code concurrency},
+	 * {@code total-concurrency}, {@code concurrency-per-key}, {@code ordered},
+	 * {@code rate-limit} or {@code rate-limit-per-key}.
+	 * @return the kind; later releases may add others
+	 */
+	String kind();
+
+	/**
+	 * Return the name of the event, signal, step or schedule.
+	 * @return the name, or {@code null}
+	 */
+	@Nullable String name();
+
+	/**
+	 * Return the values that an awaited event must have.
+	 * @return a JSON object with pointers as names, or {@code null}
+	 */
+	@Nullable String filter();
+
+	/**
+	 * Return the key that has reached its limit.
+	 * @return the key, or {@code null}
+	 */
+	@Nullable String concurrencyKey();
+
+	/**
+	 * Return the limit that is reached.
+	 * @return the number of jobs or starts, or {@code null}
+	 */
+	@Nullable Integer limit();
+
+	/**
+	 * Return a job that this one waits for.
+	 * @return its id, or {@code null}
+	 */
+	@Nullable UUID jobId();
+
+	/**
+	 * Return when the wait ends or times out.
+	 * @return the time, or {@code null} if there is none
+	 */
+	@Nullable Instant until();
+
+}

@@ -1,0 +1,36 @@
+// The children of a job: how many are in each state, and the few that matter most.
+
+import { html } from './preact.js';
+import { ErrorText } from './error.js';
+import { number } from './format.js';
+import { JobLink, State, Table } from './parts.js';
+import { Progress } from './progress.js';
+import { link } from './route.js';
+
+/** @typedef {import('./error.js').Failure & { id: string, name: string, state: string }} Child */
+
+const STATES = ['failed', 'running', 'scheduled', 'waiting', 'ready', 'cancelled', 'succeeded'];
+
+/** @type {{ name: string, kind?: string, cell: (child: Child) => unknown }[]} */
+const columns = [
+  { name: 'child', cell: ({ id, name }) => html`<${JobLink} id=${id}>${name}<//>` },
+  { name: 'state', cell: ({ state }) => html`<${State} state=${state} />` },
+  { name: 'error', kind: 'main error', cell: (child) => child.errorType && ErrorText(child) },
+];
+
+/** @param {{ parent: string, counts: Record<string, number>, countsCapped: boolean, items: Child[], capped: boolean }} props */
+export function Children({ parent, counts, countsCapped, items, capped }) {
+  const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const done = counts.succeeded ?? 0;
+  return total > 0 && html`
+    <section>
+      <h2>Children</h2>
+      <${Progress} done=${done} total=${total} label="Children that succeeded" text=${`${number(done)} of ${number(total)} succeeded`} />
+      <p class="counts">${STATES.filter((state) => counts[state]).map((state) => html`
+        <a class="state ${state}" href=${link('jobs', null, { parent, state })}>${number(counts[state])} ${state}</a>`)}</p>
+      ${countsCapped && html`<p class="hint">Counting stopped at ${number(total)} children.${' '}
+        <a href=${link('jobs', null, { parent, state: 'failed' })}>Search all for failures</a></p>`}
+      <${Table} label="Children" columns=${columns} rows=${items.map((child) => ({ key: child.id, ...child }))} />
+      ${capped && html`<p class="hint">Showing ${items.length}, failed ones first. <a href=${link('jobs', null, { parent })}>All children</a></p>`}
+    </section>`;
+}
