@@ -1,5 +1,6 @@
 package dev.workhorse.growth;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.function.IntToLongFunction;
 import java.util.function.UnaryOperator;
@@ -23,12 +24,13 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares the cost of an operation at two sizes of what is stored, on a node whose loops
- * the test runs itself. {@code -Dworkhorse.growth.full=true} selects the large sizes.
+ * the test runs itself. {@code -Dworkhorse.test.full=true} selects the large sizes.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class AbstractGrowthTests {
@@ -74,10 +76,6 @@ abstract class AbstractGrowthTests {
 		this.database.close();
 	}
 
-	static int size(int usual, int full) {
-		return Boolean.getBoolean("workhorse.growth.full") ? full : usual;
-	}
-
 	final void assertFlat(String measure, int size, IntToLongFunction cost) {
 		long small = cost.applyAsLong(size);
 		reset();
@@ -103,7 +101,7 @@ abstract class AbstractGrowthTests {
 	}
 
 	final <T extends Loop> T loop(Class<T> type) {
-		WorkerPool pool = (WorkerPool) field(this.node, "store.pool");
+		WorkerPool pool = (WorkerPool) field(store(), "pool");
 		return pool.loops().stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
 	}
 
@@ -114,7 +112,14 @@ abstract class AbstractGrowthTests {
 	}
 
 	final Maintenance.Removed maintain() {
-		return ((Maintenance) field(this.node, "store.maintenance")).run();
+		return ((Maintenance) field(store(), "maintenance")).run();
+	}
+
+	final Object store() {
+		Object stores = field(this.node, "stores");
+		Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
+		current.setAccessible(true);
+		return ReflectionUtils.invokeMethod(current, stores);
 	}
 
 	static Object field(Object owner, String name) {
@@ -148,7 +153,7 @@ abstract class AbstractGrowthTests {
 	private long blocksSoFar() {
 		this.jdbc.execute("select pg_stat_force_next_flush()");
 		return this.jdbc.queryForObject("""
-				select sum(pg_stat_get_blocks_fetched(oid))
+				select sum(pg_stat_get_blocks_fetched(oid) + pg_stat_get_blocks_fetched(reltoastrelid))
 				from pg_class
 				where relnamespace = cast('workhorse' as regnamespace)""", Long.class);
 	}

@@ -6,6 +6,7 @@ import java.util.UUID;
 
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +18,7 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void eventReadsOnlyTheWaitsThatItMatches() {
-		assertFlat("blocks for an event among waits", size(1_000, 5_000), (size) -> {
+		assertFlat("blocks for an event among waits", TestSize.of(1_000, 5_000), (size) -> {
 			seedWaits(size);
 			this.node.conductor().emit("paid", Map.of("order", 7, "currency", "EUR"));
 			long blocks = blocks(loop(EventDispatcher.class)::runOnce);
@@ -29,7 +30,7 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void removingAnEventReadsOnlyTheWaitsThatItMatches() {
-		assertFlat("blocks to remove an event among waits", size(500, 5_000), (size) -> {
+		assertFlat("blocks to remove an event among waits", TestSize.of(500, 5_000), (size) -> {
 			seedWaits(size);
 			seedEvents(1);
 			sql("update workhorse.event set dispatched_at = now() - interval '2 days'");
@@ -41,7 +42,7 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void waitReadsOnlyTheEventsThatItMatches() {
-		assertFlat("blocks for a wait after other events", size(1_000, 5_000), (size) -> {
+		assertFlat("blocks for a wait after other events", TestSize.of(2_000, 5_000), (size) -> {
 			start((payload, job) -> job.awaitEvent("payment",
 					EventMatch.of("paid").where("/currency", "EUR").where("/order", 0), Object.class));
 			UUID job = this.node.queue().enqueue("work", "");

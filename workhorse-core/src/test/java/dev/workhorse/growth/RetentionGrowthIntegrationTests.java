@@ -1,6 +1,7 @@
 package dev.workhorse.growth;
 
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,7 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void cleanUpDoesNotReadAllKeptJobsAgain() {
-		assertFlat("blocks for a clean-up among kept jobs", size(2_000, 10_000), (size) -> {
+		assertFlat("blocks for a clean-up among kept jobs", TestSize.of(2_000, 10_000), (size) -> {
 			seedKeptJobs(size);
 			return blocks(() -> assertThat(maintain()).isEqualTo(new Removed(0, 0)));
 		});

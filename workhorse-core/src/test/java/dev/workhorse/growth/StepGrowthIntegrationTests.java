@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.DirectFieldAccessor;
@@ -18,7 +19,7 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void loopOverChildrenTakesTheSameStatementsForEach() {
-		assertFlat("statements for each child of a loop", size(6, 20), (size) -> {
+		assertFlat("statements for each child of a loop", TestSize.of(6, 20), (size) -> {
 			start((payload, job) -> {
 				for (int i = 0; payload.equals("parent") && i < size; i++) {
 					job.invokeChild("child-" + i, "work", "result-" + i);
@@ -38,7 +39,7 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void wakeUpSkipsTheChildrenThatItHasSeenFinished() {
-		assertFlat("blocks for a wake-up of a parent", size(500, 10_000), (size) -> {
+		assertFlat("blocks for a wake-up of a parent", TestSize.of(500, 10_000), (size) -> {
 			seedParent(size);
 			setLiveChildren(size - 1, size);
 			poll();
@@ -64,7 +65,7 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void checkpointDoesNotVisitEarlierSteps() {
-		assertFlat("steps visited for each checkpoint", size(20, 1_000), (size) -> {
+		assertFlat("steps visited for each checkpoint", TestSize.of(20, 1_000), (size) -> {
 			CountedSteps steps = new CountedSteps(0);
 			assertThat(runCheckpoints(size, steps)).isNull();
 			assertThat(count("checkpoint where name = 'step-' || seq")).isEqualTo(size);

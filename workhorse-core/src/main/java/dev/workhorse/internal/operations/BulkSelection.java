@@ -74,10 +74,11 @@ final class BulkSelection {
 	private int countRetriedRelatives(PreparedAction action) {
 		List<UUID> selected = this.transaction.query(FIND_BULK_FAMILIES, action.values(),
 				(row, index) -> row.getObject("job_id", UUID.class));
+		RetryGroups groups = new RetryGroups();
 		Set<UUID> relatives = new HashSet<>();
 		for (UUID jobId : selected) {
 			if (!relatives.contains(jobId)) {
-				relatives.addAll(this.transaction.execute((session) -> Retries.group(session.jdbc(), jobId)));
+				relatives.addAll(this.transaction.execute((session) -> Retries.group(session.jdbc(), jobId, groups)));
 			}
 		}
 		selected.forEach(relatives::remove);

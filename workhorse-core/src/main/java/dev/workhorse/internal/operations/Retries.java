@@ -38,8 +38,6 @@ final class Retries {
 
 	private static final SqlStatement FIND_RETRY_STATE = SqlStatement.load(Retries.class, "find-retry-state.sql");
 
-	private static final SqlStatement FIND_RETRY_GROUP = SqlStatement.load(Retries.class, "find-retry-group.sql");
-
 	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql");
 
 	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql");
@@ -110,12 +108,13 @@ final class Retries {
 
 	Request request(String requestId, Audit audit) {
 		List<String> parts = List.of("retry", Bounds.key("requestId", requestId));
-		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
+		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit,
+				new RetryGroups());
 	}
 
 	private List<UUID> groupIfOpen(UUID jobId, Request request) {
 		return this.transaction.execute((session) -> state(session.jdbc(), jobId, request).isOpen()
-				? group(session.jdbc(), jobId) : List.<UUID>of());
+				? group(session.jdbc(), jobId, request.groups()) : List.<UUID>of());
 	}
 
 	private Retry retryIfOpen(UUID jobId, Request request) {
@@ -130,19 +129,14 @@ final class Retries {
 		return jdbc.queryOne(FIND_RETRY_STATE, request.values().addValue("id", jobId), State::read);
 	}
 
-	static List<UUID> group(SchemaJdbc jdbc, UUID jobId) {
-		List<UUID> family = family(jdbc, jobId);
+	static List<UUID> group(SchemaJdbc jdbc, UUID jobId, RetryGroups groups) {
+		List<UUID> family = groups.find(jdbc, jobId);
 		return Stream.concat(family.stream(), new Waiters(jdbc).failedDependents(family).stream()).toList();
-	}
-
-	private static List<UUID> family(SchemaJdbc jdbc, UUID jobId) {
-		return jdbc.query(FIND_RETRY_GROUP, new MapSqlParameterSource("id", jobId),
-				(row, index) -> row.getObject("id", UUID.class));
 	}
 
 	private static Retried retryGroup(SchemaJdbc jdbc, UUID jobId, Request request) {
 		Waiters waiters = new Waiters(jdbc);
-		List<UUID> group = new ArrayList<>(family(jdbc, jobId));
+		List<UUID> group = new ArrayList<>(request.groups().find(jdbc, jobId));
 		group.addAll(waiters.lockFailedDependents(group));
 		MapSqlParameterSource values = request.values().addValue("ids", SqlArrays.uuid(group));
 		jdbc.update(RESTART_WAITS, values);
@@ -168,8 +162,9 @@ final class Retries {
 	 *
 	 * @param digest the hash of its id
 	 * @param audit the actor and the reason
+	 * @param groups finds the jobs that it retries together
 	 */
-	record Request(String digest, Audit audit) {
+	record Request(String digest, Audit audit, RetryGroups groups) {
 
 		MapSqlParameterSource values() {
 			return AuditValues.of(this.audit).addValue("request", this.digest);

@@ -16,6 +16,11 @@ comment on column ${schema}.job.place_id is 'Orders jobs whose places have the s
 alter table ${schema}.job_outcome add column dismissed boolean not null default false;
 comment on column ${schema}.job_outcome.dismissed is 'Whether an operator decided that this dead letter needs no attention.';
 
+--changeset workhorse:2-job-outcome-open-idx runInTransaction:false
+drop index concurrently if exists ${schema}.job_outcome_open_idx;
+create index concurrently job_outcome_open_idx on ${schema}.job_outcome (finished_at, job_id)
+  where state = 'failed' and not dismissed;
+
 --changeset workhorse:2-job-run-schedule
 alter table ${schema}.job_run add column schedule text;
 comment on column ${schema}.job_run.schedule is 'The recurring job that a retried or redriven occurrence must not overlap with; null for any other job. While it is held, after_id is its own id.';
@@ -148,9 +153,10 @@ as $$
 $$;
 
 -- Returns whether a job and its parent are both dead letters, and the parent cannot continue without this child. A
--- parent that failed at one child also needs the failed children that it had not got to.
-create function ${schema}.blocks_parent(of_job uuid) returns boolean
-language plpgsql stable strict
+-- parent that failed at one child also needs the failed children that it had not got to. A caller that asks
+-- about many children can pass the parent's error.
+create function ${schema}.blocks_parent(of_job uuid, parent_error jsonb default null) returns boolean
+language plpgsql stable
 set enable_seqscan = off
 as $$
 begin
@@ -160,13 +166,15 @@ begin
     join ${schema}.job_outcome as child on child.job_id = job.id
     join ${schema}.job_outcome as parent on parent.job_id = job.parent_id
     where job.id = of_job
-      and child.state = 'failed'
-      and parent.state = 'failed'
+      and concat(child.state) = 'failed'
+      and concat(parent.state) = 'failed'
       and (
-        ${schema}.failed_at_child(parent.error)
+        ${schema}.failed_at_child(coalesce(parent_error, parent.error))
         or (select true from ${schema}.job_wait where job_id = job.parent_id and name = job.child_name)
       )
-      and not ${schema}.wait_was_caught(job.parent_id, parent.error, job.child_name, child.finished_at)
+      and not ${schema}.wait_was_caught(
+        job.parent_id, coalesce(parent_error, parent.error), job.child_name, child.finished_at
+      )
   );
 end
 $$;

@@ -50,7 +50,7 @@ begin
     join ${schema}.job_outcome on job_outcome.job_id = job.id
     left join ${schema}.recurring_job as schedule on schedule.name = job.occurrence ->> 'name'
     where job.id = root
-      and job_outcome.state = 'failed'
+      and concat(job_outcome.state) = 'failed'
   );
 end
 $$;
@@ -75,7 +75,7 @@ as $$
 declare
   outcome record;
 begin
-  select error, dismissed into outcome from ${schema}.job_outcome where job_id = of_job and state = 'failed';
+  select error, dismissed into outcome from ${schema}.job_outcome where job_id = of_job and concat(state) = 'failed';
   with_dismissed := with_dismissed or (of_job = named_job and outcome.dismissed);
   if outcome.dismissed and not with_dismissed then
     return 'child-dismissed';

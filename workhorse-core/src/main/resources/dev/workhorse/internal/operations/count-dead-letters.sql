@@ -1,6 +1,6 @@
 -- Counts dead letters that nobody has dismissed, redriven or replaced, by queue and type, looking at no more
 -- than the given number of them, the latest. The limit of one keeps the planner from reading whole tables for a join.
--- Locks nothing. Indexes: job_outcome_failed_idx, job_pk, job_event_pk.
+-- Locks nothing. Indexes: job_outcome_open_idx, job_pk, job_event_pk.
 select dead.queue, dead.type, count(*) as jobs
 from (
   select job_outcome.job_id

@@ -3,7 +3,7 @@ with dismissed as (
   update workhorse.job_outcome
   set dismissed = true
   where job_outcome.job_id = :id
-    and job_outcome.state = 'failed'
+    and concat(job_outcome.state) = 'failed'
     and not job_outcome.dismissed
   returning job_outcome.job_id
 )

@@ -1,16 +1,21 @@
 -- Finds the dead letters that are retried together with one: the ancestors that failed because of it and can continue,
 -- and all failed descendants that any of these need. A dismissed descendant is included only if it is the named job, or
--- is below a named job that was dismissed too. Locks nothing. Indexes: job_pk, job_child_uq, job_outcome_pk.
+-- is below a named job that was dismissed too. Also returns the parent that an obstacle keeps from continuing, if any.
+-- Locks nothing. Indexes: job_pk, job_child_uq, job_outcome_pk.
 with recursive top as (
-  select line.id
-  from workhorse.lineage(:id) as line
-  where not workhorse.blocks_parent(line.id)
-    or (
-      select workhorse.is_abandoned(job.parent_id) or workhorse.child_obstacle(job.parent_id, :id, false) is not null
-      from workhorse.job
-      where job.id = line.id
-    )
-  order by line.distance
+  select line.id, case when parent.blocked then job.parent_id end as blocked_parent
+  from (select line.id from workhorse.lineage(:id) as line order by line.distance offset 0) as line
+  cross join lateral (select job.parent_id from workhorse.job where job.id = line.id limit 1) as job
+  cross join lateral (
+    -- null if no parent needs this job
+    select case
+      when job.parent_id = any (cast(:blocked_parents as uuid[])) then true
+      when workhorse.blocks_parent(line.id)
+      then workhorse.is_abandoned(job.parent_id) or workhorse.child_obstacle(job.parent_id, :id, false) is not null
+    end as blocked
+    offset 0
+  ) as parent
+  where parent.blocked is not false
   limit 1
 ),
 member as (
@@ -18,11 +23,15 @@ member as (
   union all
   select child.id, member.named or child.id = :id
   from member
+  -- The error names every failed child, so it is read once for all of them.
+  cross join lateral (
+    select error - 'fatalChildren' as error from workhorse.job_outcome where job_id = member.id offset 0
+  ) as parent
   cross join lateral (
     select job.id
     from workhorse.job
     where job.parent_id = member.id
-      and case when workhorse.blocks_parent(job.id) then
+      and case when workhorse.blocks_parent(job.id, parent.error) then
         workhorse.successor(job.id) is null
         and (
           job.id = :id
@@ -33,4 +42,4 @@ member as (
     offset 0
   ) as child
 )
-select member.id from member order by member.id
+select member.id, top.blocked_parent from member cross join top order by member.id

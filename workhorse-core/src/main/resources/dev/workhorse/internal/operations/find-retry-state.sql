@@ -1,7 +1,7 @@
 -- Tells whether a job can be retried, and whether this request has already retried it. Locks nothing.
 -- Indexes: job_outcome_pk, job_event_pk, job_pk.
 select
-  exists (select from workhorse.job_outcome where job_id = :id and state = 'failed') as dead,
+  exists (select from workhorse.job_outcome where job_id = :id and concat(state) = 'failed') as dead,
   exists (select from workhorse.job_outcome where job_id = :id and dismissed) as dismissed,
   exists (
     select

@@ -1,4 +1,4 @@
--- Finds a dead letter beyond those that counts and groups look at. Locks nothing. Index: job_outcome_failed_idx.
+-- Finds a dead letter beyond those that counts and groups look at. Locks nothing. Index: job_outcome_open_idx.
 select job_outcome.job_id
 from workhorse.job_outcome
 where job_outcome.state = 'failed'

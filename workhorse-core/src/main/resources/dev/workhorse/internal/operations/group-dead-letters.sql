@@ -1,7 +1,7 @@
 -- Groups failed jobs that pass a filter by type, class of the last exception and optionally its root cause.
 -- Skips dismissed, redriven and replaced ones. Looks at a bounded number of them, the latest; the limits of one
 -- keep the planner from reading whole tables for a join. Locks nothing.
--- Indexes: job_outcome_failed_idx, job_pk, job_event_pk.
+-- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
 with looked as materialized (
   select job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type, job_outcome.error, job_outcome.attempt
   from workhorse.job_outcome

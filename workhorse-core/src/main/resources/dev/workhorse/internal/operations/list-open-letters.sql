@@ -1,6 +1,6 @@
 -- Lists the dead letters of a filter that nobody has dismissed, redriven or replaced, oldest first, after a cursor. A
 -- job is as old as its acceptance, a delayed job as its due time, and a redrive as the job that it started over. Tells
--- whether an ancestor is in the list too. Locks nothing. Indexes: job_outcome_failed_idx, job_pk, job_event_pk.
+-- whether an ancestor is in the list too. Locks nothing. Indexes: job_outcome_open_idx, job_pk, job_event_pk.
 with letter as materialized (
   select job.id, origin.parent_id, origin.due_at, origin.id as origin_id
   from workhorse.job_outcome

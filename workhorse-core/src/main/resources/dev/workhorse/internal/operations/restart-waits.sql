@@ -8,7 +8,7 @@ where job_outcome.job_id = any (cast(:ids as uuid[]))
   and job_wait.kind <> 'sleep'
   and job_wait.event_id is null
   and (
-    job_wait.child_id = any (cast(:ids as uuid[]))
+    job_wait.child_id in (select unnest(cast(:ids as uuid[])))
     or (
       job_wait.until <= (select workhorse.clock())
       and not workhorse.wait_was_caught(job_wait.job_id, job_outcome.error, job_wait.name, job_wait.until)

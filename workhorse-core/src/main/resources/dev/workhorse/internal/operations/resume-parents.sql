@@ -12,11 +12,22 @@ with parent as materialized (
 ),
 restarted as (
   delete from workhorse.job_wait
-  using parent
-  where job_wait.job_id = parent.job_id
-    and job_wait.child_id = any (cast(:ids as uuid[]))
-    and job_wait.ended_at is null
-    and job_wait.fence <> parent.fence
+  where job_wait.ctid = any (array(
+    select wait.ctid
+    from parent
+    cross join unnest(cast(:ids as uuid[])) as given (id)
+    cross join lateral (select job.child_name from workhorse.job where job.id = given.id limit 1) as child
+    cross join lateral (
+      select job_wait.ctid
+      from workhorse.job_wait
+      where job_wait.job_id = parent.job_id
+        and job_wait.name = child.child_name
+        and job_wait.child_id = given.id
+        and job_wait.ended_at is null
+        and job_wait.fence <> parent.fence
+      limit 1
+    ) as wait
+  ))
 )
 update workhorse.job_run
 set run_at = least(job_run.run_at, workhorse.clock())

@@ -6,7 +6,7 @@ with moment as materialized (
 dead as (
   delete from workhorse.job_outcome
   where job_outcome.job_id = any (cast(:ids as uuid[]))
-    and job_outcome.state = 'failed'
+    and concat(job_outcome.state) = 'failed'
   returning job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type
 ),
 revived as (

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -55,6 +56,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	private final WakeUps wakeUps;
 
 	private final LinkChecker links;
+
+	private final Map<String, CrowdedQueue> crowdedQueues = new HashMap<>();
 
 	/** When the last poll that succeeded began. */
 	private volatile @Nullable Long polledAt;
@@ -122,6 +125,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		this.dispatchers
 			.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(promoted.overrides().path(queue))));
 		promoted.queues().forEach(this::wakeDispatcher);
+		promoted.crowdedQueues().stream().filter(this::hasHandledJob).forEach(this::wakeDispatcher);
 		Duration nextLinkCheck = this.links.checkIfDue(promoted.nextLinkCheck());
 		if (promoted.childrenToCancel()) {
 			CancelChildren.ofEndedParents(this.jdbc);
@@ -161,6 +165,11 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 				? Collections.max(List.of(regular, occurrence)) : this.idlePollInterval;
 	}
 
+	private boolean hasHandledJob(String crowdedQueue) {
+		return this.crowdedQueues.computeIfAbsent(crowdedQueue, (queue) -> new CrowdedQueue(this.jdbc, queue))
+			.hasJobOf(this.types);
+	}
+
 	private Promoted promote(boolean polls) {
 		List<String> idle = this.dispatchers.entrySet()
 			.stream()
@@ -193,6 +202,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 *
 	 * @param queues the queues that have ready jobs: new ones or, if it polls, any that
 	 * this node can run
+	 * @param crowdedQueues the polled queues that begin with many jobs of other types
 	 * @param nextDue how long until the next job is due, {@code null} if none is
 	 * scheduled
 	 * @param nextOccurrence how long until the next recurring job is due, {@code null} if
@@ -205,17 +215,17 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 * @param leasesExpired whether a lease is over, if it polls
 	 * @param overrides the overridden limits, by queue
 	 */
-	private record Promoted(List<String> queues, @Nullable Duration nextDue, @Nullable Duration nextOccurrence,
-			@Nullable Duration nextLinkCheck, boolean childrenToCancel, boolean occurrencesRecovered,
-			boolean eventsPending, boolean leasesExpired, JsonNode overrides) {
+	private record Promoted(List<String> queues, List<String> crowdedQueues, @Nullable Duration nextDue,
+			@Nullable Duration nextOccurrence, @Nullable Duration nextLinkCheck, boolean childrenToCancel,
+			boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, JsonNode overrides) {
 
 		boolean foundWork() {
-			return !this.queues.isEmpty() || this.childrenToCancel || this.occurrencesRecovered || this.eventsPending
-					|| this.leasesExpired;
+			return !this.queues.isEmpty() || !this.crowdedQueues.isEmpty() || this.childrenToCancel
+					|| this.occurrencesRecovered || this.eventsPending || this.leasesExpired;
 		}
 
 		static Promoted of(ResultSet row) throws SQLException {
-			return new Promoted(SqlValues.texts(row, "queues"),
+			return new Promoted(SqlValues.texts(row, "queues"), SqlValues.texts(row, "crowded_queues"),
 					(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 					millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
 					row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),

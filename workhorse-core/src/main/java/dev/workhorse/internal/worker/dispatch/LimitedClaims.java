@@ -7,11 +7,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.LimitedClaim;
+import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Claims from a queue that has limits for all nodes together. Where they hold for each
  * concurrency key, keys take turns: a claim looks at a bounded number of keys that are
- * full, and the next one goes on from there, until all have been looked at.
+ * full, and the next one goes on from there, until all have been looked at. Where most
+ * keys have used up their rate, it claims from the {@link OpenKeys} instead.
  */
 final class LimitedClaims {
 
@@ -25,6 +28,8 @@ final class LimitedClaims {
 
 	/** A higher rate is reached by several starts at a time. */
 	private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
+
+	private static final Duration TRACKING_BACKOFF = Duration.ofSeconds(1);
 
 	private final PostgresClaims claims;
 
@@ -44,6 +49,13 @@ final class LimitedClaims {
 	private long rateAllowsAt;
 
 	private boolean ratesAdopted;
+
+	/** How many keys were skipped in a row by claims that met a used-up rate. */
+	private int skippedKeys;
+
+	private @Nullable OpenKeys openKeys;
+
+	private long mayTrackAt = System.nanoTime();
 
 	LimitedClaims(PostgresClaims claims, QueueSettings settings) {
 		this.claims = claims;
@@ -70,6 +82,41 @@ final class LimitedClaims {
 			this.claims.adoptRates(request.queue(), this.settings);
 			this.ratesAdopted = true;
 		}
+		OpenKeys open = trackOpenKeys(request);
+		return (open != null) ? claimFrom(open, request) : claimInTurns(request);
+	}
+
+	private @Nullable OpenKeys trackOpenKeys(ClaimRequest request) {
+		Rate rate = this.settings.ofKey().rate();
+		if (rate != null && this.skippedKeys >= OpenKeys.MIN_KEYS && System.nanoTime() - this.mayTrackAt >= 0) {
+			this.skippedKeys = 0;
+			this.openKeys = this.claims.openKeys(rate);
+		}
+		if (this.openKeys != null && !this.openKeys.refresh(request.queue())) {
+			this.openKeys = null;
+			this.outdated = true;
+			this.mayTrackAt = System.nanoTime() + TRACKING_BACKOFF.toNanos();
+		}
+		return this.openKeys;
+	}
+
+	private SlotClaim claimFrom(OpenKeys open, ClaimRequest request) {
+		this.freedKeys.clear();
+		LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, Turn.NONE, open.keys());
+		if (claim.room() == 0) {
+			return awaitQueue(claim);
+		}
+		// After starts, the next refresh tells when they expire.
+		boolean soon = claim.passedBusyKey() || !claim.jobs().isEmpty();
+		return new SlotClaim(claim.jobs(), (soon) ? PAUSE : atLeast(SHORTEST_WAIT, open.untilNext()));
+	}
+
+	private static SlotClaim awaitQueue(LimitedClaim claim) {
+		return new SlotClaim(List.of(),
+				atLeast(SHORTEST_WAIT, Objects.requireNonNullElse(claim.untilRateAllows(), SlotClaim.UNTIL_WOKEN)));
+	}
+
+	private SlotClaim claimInTurns(ClaimRequest request) {
 		List<String> freed = this.freedKeys.stream().limit(MOST_FREED).toList();
 		if (!this.resumes) {
 			this.outdated = false;
@@ -87,8 +134,7 @@ final class LimitedClaims {
 			this.freedKeys.addAll(freed);
 		}
 		if (claim.room() == 0) {
-			return new SlotClaim(List.of(),
-					atLeast(SHORTEST_WAIT, Objects.requireNonNullElse(claim.untilRateAllows(), SlotClaim.UNTIL_WOKEN)));
+			return awaitQueue(claim);
 		}
 		if (claim.passedBusyKey()) {
 			this.outdated = true;
@@ -101,6 +147,9 @@ final class LimitedClaims {
 			awaitRate(this.settings.ofKey().rate().interval());
 		}
 		this.resumes = claim.stoppedEarly();
+		boolean onlySkipped = this.resumes && claim.untilRateAllows() != null
+				&& claim.jobs().stream().allMatch((job) -> Objects.requireNonNull(job.limited()).key() == null);
+		this.skippedKeys = (onlySkipped) ? this.skippedKeys + PostgresClaims.MOST_PASSED : 0;
 		this.turn = (this.resumes) ? claim.stop() : Turn.behind(claim.stop().key());
 		// if there are more, the next claim finds out how long they have to wait
 		return new SlotClaim(claim.jobs(), (enough) ? Duration.ZERO : (this.resumes || this.outdated) ? PAUSE

@@ -42,7 +42,7 @@ public final class PostgresClaims {
 	private static final SqlStatement POSTPONE_STARTS = SqlStatement.load(PostgresClaims.class, "postpone-starts.sql");
 
 	/** How many full keys a claim looks at before it leaves the rest to the next one. */
-	private static final int MOST_PASSED = 24;
+	static final int MOST_PASSED = 24;
 
 	private final SchemaJdbc jdbc;
 
@@ -122,10 +122,14 @@ public final class PostgresClaims {
 			.addValue("round", turn.round())
 			.addValue("key", turn.key())
 			.addValue("freed_keys", SqlArrays.text(freedKeys))
-			.addValue("most_passed", MOST_PASSED)
+			.addValue("most_passed", turn.equals(Turn.NONE) ? 0 : MOST_PASSED)
 			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
 		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
 				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
+	}
+
+	OpenKeys openKeys(QueueSettings.Rate rate) {
+		return new OpenKeys(this.jdbc, rate);
 	}
 
 	void postponeStarts(String queue, Collection<String> keys, Instant since) {

@@ -11,6 +11,11 @@ package dev.workhorse.internal.worker.dispatch;
  */
 record Turn(String firstKey, int rank, int round, String key) {
 
+	/**
+	 * Visits no key, so a claim tries only the keys that it is given, at all priorities.
+	 */
+	static final Turn NONE = new Turn("", Short.MAX_VALUE, 2, "");
+
 	static Turn behind(String firstKey) {
 		return new Turn(firstKey, Short.MIN_VALUE, 2, "");
 	}

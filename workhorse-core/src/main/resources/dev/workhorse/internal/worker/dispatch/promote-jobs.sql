@@ -60,6 +60,27 @@ promoted as (
   where job_run.ctid = any (array(select due.ctid from due union all select woken.ctid from woken))
   returning job_run.job_id, job_run.queue, job_run.state
 ),
+-- Gives up on a queue that begins with many jobs of other types.
+polled as materialized (
+  select given.queue, first.handled
+  from unnest(cast(:queues as text[])) as given (queue)
+  cross join lateral (
+    select ready.handled
+    from (
+      select
+        job_run.type = any (:types) as handled,
+        row_number() over (
+          order by (job_run.concurrency_key is null), -job_run.priority, job_run.run_at, job_run.job_id
+          rows unbounded preceding
+        ) as place
+      from workhorse.job_run
+      where job_run.queue = given.queue
+        and job_run.state = 'ready'
+    ) as ready
+    where ready.handled or ready.place = :most
+    limit 1
+  ) as first
+),
 done as (
   delete from workhorse.follow_up
   using requested
@@ -75,18 +96,9 @@ select
     from promoted
     where promoted.state = 'ready'
     union
-    select given.queue
-    from unnest(cast(:queues as text[])) as given (queue)
-    cross join lateral (
-      select
-      from workhorse.job_run
-      where job_run.queue = given.queue
-        and job_run.state = 'ready'
-        and job_run.type = any (:types)
-      order by (job_run.concurrency_key is null), -job_run.priority, job_run.run_at, job_run.job_id
-      limit 1
-    ) as ready
+    select polled.queue from polled where polled.handled
   ) as queues,
+  array(select polled.queue from polled where not polled.handled) as crowded_queues,
   (select count(*) from due) = :most
     or (select count(*) from requested) = :most
     or exists (select from promoted where promoted.state = 'scheduled') as more,
