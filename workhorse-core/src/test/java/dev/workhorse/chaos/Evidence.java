@@ -11,6 +11,8 @@ import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * What callers were told, what handlers did and what is stored, to be compared once all
  * jobs have ended. A rule is a query for what breaks it.
@@ -203,7 +205,7 @@ final class Evidence {
 	static void awaitEnd(JdbcTemplate jdbc, Duration patience) {
 		Polling.await("end of all jobs")
 			.atMost(patience)
-			.until(() -> jdbc.queryForObject(LEFT_OVER, String.class), (left) -> left == null);
+			.untilAsserted(() -> assertThat(jdbc.queryForObject(LEFT_OVER, String.class)).isNull());
 	}
 
 	/**
