@@ -28,7 +28,8 @@ public interface BulkProgress {
 
 	/**
 	 * How many other jobs were bound to the selected ones at the time of the count:
-	 * descendants that are cancelled with them, or relatives that are retried with them.
+	 * children and dependents that end with them, or relatives that are retried with
+	 * them.
 	 * @return the count
 	 */
 	long relatives();

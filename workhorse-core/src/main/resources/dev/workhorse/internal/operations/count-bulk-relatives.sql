@@ -1,5 +1,5 @@
--- Stores how many jobs change with the selected ones: the given ones, and the live descendants that end with their
--- parents. Locks the action. Indexes: bulk_action_pk, bulk_action_job_pk, job_child_uq, job_run_pk.
+-- Stores how many jobs change with the selected ones: the given ones, and the live children and dependents that end
+-- with them. Locks the action. Indexes: bulk_action_pk, bulk_action_job_pk, job_child_uq, job_link_job_idx, job_run_pk.
 with recursive affected as (
   select job_id from workhorse.bulk_action_job where action_id = :id and :kind in ('cancel', 'purge')
   union
@@ -10,9 +10,13 @@ with recursive affected as (
     from workhorse.job
     where job.parent_id = affected.job_id
       and job.cancel_with_parent
-      and (select true from workhorse.job_run where job_run.job_id = job.id)
+    union all
+    select job_link.waiter_id
+    from workhorse.job_link
+    where job_link.job_id = affected.job_id and job_link.kind = 'after'
     offset 0
   ) as child
+  where (select true from workhorse.job_run where job_run.job_id = child.id)
 )
 update workhorse.bulk_action
 set relatives = :retried_relatives + greatest(0, (select count(*) from affected) - total)

@@ -1,11 +1,12 @@
 -- Lists the next jobs of a bulk action. A job goes alone if the action may wait for rows of other jobs. Locks nothing.
--- Indexes: bulk_action_job_pk, job_pk, job_run_pk.
+-- Indexes: bulk_action_job_pk, job_pk, job_run_pk, job_link_job_idx.
 select
   next.job_id, next.replacements, next.turn < 0 as postponed,
   case
     when :kind in ('retry', 'dismiss')
-      then (select parent_id is not null or occurrence is not null from workhorse.job where id = next.job_id)
-    else (select after_id is not null from workhorse.job_run where job_id = next.job_id)
+      then (select num_nonnulls(parent_id, redrive_of, occurrence) > 0 from workhorse.job where id = next.job_id)
+        or (select true from workhorse.job_link where job_id = next.job_id limit 1)
+    else (select after_id <> job_id from workhorse.job_run where job_id = next.job_id)
   end as alone
 from (
   select * from workhorse.bulk_action_job where action_id = :id order by turn, place, job_id limit :max_jobs

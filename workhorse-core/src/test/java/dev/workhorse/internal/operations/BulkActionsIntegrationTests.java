@@ -127,6 +127,21 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	void dependentKeepsWaitingAndIsCountedAsARelative() {
+		UUID first = this.node.queue().enqueue("call", "first");
+		this.node.queue().enqueue("work", "second", EnqueueOptions.defaults().after(first));
+		assertThat(this.jobs.prepare(BulkAction.runNow(), ofType("work")).total()).isZero();
+		assertThat(this.jobs.prepare(BulkAction.rescheduleTo(START.plusSeconds(1)), ofType("work")).total()).isZero();
+		assertThat(this.jobs.prepare(BulkAction.cancel(), ofType("call")).relatives()).isOne();
+		runDue();
+		BulkProgress retry = this.jobs.prepare(BulkAction.retry(), ofType("call"));
+		assertThat(retry.relatives()).isOne();
+		this.jobs.complete(retry.id(), ADA);
+		repairAndRun();
+		assertThat(this.effects).containsExactly("first", "second");
+	}
+
+	@Test
 	void retriesOldestFirstAndLeavesDismissedJobs() {
 		List<UUID> ids = Stream.of("a", "b", "c").map((name) -> this.node.queue().enqueue("call", name)).toList();
 		runDue();

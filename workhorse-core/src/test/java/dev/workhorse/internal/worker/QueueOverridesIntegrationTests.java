@@ -55,7 +55,7 @@ class QueueOverridesIntegrationTests {
 	@Test
 	void notificationRaisesAndLowersTheConcurrencyOfAnotherNode() {
 		enqueue(9);
-		Workhorse node = start(Duration.ofMinutes(10));
+		Workhorse node = start(Duration.ofMinutes(1));
 		awaitStarts(2);
 		Polling.await("the node to listen").until(() -> node.workerStatus().listening());
 		this.operator.jobs().overrideLimits(this.queue, QueueLimits.none().withConcurrency(12), ADA);
@@ -119,7 +119,9 @@ class QueueOverridesIntegrationTests {
 	}
 
 	private void awaitStarts(int count) {
-		Polling.await(count + " starts").until(this.starts::size, (started) -> started == count);
+		Polling.await(count + " starts")
+			.atMost(Duration.ofSeconds(45))
+			.until(this.starts::size, (started) -> started == count);
 	}
 
 }

@@ -151,7 +151,7 @@ function BulkDialog({ action, criteria, close, onDone }) {
       ${asks && html`
         ${danger && html`<p class="danger">This cannot be undone.</p>`}
         ${count.relatives > 0 && html`
-          <p class="warning">This also ${danger ? 'cancels' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
+          <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
         <${AuditFields} />
         <p class="hint">Kept in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />
