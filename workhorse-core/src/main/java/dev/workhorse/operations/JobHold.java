@@ -12,12 +12,12 @@ public interface JobHold {
 
 	/**
 	 * Return what holds the job. It waits for an {@code event}, a {@code signal}, a
-	 * {@code sleep}, its {@code children}, a {@code predecessor} with its key, another
-	 * occurrence of its {@code schedule}, its {@code debounce} window or a
-	 * {@code lingering-handler}; its queue is {@code paused}; its type is
-	 * {@code unhandled}; or a setting of its queue holds it: {@code concurrency},
-	 * {@code total-concurrency}, {@code concurrency-per-key}, {@code ordered},
-	 * {@code rate-limit} or {@code rate-limit-per-key}.
+	 * {@code sleep}, its {@code children}, its {@code prerequisites}, a
+	 * {@code predecessor} with its key, another occurrence of its {@code schedule}, its
+	 * {@code debounce} window or a {@code lingering-handler}; its queue is
+	 * {@code paused}; its type is {@code unhandled}; or a setting of its queue holds it:
+	 * {@code concurrency}, {@code total-concurrency}, {@code concurrency-per-key},
+	 * {@code ordered}, {@code rate-limit} or {@code rate-limit-per-key}.
 	 * @return the kind; later releases may add others
 	 */
 	String kind();

@@ -24,6 +24,8 @@ hold (kind, name, filter, job_id, until) as (
   union all
   select 'schedule', schedule, null, null, null from run where after_id = job_id and schedule is not null
   union all
+  select 'prerequisites', null, null, null, null from run where after_id = job_id and schedule is null
+  union all
   select 'debounce', null, null, null, run_at
   from run
   where state = 'scheduled' and attempt = 0 and (select key_mode like '%debounce%' from workhorse.job where id = :id)

@@ -21,6 +21,7 @@ import dev.workhorse.operations.JobStep;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,13 @@ class DiagnosisIntegrationTests extends AbstractRecoveryTests {
 
 	DiagnosisIntegrationTests() {
 		super(database);
+	}
+
+	@BeforeEach
+	void removeLinks() {
+		database.jdbc()
+			.execute(
+					"delete from workhorse.job_link; delete from workhorse.job_waiter; delete from workhorse.link_notice");
 	}
 
 	@Test
@@ -137,6 +145,25 @@ class DiagnosisIntegrationTests extends AbstractRecoveryTests {
 			finish.countDown();
 			worker.stop(Duration.ofSeconds(10));
 		}
+	}
+
+	@Test
+	void sleepChildrenAndPrerequisitesAreToldApart() {
+		handle("nap", (payload, job) -> {
+			job.sleep("nap", HOUR);
+			return null;
+		});
+		handle("parent", (payload, job) -> {
+			job.invokeChild("child", "nap", "nap");
+			return job.awaitChild("child", String.class);
+		});
+		UUID parent = enqueueAndRun("parent");
+		UUID dependent = this.node.queue().enqueue("work", "work", EnqueueOptions.defaults().after(parent));
+		assertThat(List.of(parent, diagnose(parent).children().items().get(0).id(), dependent))
+			.extracting((job) -> diagnose(job).holds().get(0).kind())
+			.containsExactly("children", "sleep", "prerequisites");
+		advanceAndRun(HOUR);
+		assertThat(diagnose(dependent).holds()).isEmpty();
 	}
 
 	private JobDiagnosis diagnose(UUID job) {

@@ -168,8 +168,8 @@ class IncidentPageIntegrationTests {
 				parent);
 
 		Browser browser = page.open("job/" + parent);
-		assertThat(browser.awaitText("19,997 of 20,000 succeeded")).contains("3 failed",
-				"Showing 20, failed ones first", "InvalidRowException: No price");
+		assertThat(browser.awaitText("19,997 of 20,000 succeeded")).contains("3 failed", "Showing 3, failed ones first",
+				"InvalidRowException: No price");
 		assertThat(browser.run("document.documentElement.scrollHeight").asInt()).isLessThan(2_000);
 		assertThat(masked(parent)).hasSizeLessThan(10_000);
 		assertThat(json(new JobStoreView(this.jobs).job(parent, new Values(List.of(), true))))

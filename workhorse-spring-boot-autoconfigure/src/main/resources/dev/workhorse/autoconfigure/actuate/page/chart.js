@@ -13,7 +13,7 @@ function path(values, top) {
       pen = 'M';
       return '';
     }
-    const point = `${pen}${minute} ${HEIGHT - (value / top) * HEIGHT}`;
+    const point = `${pen}${minute} ${HEIGHT - (value / top) * HEIGHT}h0`; // h0 shows a lone value as a dot
     pen = 'L';
     return point;
   }).join('');

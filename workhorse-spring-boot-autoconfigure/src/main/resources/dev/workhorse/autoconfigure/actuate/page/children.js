@@ -22,6 +22,8 @@ const columns = [
 export function Children({ parent, counts, countsCapped, items, capped }) {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const done = counts.succeeded ?? 0;
+  // Among many children, a sample of the successful ones says nothing.
+  const shown = items.filter(({ state }) => !capped || state !== 'succeeded');
   return total > 0 && html`
     <section>
       <h2>Children</h2>
@@ -30,7 +32,8 @@ export function Children({ parent, counts, countsCapped, items, capped }) {
         <a class="state ${state}" href=${link('jobs', null, { parent, state })}>${number(counts[state])} ${state}</a>`)}</p>
       ${countsCapped && html`<p class="hint">Counting stopped at ${number(total)} children.${' '}
         <a href=${link('jobs', null, { parent, state: 'failed' })}>Search all for failures</a></p>`}
-      <${Table} label="Children" columns=${columns} rows=${items.map((child) => ({ key: child.id, ...child }))} />
-      ${capped && html`<p class="hint">Showing ${items.length}, failed ones first. <a href=${link('jobs', null, { parent })}>All children</a></p>`}
+      <${Table} label="Children" columns=${columns} rows=${shown.map((child) => ({ key: child.id, ...child }))} />
+      ${capped && html`<p class="hint">${shown.length > 0 && `Showing ${shown.length}, failed ones first. `}
+        <a href=${link('jobs', null, { parent })}>All children</a></p>`}
     </section>`;
 }

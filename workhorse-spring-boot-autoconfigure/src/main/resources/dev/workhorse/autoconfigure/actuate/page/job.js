@@ -28,7 +28,7 @@ export const View = ({ data: job }) => html`
   <${SignalWait} wait=${job.signalWait} />
   <${AwaitedPrerequisites} job=${job} />
   <${ReportedProgress} value=${job.progress} />
-  <${Holds} holds=${job.holds.filter(({ kind }) => !(kind === 'signal' && job.signalWait))} queue=${job.queue} />
+  <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} queue=${job.queue} />
   <${Actions} job=${job} />
   <${Links} job=${job} />
   <div class="columns wide-first">
@@ -44,6 +44,8 @@ export const View = ({ data: job }) => html`
       <${Steps} steps=${job.steps} capped=${job.stepsCapped} />
     </div>
   </div>`;
+
+const hasOwnSection = ({ kind }, job) => kind === 'prerequisites' || (kind === 'signal' && job.signalWait);
 
 function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';

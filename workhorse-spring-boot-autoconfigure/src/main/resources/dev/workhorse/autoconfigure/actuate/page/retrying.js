@@ -44,7 +44,7 @@ export const incidents = ({ items, capped }) => items.filter(isIncident).map((gr
     level: 'bad',
     what: html`<strong>${number(jobs)}${capped && '+'} × ${type} ${jobs === 1 ? 'is' : 'are'} being retried</strong><br />
       <${ErrorText} ...${group} />`,
-    details: html`Since <${Time} at=${firstAt} />, up to ${many(highestAttempt, 'attempt')} each${
+    details: html`Since <${Time} at=${firstAt} />, ${highestAttempt > 1 && 'up to '}${many(highestAttempt, 'attempt')} each${
       nextAttemptAt && html`, next at <${Time} at=${nextAttemptAt} />`}. <${JobLink} id=${latestJob}>Latest failure<//>`,
     figure: html`<${FailedAttempts} values=${failedAttempts} />`,
     buttons: html`<a class="button" href=${link('jobs', null, filter)}>Look</a>
