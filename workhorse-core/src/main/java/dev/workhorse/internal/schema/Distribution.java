@@ -1,6 +1,9 @@
 package dev.workhorse.internal.schema;
 
 import java.util.List;
+import java.util.Optional;
+
+import dev.workhorse.internal.sql.DistributedSchemas;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -27,6 +30,13 @@ public final class Distribution {
 	}
 
 	/**
+	 * Return the Citus module if it is installed and the schema needs it.
+	 */
+	static Optional<DistributedSchemas> moduleFor(JdbcTemplate jdbc, String schema) {
+		return DistributedSchemas.INSTALLED.filter((module) -> isDistributed(jdbc, schema));
+	}
+
+	/**
 	 * Refuse a schema in which this node could not run jobs.
 	 */
 	static void check(JdbcTemplate jdbc, String schema) {
@@ -34,6 +44,9 @@ public final class Distribution {
 			return;
 		}
 		if (isDistributed(jdbc, schema)) {
+			if (DistributedSchemas.INSTALLED.isPresent()) {
+				return;
+			}
 			throw new SchemaException(("Schema '%s' is distributed by Citus; add dev.workhorse:workhorse-citus, "
 					+ "or keep the jobs in a schema that is not distributed")
 				.formatted(schema), null);

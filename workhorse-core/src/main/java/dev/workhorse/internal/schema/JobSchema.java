@@ -3,10 +3,12 @@ package dev.workhorse.internal.schema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.DistributedSchemas;
 import dev.workhorse.internal.sql.SchemaName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +92,7 @@ public final class JobSchema {
 		checkServer();
 		new SchemaMigrator(this.dataSource, this.name, VERSION, this.shared).migrate();
 		checkVersion(version());
+		citus().ifPresent((module) -> module.migrate(this.dataSource, this.name));
 	}
 
 	/**
@@ -100,6 +103,7 @@ public final class JobSchema {
 	public void validate() {
 		checkServer();
 		checkVersion(version());
+		citus().ifPresent((module) -> module.validate(this.dataSource, this.name));
 	}
 
 	/**
@@ -113,6 +117,7 @@ public final class JobSchema {
 			Integer found = version(new JdbcTemplate(this.dataSource), this.name, this.shared);
 			if (found != null) {
 				checkVersion(found);
+				citus().ifPresent((module) -> module.validate(this.dataSource, this.name));
 			}
 			return true;
 		}
@@ -133,6 +138,10 @@ public final class JobSchema {
 			logger.debug("Could not look for the schema", ex);
 			return false;
 		}
+	}
+
+	private Optional<DistributedSchemas> citus() {
+		return Distribution.moduleFor(new JdbcTemplate(this.dataSource), this.name);
 	}
 
 	private void checkVersion(@Nullable Integer found) {

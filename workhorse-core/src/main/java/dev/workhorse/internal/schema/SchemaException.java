@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemaException extends WorkhorseException {
 
-	SchemaException(String message, @Nullable Throwable cause) {
+	public SchemaException(String message, @Nullable Throwable cause) {
 		super(message, cause);
 	}
 

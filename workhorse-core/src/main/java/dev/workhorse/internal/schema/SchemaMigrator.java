@@ -147,6 +147,13 @@ final class SchemaMigrator {
 			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
 		}
+		else if (found < this.version && Distribution.isDistributed(jdbc, this.schema)) {
+			throw new SchemaException(
+					("Schema '%s' is distributed by Citus and cannot be upgraded from version %d there; "
+							+ "restore a dump of it into a local schema, upgrade that, then distribute it")
+						.formatted(this.schema, found),
+					null);
+		}
 		else if (found == 0) {
 			logger.info("Upgrading schema '{}' from version 0 to {}, which locks its tables", this.schema,
 					this.version);
@@ -192,6 +199,7 @@ final class SchemaMigrator {
 		if (JobSchema.isTrue(jdbc, "select to_regnamespace(?) is null", this.schema)) {
 			jdbc.execute("create schema if not exists " + SchemaName.inSql(this.schema));
 		}
+		Distribution.moduleFor(jdbc, this.schema).ifPresent((module) -> module.beforeCreation(jdbc));
 	}
 
 	/**

@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * Tells Workhorse's objects from those of an application in the same schema.
  */
-final class SharedSchema {
+public final class SharedSchema {
 
 	private static final Pattern CREATED = Pattern.compile(
 			"create (?:or replace |unique |unlogged )?(?:table|view|function|domain|sequence|index) (?:if not exists )?(?:workhorse\\.)?(\\w+)");
@@ -31,7 +31,7 @@ final class SharedSchema {
 	/**
 	 * The names of Workhorse's tables, indexes, functions and types.
 	 */
-	static List<String> reservedNames() {
+	public static List<String> reservedNames() {
 		// a table queue_rate marks version 0
 		return Stream
 			.concat(Stream.of("queue_rate"),

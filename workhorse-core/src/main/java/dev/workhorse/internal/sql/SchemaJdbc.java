@@ -1,5 +1,6 @@
 package dev.workhorse.internal.sql;
 
+import java.sql.ResultSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -26,16 +27,35 @@ public final class SchemaJdbc {
 
 	private static final SqlStatement READ_CLOCK = SqlStatement.load(SchemaJdbc.class, "read-clock.sql");
 
+	private static final SqlStatement TRY_LOCK = SqlStatement.load(SchemaJdbc.class, "try-lock.sql");
+
+	private static final SqlStatement SHARE_LOCK = SqlStatement.load(SchemaJdbc.class, "share-lock.sql");
+
 	private final DataSource dataSource;
 
 	private final JdbcTemplate jdbc;
 
 	private final String schema;
 
+	private final StatementForm form;
+
 	public SchemaJdbc(DataSource dataSource, String schema) {
+		this(dataSource, schema, DistributedSchemas.INSTALLED.map((module) -> module.formFor(schema))
+			.orElse((statement, jdbc) -> statement.inSchema(schema)));
+	}
+
+	private SchemaJdbc(DataSource dataSource, String schema, StatementForm form) {
 		this.dataSource = dataSource;
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.schema = schema;
+		this.form = form;
+	}
+
+	/**
+	 * Reach the same store through other connections.
+	 */
+	public SchemaJdbc on(DataSource other) {
+		return new SchemaJdbc(other, this.schema, this.form);
 	}
 
 	public JdbcTemplate template() {
@@ -48,7 +68,7 @@ public final class SchemaJdbc {
 
 	public <T extends @Nullable Object> List<T> query(SqlStatement statement, SqlParameterSource values,
 			RowMapper<T> row) {
-		return statement.inSchema(this.schema).query(this.jdbc, values, row);
+		return this.form.of(statement, this.jdbc).query(this.jdbc, values, row);
 	}
 
 	/**
@@ -62,17 +82,17 @@ public final class SchemaJdbc {
 	 * Run a statement whose rows make one answer.
 	 */
 	public <T> T extract(SqlStatement statement, SqlParameterSource values, ResultSetExtractor<T> rows) {
-		SqlStatement inSchema = statement.inSchema(this.schema);
+		SqlStatement inSchema = this.form.of(statement, this.jdbc);
 		return Objects.requireNonNull(this.jdbc.query(inSchema.text(), inSchema.bind(values), rows));
 	}
 
 	public void forEachRow(SqlStatement statement, SqlParameterSource values, RowCallbackHandler action) {
-		SqlStatement inSchema = statement.inSchema(this.schema);
+		SqlStatement inSchema = this.form.of(statement, this.jdbc);
 		this.jdbc.query(inSchema.text(), inSchema.bind(values), action);
 	}
 
 	public int update(SqlStatement statement, SqlParameterSource values) {
-		return statement.inSchema(this.schema).update(this.jdbc, values);
+		return this.form.of(statement, this.jdbc).update(this.jdbc, values);
 	}
 
 	/**
@@ -89,8 +109,7 @@ public final class SchemaJdbc {
 	 * @return whether nobody else has the lock
 	 */
 	public boolean tryLock(String work) {
-		return Boolean.TRUE.equals(this.jdbc.queryForObject("select pg_try_advisory_xact_lock(hashtextextended(?, 0))",
-				Boolean.class, lockName(work)));
+		return queryOne(TRY_LOCK, lockName(work), (row, index) -> row.getBoolean("locked"));
 	}
 
 	/**
@@ -98,11 +117,11 @@ public final class SchemaJdbc {
 	 * the transaction ends. Callers of this method do not wait for each other.
 	 */
 	public void holdOff(String work) {
-		this.jdbc.queryForList("select pg_advisory_xact_lock_shared(hashtextextended(?, 0))", lockName(work));
+		extract(SHARE_LOCK, lockName(work), ResultSet::next);
 	}
 
-	private String lockName(String work) {
-		return "workhorse %s of %s".formatted(work, this.schema);
+	private SqlParameterSource lockName(String work) {
+		return new MapSqlParameterSource("name", "workhorse %s of %s".formatted(work, this.schema));
 	}
 
 	/**

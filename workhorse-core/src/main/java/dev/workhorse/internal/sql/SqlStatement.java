@@ -13,11 +13,14 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.PreparedStatementSetter;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.StatementCreatorUtils;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * One statement, read from a {@code .sql} resource beside the class that runs it and
@@ -37,7 +40,12 @@ public final class SqlStatement {
 
 	private static final Pattern SCHEMA_PREFIX = Pattern.compile("\\b" + DEFAULT_SCHEMA + "\\.");
 
+	private final String path;
+
 	private final String source;
+
+	/** Whether the number of changed rows arrives as a row. */
+	private final boolean call;
 
 	private final String text;
 
@@ -46,7 +54,9 @@ public final class SqlStatement {
 	/** This statement against other schemas, each rewritten once. */
 	private final Map<String, SqlStatement> inOtherSchemas = new ConcurrentHashMap<>();
 
-	private SqlStatement(String source) {
+	private SqlStatement(String path, String source, boolean call) {
+		this.path = path;
+		this.call = call;
 		this.source = source;
 		List<String> names = new ArrayList<>();
 		StringBuilder jdbc = new StringBuilder();
@@ -67,15 +77,23 @@ public final class SqlStatement {
 	 * @return the statement, against the default schema
 	 */
 	public static SqlStatement load(Class<?> owner, String file) {
-		String whole = INCLUDE.matcher(read(owner, file))
-			.replaceAll((include) -> Matcher.quoteReplacement(read(owner, include.group(1))));
-		return new SqlStatement(COMMENT.matcher(whole).replaceAll("").strip());
+		return read(ClassUtils.addResourcePathToPackagePath(owner, file));
 	}
 
-	private static String read(Class<?> owner, String file) {
-		try (InputStream stream = owner.getResourceAsStream(file)) {
+	/**
+	 * Read the statement at a location on the class path.
+	 */
+	public static SqlStatement read(String path) {
+		String whole = INCLUDE.matcher(resource(path))
+			.replaceAll((include) -> Matcher
+				.quoteReplacement(resource(StringUtils.applyRelativePath(path, include.group(1)))));
+		return new SqlStatement(path, COMMENT.matcher(whole).replaceAll("").strip(), false);
+	}
+
+	private static String resource(String path) {
+		try (InputStream stream = SqlStatement.class.getResourceAsStream("/" + path)) {
 			if (stream == null) {
-				throw new IllegalStateException("No SQL resource %s beside %s".formatted(file, owner.getName()));
+				throw new IllegalStateException("No SQL resource " + path);
 			}
 			return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
 		}
@@ -93,9 +111,28 @@ public final class SqlStatement {
 		if (schema.equals(DEFAULT_SCHEMA)) {
 			return this;
 		}
-		return this.inOtherSchemas.computeIfAbsent(schema,
-				(other) -> new SqlStatement(SCHEMA_PREFIX.matcher(this.source)
-					.replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + "."))));
+		return this.inOtherSchemas.computeIfAbsent(schema, (other) -> new SqlStatement(this.path,
+				SCHEMA_PREFIX.matcher(this.source).replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + ".")),
+				this.call));
+	}
+
+	/**
+	 * Replace the statement by a query that calls a function. If the statement returns no
+	 * rows, the query must return how many were changed.
+	 */
+	public SqlStatement asCall(String query) {
+		return new SqlStatement(this.path, query, true);
+	}
+
+	public String path() {
+		return this.path;
+	}
+
+	/**
+	 * Return the name of the parameter for each question mark.
+	 */
+	public List<String> parameters() {
+		return this.parameters;
 	}
 
 	/**
@@ -125,6 +162,9 @@ public final class SqlStatement {
 	 * @return how many rows it has changed
 	 */
 	int update(JdbcTemplate jdbc, SqlParameterSource values) {
+		if (this.call) {
+			return DataAccessUtils.requiredSingleResult(query(jdbc, values, (row, index) -> row.getInt(1)));
+		}
 		return jdbc.update(this.text, bind(values));
 	}
 

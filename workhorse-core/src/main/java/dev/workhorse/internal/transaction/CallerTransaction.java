@@ -109,7 +109,7 @@ public final class CallerTransaction {
 			return transaction.connection.use((joined) -> {
 				this.store.guard().check(joined, transaction.isReadOnly());
 				DataSource source = boundSource();
-				SchemaJdbc jdbc = (source == this.dataSource) ? this.jdbc : new SchemaJdbc(source, this.jdbc.schema());
+				SchemaJdbc jdbc = (source == this.dataSource) ? this.jdbc : this.jdbc.on(source);
 				return call.apply(new Session(joined, jdbc, transaction));
 			});
 		}
@@ -175,7 +175,7 @@ public final class CallerTransaction {
 	private <T> T commit(Connection connection, Function<Session, T> call) throws SQLException {
 		try {
 			this.store.guard().check(connection, false);
-			SchemaJdbc own = new SchemaJdbc(new SingleConnectionDataSource(connection, false), this.jdbc.schema());
+			SchemaJdbc own = this.jdbc.on(new SingleConnectionDataSource(connection, false));
 			return new Session(connection, own, null).commit(call);
 		}
 		finally {

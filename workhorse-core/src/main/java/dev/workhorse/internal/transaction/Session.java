@@ -12,12 +12,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * One connection for the length of one request: the caller's, whose transaction is
@@ -37,6 +38,8 @@ public final class Session {
 	private static final List<Object> ANY_ROW = List.of(new Object());
 
 	private static final String LOCK_NOT_AVAILABLE = "55P03";
+
+	private static final SqlStatement SET_LOCK_TIMEOUT = SqlStatement.load(Session.class, "set-lock-timeout.sql");
 
 	private final Connection connection;
 
@@ -146,12 +149,15 @@ public final class Session {
 		if (!this.undoable) {
 			return allOrNothing(() -> withLockTimeout(limit, work));
 		}
-		JdbcTemplate template = this.jdbc.template();
-		String before = template.queryForObject("select current_setting('lock_timeout')", String.class);
-		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, lockTimeout(limit));
+		String before = setLockTimeout(lockTimeout(limit));
 		T answer = work.get();
-		template.queryForObject("select set_config('lock_timeout', ?, true)", String.class, before);
+		setLockTimeout(before);
 		return answer;
+	}
+
+	private String setLockTimeout(String timeout) {
+		return this.jdbc.queryOne(SET_LOCK_TIMEOUT, new MapSqlParameterSource("timeout", timeout),
+				(row, index) -> row.getString("previous"));
 	}
 
 	public static boolean isLockTimeout(DataAccessException ex) {

@@ -79,7 +79,7 @@ class SqlFilesIntegrationTests {
 	@MethodSource("all")
 	void statementIsValidInAnotherSchemaAndLeavesTheDefaultOneAlone(SqlFile file) throws SQLException {
 		SqlStatement other = file.statement().inSchema(OTHER_SCHEMA);
-		assertThat(other.text()).contains(OTHER_SCHEMA + ".").doesNotContain("workhorse.");
+		assertThat(other.text()).isEqualTo(file.statement().text().replace("workhorse.", OTHER_SCHEMA + "."));
 		prepare(other);
 	}
 
