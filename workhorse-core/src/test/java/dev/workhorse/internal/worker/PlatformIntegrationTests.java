@@ -177,12 +177,18 @@ class PlatformIntegrationTests {
 			jdbc.execute("alter table workhorse.job_outcome replica identity " + ((strict) ? "full" : "nothing"));
 			start(published.builder().workerEnabled(false));
 			stopNodes();
+			published.queue().enqueue("finished", 1);
+			jdbc.execute("""
+					with run as (delete from workhorse.job_run returning job_id)
+					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
+					select job_id, 'succeeded', 1, now() - interval '2 days' from run""");
 			Maintenance maintenance = new Maintenance(published.dataSource(), "workhorse", RetentionSettings.DEFAULTS);
 			assertThatExceptionOfType(DataAccessException.class).isThrownBy(maintenance::run);
 			String cure = "alter table workhorse.job_outcome replica identity default";
 			assertThat(this.logs.warnings()).singleElement().asString().contains(cure);
 			jdbc.execute(cure);
 			assertThatNoException().isThrownBy(maintenance::run);
+			assertThat(published.count("job")).isZero();
 		}
 	}
 
