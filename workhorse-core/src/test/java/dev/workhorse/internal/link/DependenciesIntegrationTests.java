@@ -10,7 +10,9 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
@@ -104,6 +106,24 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+void bulkActionsSkipNoLink() {
+UUID slow = enqueue("slow", LATER);
+UUID dependent = enqueue("dependent", NOW.after(slow));
+apply(BulkAction.runNow(), dependent);
+apply(BulkAction.rescheduleTo(START.plusSeconds(1)), dependent);
+database.clock().advance(Duration.ofMinutes(1));
+runDue();
+assertThat(state(dependent)).isEqualTo(JobState.WAITING);
+apply(BulkAction.cancel(), slow);
+runDue();
+assertThat(state(dependent)).isEqualTo(JobState.CANCELLED);
+}
+
+private void apply(BulkAction action, UUID jobId) {
+this.jobs.complete(this.jobs.prepare(action, JobSearch.all().among(List.of(jobId))).id(), AUDIT);
+}
+
+@Test
 	void deadlineEndsTheWaitAndARetryResumesIt() {
 		UUID dependent = enqueue("dependent", NOW.after(enqueue("slow", LATER)).deadline(START.plusSeconds(60)));
 		runDue();

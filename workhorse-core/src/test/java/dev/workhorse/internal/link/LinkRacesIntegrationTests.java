@@ -6,12 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -156,7 +158,23 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		}
 	}
 
-	private static void elsewhere(Runnable action) {
+	@Test
+void lastMemberThatRunsTwiceAfterAShutdownCountsOnce() {
+Workhorse stopping = database.builder().handler(HandlerDefinition.of("work", String.class, (payload, job) -> {
+work(payload);
+new CountDownLatch(1).await();
+return payload;
+})).build();
+UUID group = group(NOW, request("member", NOW)).jobId();
+stopping.start();
+Polling.await("first run").until(() -> !this.ran.isEmpty());
+stopping.stop(Duration.ZERO);
+runDue();
+assertThat(this.ran).containsExactly("member", "member", "done[member]");
+assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1, 0, 1, 0, 0, 0));
+}
+
+private static void elsewhere(Runnable action) {
 		assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Polling.TIMEOUT);
 	}
 
