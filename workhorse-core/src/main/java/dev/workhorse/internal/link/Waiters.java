@@ -14,6 +14,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.workflow.LinkKind;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -21,10 +22,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Links and holds jobs in the transaction that accepts or recovers them.
  */
 public final class Waiters {
-
-	private static final SqlStatement FIND_OLD_NODES = SqlStatement.load(Waiters.class, "find-old-nodes.sql");
-
-	private static final SqlStatement INSERT_LINKS = SqlStatement.load(Waiters.class, "insert-links.sql");
 
 	private static final SqlStatement HOLD_WAITERS = SqlStatement.load(Waiters.class, "hold-waiters.sql");
 
@@ -47,46 +44,26 @@ public final class Waiters {
 	 * Link and hold new jobs. The caller must roll back if this throws.
 	 */
 	public void accept(List<UUID> waiters, Stream<Link> links) {
-		refuseIfOldNodesAreLive();
+
 		List<Link> slice = new ArrayList<>();
 		links.forEachOrdered((link) -> {
 			slice.add(link);
 			if (slice.size() == Bounds.MAX_BATCH) {
-				insert(slice);
+				store(List.of(), slice).refuse(slice);
 				slice.clear();
 			}
 		});
-		insert(slice);
-		hold(waiters);
+		store(waiters, slice).refuse(slice);
 	}
 
-	private void refuseIfOldNodesAreLive() {
-		List<String> names = this.jdbc.query(FIND_OLD_NODES, new MapSqlParameterSource(),
-				(row, index) -> row.getString("name"));
-		if (!names.isEmpty()) {
-			throw new IllegalStateException(
-					"Cannot accept groups or dependent jobs while nodes of an older version are live, "
-							+ "because they may remove results that are still needed; upgrade or stop " + names);
-		}
-	}
-
-	private void insert(List<Link> links) {
-		if (links.isEmpty()) {
-			return;
-		}
-		MapSqlParameterSource values = new MapSqlParameterSource()
-			.addValue("waiter_ids", SqlArrays.of("uuid", links, Link::waiterId))
+	private Objections store(List<UUID> waiters, List<Link> links) {
+		MapSqlParameterSource values = ids(waiters).addValue("waiter_ids", SqlArrays.of("uuid", links, Link::waiterId))
 			.addValue("places", SqlArrays.of("integer", links, Link::place))
 			.addValue("job_ids", SqlArrays.of("uuid", links, Link::jobId))
 			.addValue("kinds", SqlArrays.of("text", links, (link) -> link.kind().label()))
 			.addValue("owns", SqlArrays.of("boolean", links, Link::own));
-		List<UUID> unknown = jobs(INSERT_LINKS, values);
-		for (Link link : links) {
-			if (unknown.contains(link.jobId())) {
-				throw new InvalidRequestException(field(link.kind()).label(), "jobs that are stored",
-						link.jobId() + ", which is unknown, uncommitted or removed");
-			}
-		}
+		return this.jdbc.queryOne(HOLD_WAITERS, values,
+				(row, index) -> new Objections(row.getObject("unknown_id", UUID.class), row.getString("old_node")));
 	}
 
 	private static JobField field(LinkKind kind) {
@@ -107,7 +84,7 @@ public final class Waiters {
 
 	private void hold(List<UUID> waiters) {
 		if (!waiters.isEmpty()) {
-			this.jdbc.update(HOLD_WAITERS, ids(waiters));
+			store(waiters, List.of());
 		}
 	}
 
@@ -135,6 +112,25 @@ public final class Waiters {
 
 	private static MapSqlParameterSource ids(List<UUID> ids) {
 		return new MapSqlParameterSource("ids", SqlArrays.uuid(ids));
+	}
+
+	private record Objections(@Nullable UUID unknownId, @Nullable String oldNode) {
+
+		void refuse(List<Link> links) {
+			if (this.oldNode != null) {
+				throw new IllegalStateException(
+						"Cannot accept groups or dependent jobs while a node of an older version is live, "
+								+ "because it may remove results that are still needed; upgrade or stop "
+								+ this.oldNode);
+			}
+			for (Link link : links) {
+				if (link.jobId().equals(this.unknownId)) {
+					throw new InvalidRequestException(field(link.kind()).label(), "jobs that are stored",
+							link.jobId() + ", which is unknown, uncommitted or removed");
+				}
+			}
+		}
+
 	}
 
 }

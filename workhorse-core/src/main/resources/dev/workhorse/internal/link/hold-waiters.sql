@@ -1,6 +1,7 @@
--- Holds jobs until their links are checked. A job waits behind itself, so no other statement releases it, and gives up
--- its concurrency key until then. A fence tells nodes of schema version 1 that a cancelled callback keeps its key.
--- Touches runs that this transaction has inserted. Indexes: job_run_pk, job_pk, job_waiter_pk.
+-- Stores links, and holds jobs until their links are checked. A job waits behind itself, so no other statement releases
+-- it, and gives up its concurrency key until then. A fence tells nodes of schema version 1 that a cancelled callback
+-- keeps its key. Returns the reasons to roll back: a prerequisite that does not exist, and a live node of version 1.
+-- Locks prerequisites against removal, but not their runs. Indexes: job_run_pk, job_pk, job_waiter_pk.
 with held as (
   update workhorse.job_run
   set state = 'waiting',
@@ -10,11 +11,40 @@ with held as (
         job_run.fence,
         (select 1 from workhorse.job where job.id = job_run.job_id and job.options ->> 'members' is not null)
       )
-  where job_run.job_id = any (cast(:ids as uuid[]))
+  where job_run.ctid = any (array(
+    select (select run.ctid from workhorse.job_run as run where run.job_id = given.id)
+    from unnest((select cast(:ids as uuid[]))) as given (id)
+  ))
   returning job_run.job_id
+),
+waiter as (
+  insert into workhorse.job_waiter (job_id, check_at)
+  select held.job_id, (select workhorse.clock())
+  from held
+  on conflict (job_id) do update
+  set watched_id = null, check_at = excluded.check_at
+),
+link as (
+  insert into workhorse.job_link (waiter_id, place, job_id, kind, own)
+  select *
+  -- Subqueries hide the sizes of the arrays, so that PostgreSQL keeps one plan instead of planning each call.
+  from unnest(
+    (select cast(:waiter_ids as uuid[])), (select cast(:places as integer[])), (select cast(:job_ids as uuid[])),
+    (select cast(:kinds as text[])), (select cast(:owns as boolean[]))
+  )
+  returning job_id, own
 )
-insert into workhorse.job_waiter (job_id, check_at)
-select held.job_id, (select workhorse.clock())
-from held
-on conflict (job_id) do update
-set watched_id = null, check_at = excluded.check_at
+select
+  (
+    select link.job_id
+    from link
+    where not link.own
+      and (select true from workhorse.job where job.id = link.job_id for key share) is null
+    limit 1
+  ) as unknown_id,
+  (
+    select min(worker.name)
+    from workhorse.worker
+    where not worker.reports_returns
+      and worker.alive_until > workhorse.clock()
+  ) as old_node

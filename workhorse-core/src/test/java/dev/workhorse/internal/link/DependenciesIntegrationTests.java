@@ -106,24 +106,24 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-void bulkActionsSkipNoLink() {
-UUID slow = enqueue("slow", LATER);
-UUID dependent = enqueue("dependent", NOW.after(slow));
-apply(BulkAction.runNow(), dependent);
-apply(BulkAction.rescheduleTo(START.plusSeconds(1)), dependent);
-database.clock().advance(Duration.ofMinutes(1));
-runDue();
-assertThat(state(dependent)).isEqualTo(JobState.WAITING);
-apply(BulkAction.cancel(), slow);
-runDue();
-assertThat(state(dependent)).isEqualTo(JobState.CANCELLED);
-}
+	void bulkActionsSkipNoLink() {
+		UUID slow = enqueue("slow", LATER);
+		UUID dependent = enqueue("dependent", NOW.after(slow));
+		apply(BulkAction.runNow(), dependent);
+		apply(BulkAction.rescheduleTo(START.plusSeconds(1)), dependent);
+		database.clock().advance(Duration.ofMinutes(1));
+		runDue();
+		assertThat(state(dependent)).isEqualTo(JobState.WAITING);
+		apply(BulkAction.cancel(), slow);
+		runDue();
+		assertThat(state(dependent)).isEqualTo(JobState.CANCELLED);
+	}
 
-private void apply(BulkAction action, UUID jobId) {
-this.jobs.complete(this.jobs.prepare(action, JobSearch.all().among(List.of(jobId))).id(), AUDIT);
-}
+	private void apply(BulkAction action, UUID jobId) {
+		this.jobs.complete(this.jobs.prepare(action, JobSearch.all().among(List.of(jobId))).id(), AUDIT);
+	}
 
-@Test
+	@Test
 	void deadlineEndsTheWaitAndARetryResumesIt() {
 		UUID dependent = enqueue("dependent", NOW.after(enqueue("slow", LATER)).deadline(START.plusSeconds(60)));
 		runDue();

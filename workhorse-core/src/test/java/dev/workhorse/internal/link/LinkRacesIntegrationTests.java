@@ -159,22 +159,22 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
-void lastMemberThatRunsTwiceAfterAShutdownCountsOnce() {
-Workhorse stopping = database.builder().handler(HandlerDefinition.of("work", String.class, (payload, job) -> {
-work(payload);
-new CountDownLatch(1).await();
-return payload;
-})).build();
-UUID group = group(NOW, request("member", NOW)).jobId();
-stopping.start();
-Polling.await("first run").until(() -> !this.ran.isEmpty());
-stopping.stop(Duration.ZERO);
-runDue();
-assertThat(this.ran).containsExactly("member", "member", "done[member]");
-assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1, 0, 1, 0, 0, 0));
-}
+	void lastMemberThatRunsTwiceAfterAShutdownCountsOnce() {
+		Workhorse stopping = database.builder().handler(HandlerDefinition.of("work", String.class, (payload, job) -> {
+			work(payload);
+			new CountDownLatch(1).await();
+			return payload;
+		})).build();
+		UUID group = group(NOW, request("member", NOW)).jobId();
+		stopping.start();
+		Polling.await("first run").until(() -> !this.ran.isEmpty());
+		stopping.stop(Duration.ZERO);
+		runDue();
+		assertThat(this.ran).containsExactly("member", "member", "done[member]");
+		assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1, 0, 1, 0, 0, 0));
+	}
 
-private static void elsewhere(Runnable action) {
+	private static void elsewhere(Runnable action) {
 		assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Polling.TIMEOUT);
 	}
 
