@@ -88,7 +88,14 @@ public final class PostgresConductor implements Conductor {
 	}
 
 	private static InvokeResult result(Decision decision) {
-		InvokeOutcome outcome = InvokeOutcome.valueOf(outcome(decision).name());
+		InvokeOutcome outcome = switch (outcome(decision)) {
+			case CREATED -> InvokeOutcome.CREATED;
+			case UPDATED -> InvokeOutcome.UPDATED;
+			case SUPERSEDED -> InvokeOutcome.SUPERSEDED;
+			case RETAINED -> InvokeOutcome.RETAINED;
+			case THROTTLED -> InvokeOutcome.THROTTLED;
+			default -> throw new IllegalStateException("An invoke cannot end as " + decision.outcome());
+		};
 		return new InvokeResult((outcome != InvokeOutcome.THROTTLED) ? decision.jobId() : null, outcome);
 	}
 

@@ -100,8 +100,15 @@ public final class PostgresQueue implements Queue {
 	}
 
 	private static EnqueueResult result(Decision decision) {
-		return new EnqueueResult(decision.jobId(), EnqueueOutcome.valueOf(decision.outcome().name()),
-				decision.reason());
+		EnqueueOutcome outcome = switch (decision.outcome()) {
+			case ACCEPTED -> EnqueueOutcome.ACCEPTED;
+			case REPLAYED -> EnqueueOutcome.REPLAYED;
+			case REPLACED -> EnqueueOutcome.REPLACED;
+			case NON_REPLACEABLE -> EnqueueOutcome.NON_REPLACEABLE;
+			case COALESCED -> EnqueueOutcome.COALESCED;
+			default -> throw new IllegalStateException("An enqueue cannot end as " + decision.outcome());
+		};
+		return new EnqueueResult(decision.jobId(), outcome, decision.reason());
 	}
 
 }

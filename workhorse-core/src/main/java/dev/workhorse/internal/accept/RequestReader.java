@@ -167,8 +167,13 @@ public final class RequestReader {
 		Duration maxDelay = (use instanceof Debounce.Reset reset) ? reset.maxDelay() : null;
 		Timing timing = new Timing(window, (maxDelay != null) ? (Long) maxDelay.toMillis() : null,
 				use instanceof Debounce.Preserve, (keyWait != null) ? Bounds.window("keyWait", keyWait) : null);
-		return new RequestKey(this.hasher.digest(KeySpace.ENQUEUE, key), RequestMode.valueOf(use.mode().name()), key,
-				timing, use instanceof Debounce debounce && debounce.isFollowUp());
+		RequestMode mode = switch (use.mode()) {
+			case IDEMPOTENCY -> RequestMode.IDEMPOTENCY;
+			case DEBOUNCE -> RequestMode.DEBOUNCE;
+			case THROTTLE -> RequestMode.THROTTLE;
+		};
+		return new RequestKey(this.hasher.digest(KeySpace.ENQUEUE, key), mode, key, timing,
+				use instanceof Debounce debounce && debounce.isFollowUp());
 	}
 
 	private Duration defaultTtl(String type, @Nullable Object payload, EnqueueOptions options) {
@@ -191,7 +196,10 @@ public final class RequestReader {
 			return (key != null) ? new RequestKey(this.hasher.dedupe(job.type(), job.queue(), key), RequestMode.DEDUPE,
 					key, new Timing(null, null, false, null), identity.latest()) : null;
 		}
-		RequestMode mode = RequestMode.valueOf(slot.use().name() + "_SLOT");
+		RequestMode mode = switch (slot.use()) {
+			case THROTTLE -> RequestMode.THROTTLE_SLOT;
+			case DEBOUNCE -> RequestMode.DEBOUNCE_SLOT;
+		};
 		List<String> parts = new ArrayList<>(
 				List.of(mode.label(), Long.toString(slot.length().toSeconds()), job.type(), job.queue()));
 		if (key != null) {

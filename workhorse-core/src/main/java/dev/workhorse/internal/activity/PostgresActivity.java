@@ -1,9 +1,9 @@
 package dev.workhorse.internal.activity;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -129,18 +129,25 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	 * minute.
 	 */
 	public JobActivity lastHour() {
-		List<Instant> began = new ArrayList<>();
+		return this.transaction
+			.execute((session) -> session.jdbc().extract(FIND_ACTIVITY, new MapSqlParameterSource(), this::read));
+	}
+
+	private JobActivity read(ResultSet rows) throws SQLException {
 		ActivityReader reader = new ActivityReader();
-		this.transaction.query(FIND_ACTIVITY, new MapSqlParameterSource(), (row, index) -> {
-			began.add(SqlValues.instant(row, "began"));
-			if (row.getString("kind") != null) {
-				reader.add(row.getInt("place"), row.getString("queue"), row.getString("kind"), row.getLong("count"));
+		// an hour without activity still has a row
+		rows.next();
+		Instant began = SqlValues.instant(rows, "began");
+		do {
+			if (rows.getString("kind") != null) {
+				reader.add(rows.getInt("place"), rows.getString("queue"), rows.getString("kind"),
+						rows.getLong("count"));
 			}
-			return index;
-		});
+		}
+		while (rows.next());
 		this.counts
 			.forEach((counter, count) -> reader.add(JobActivity.MINUTES, counter.queue(), counter.kind(), count));
-		return reader.since(began.get(0));
+		return reader.since(began);
 	}
 
 	/**

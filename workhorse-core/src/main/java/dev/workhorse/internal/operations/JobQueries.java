@@ -137,8 +137,10 @@ abstract class JobQueries implements Jobs {
 	@Override
 	public Map<JobState, Long> countFinished() {
 		Map<JobState, Long> counts = new EnumMap<>(JobState.class);
-		this.transaction.query(COUNT_FINISHED_JOBS, new MapSqlParameterSource("most", COUNT_LIMIT),
-				(row, index) -> counts.put(JobState.of(row.getString("state")), row.getLong("jobs")));
+		this.transaction
+			.query(COUNT_FINISHED_JOBS, new MapSqlParameterSource("most", COUNT_LIMIT),
+					(row, index) -> Map.entry(JobState.of(row.getString("state")), row.getLong("jobs")))
+			.forEach((count) -> counts.put(count.getKey(), count.getValue()));
 		return counts;
 	}
 

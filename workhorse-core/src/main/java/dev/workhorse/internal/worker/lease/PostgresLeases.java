@@ -92,7 +92,7 @@ public final class PostgresLeases {
 			.addValue("begun", SqlArrays.bool(attempts.stream().map(Attempt::hasBegun).toList()))
 			.addValue("lease_ms", this.leaseMillis);
 		Map<Lease, Renewal> renewed = new HashMap<>();
-		this.jdbc.query(RENEW_LEASES, values, (row, index) -> renewed.put(Lease.of(row, index),
+		this.jdbc.forEachRow(RENEW_LEASES, values, (row) -> renewed.put(Lease.of(row, 0),
 				new Renewal(row.getBoolean("cancelled"), row.getBoolean("interrupt"))));
 		return renewed;
 	}
