@@ -3,10 +3,12 @@ package dev.workhorse.benchmarks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -16,9 +18,6 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.observation.AttemptOutcome;
-import dev.workhorse.observation.WorkhorseListener;
-import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
@@ -26,7 +25,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Measures one version of Workhorse in a JVM of its own. Reads the name of a case from
- * each line of its input, and prints the rate. Uses only API that the last release has.
+ * each line of its input, and prints the rate. Each case needs a release that has its
+ * feature.
  */
 public final class VersionNode {
 
@@ -53,6 +53,8 @@ public final class VersionNode {
 
 	private final int jobs;
 
+	private volatile CountDownLatch calls = new CountDownLatch(0);
+
 	private VersionNode(String url, int jobs) {
 		this.jobs = jobs;
 		this.pool.setJdbcUrl(url);
@@ -74,7 +76,7 @@ public final class VersionNode {
 
 	private double measure(String name) throws InterruptedException {
 		this.jdbc.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event");
-		HandlerDefinition empty = HandlerDefinition.of(TYPE, Payload.class, (payload, context) -> null);
+		HandlerDefinition empty = countingHandler();
 		WorkhorseBuilder node = Workhorse.builder(this.pool)
 			.workerDataSource(this.workerPool)
 			.workOn(QUEUE, Contender.WORKERS)
@@ -96,6 +98,14 @@ public final class VersionNode {
 		};
 	}
 
+	@SuppressWarnings("deprecation") // the factory that every release has
+	private HandlerDefinition countingHandler() {
+		return HandlerDefinition.of(TYPE, (Type) Payload.class, (payload, context) -> {
+			this.calls.countDown();
+			return null;
+		});
+	}
+
 	private void enqueue(int number) {
 		this.caller.queue().enqueue(TYPE, Payload.small(number), EnqueueOptions.idempotencyKey("key " + number));
 	}
@@ -109,20 +119,14 @@ public final class VersionNode {
 
 	private double run(WorkhorseBuilder builder, int number, boolean keyed) throws InterruptedException {
 		fill(number, keyed);
-		CountDownLatch done = new CountDownLatch(number);
-		Workhorse node = builder.listener(new WorkhorseListener() {
-
-			@Override
-			public void onAttemptEnd(AttemptEnded end) {
-				if (end.outcome() == AttemptOutcome.SUCCEEDED) {
-					done.countDown();
-				}
-			}
-
-		}).build();
+		this.calls = new CountDownLatch(number);
+		Workhorse node = builder.build();
 		long start = System.nanoTime();
 		node.start();
-		done.await();
+		this.calls.await();
+		while (!this.jdbc.queryForList("select 1 from workhorse.job_run where state = 'running' limit 1").isEmpty()) {
+			LockSupport.parkNanos(1_000_000);
+		}
 		double rate = number * 1e9 / (System.nanoTime() - start);
 		node.stop(Duration.ZERO);
 		return rate;
