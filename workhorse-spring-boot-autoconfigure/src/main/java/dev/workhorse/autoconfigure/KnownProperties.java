@@ -35,6 +35,7 @@ final class KnownProperties {
 		add(ROOT.append("attempt-log.level"), LogLevel.class);
 		add(ROOT.append("enabled"), Boolean.class);
 		add(ROOT.append("metrics.interval"), Duration.class);
+		add(ROOT.append("metrics.per-store"), Boolean.class);
 		add(ROOT.append("web.problem-details"), Boolean.class);
 		add(QUEUES.append("default"), WorkhorseProperties.Queue.class);
 		configured.stream()

@@ -165,9 +165,15 @@ public final class WorkerPool {
 		this.promoter.slowDownWhileIdle(store.idleness(), StoreLoops.IDLE_FACTOR);
 		this.dispatchers.values()
 			.forEach((dispatcher) -> store.slowDown(dispatcher, SlotClaim.UNTIL_WOKEN, StoreLoops.IDLE_FACTOR));
-		// other nodes take over a schedule that is not renewed within two minutes
-		store.slowDown(this.recurringDispatcher, RecurringDispatcher.RENEWAL,
-				(this.recurringDispatcher.declared().isEmpty()) ? StoreLoops.IDLE_FACTOR : 3);
+		if (this.recurringDispatcher.declared().isEmpty()) {
+			// it has nothing to renew, and polls tell it when a schedule is due
+			this.recurringDispatcher.adjustWaits((wait) -> (wait.equals(RecurringDispatcher.RENEWAL))
+					? wait.multipliedBy(StoreLoops.IDLE_FACTOR) : wait);
+		}
+		else {
+			// other nodes take over a schedule that is not renewed within two minutes
+			store.slowDown(this.recurringDispatcher, RecurringDispatcher.RENEWAL, 3);
+		}
 	}
 
 	/**

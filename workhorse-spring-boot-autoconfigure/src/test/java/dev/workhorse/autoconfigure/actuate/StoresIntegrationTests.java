@@ -128,7 +128,8 @@ class StoresIntegrationTests {
 	void healthTotalsAndGaugesCoverAllStores() {
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		Polling.await("the counts").ignoreException(MeterNotFoundException.class).untilAsserted(() -> {
-			assertThat(get("health/workhorse")).contains("\"UP\"", "\"stores\":3", "\"failingStores\":{\"broken\"");
+			assertThat(get("health/workhorse")).contains("\"UP\"", "\"stores\":3", "\"failingStores\":{\"broken\"")
+				.doesNotContain("propertyWarnings");
 			assertThat(get("workhorse")).containsPattern("totals.*\"scheduled\":\\{\"count\":3");
 			assertThat(meters.get("workhorse.jobs").tags("store", "globex", "state", "scheduled").gauge().value())
 				.isEqualTo(2);
