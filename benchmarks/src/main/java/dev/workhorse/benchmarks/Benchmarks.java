@@ -11,8 +11,8 @@ public final class Benchmarks {
 	private static final List<Workload> WORKLOADS = List.of(new EnqueueWorkload(), new SingleRequestWorkload(),
 			new EventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
 			new WorkflowsWorkload(), new GroupWorkload(), new LatencyWorkload(), new RecurringWorkload(),
-			new BacklogWorkload(), new OldTransactionWorkload(), new LimitsWorkload(), new IdleWorkload(),
-			new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new FlowWorkload());
+			new BacklogWorkload(), new OldTransactionWorkload(), new LimitsWorkload(), new ViewsWorkload(),
+			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}
