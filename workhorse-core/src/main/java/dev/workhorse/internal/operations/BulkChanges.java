@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.wakeup.WakeUps;
@@ -30,6 +31,8 @@ final class BulkChanges {
 
 	private final List<UUID> cancelRequests = new ArrayList<>();
 
+	private final List<UUID> cancelled = new ArrayList<>();
+
 	private boolean recall;
 
 	BulkChanges(Retries.Request request) {
@@ -51,7 +54,10 @@ final class BulkChanges {
 
 	private boolean cancel(SchemaJdbc jdbc, UUID jobId) {
 		CancelOutcome outcome = new JobRemoval(jdbc, AuditValues.json(this.audit).put("interrupt", false).toString())
-			.cancel(jobId);
+			.cancelWithoutChildren(jobId);
+		if (outcome == CancelOutcome.CANCELLED) {
+			this.cancelled.add(jobId);
+		}
 		if (outcome == CancelOutcome.REQUESTED) {
 			this.cancelRequests.add(jobId);
 			this.recall = true;
@@ -72,6 +78,10 @@ final class BulkChanges {
 	private boolean madeReady(List<String> queues) {
 		this.readyQueues.addAll(queues);
 		return !queues.isEmpty();
+	}
+
+	void cancelChildren(SchemaJdbc jdbc) {
+		CancelChildren.of(jdbc, this.cancelled);
 	}
 
 	void announce(WakeUps wakeUps) {

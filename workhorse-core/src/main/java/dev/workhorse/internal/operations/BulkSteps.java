@@ -63,7 +63,8 @@ final class BulkSteps {
 		Optional<PreparedAction> progress = this.transaction.write("apply a bulk action", (session) -> {
 			session.begin();
 			PreparedAction action = session.jdbc()
-				.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId), PreparedAction::read)
+				.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId).addValue("own", session.isOwn()),
+						PreparedAction::read)
 				.stream()
 				.findFirst()
 				.orElseThrow(() -> new InvalidRequestException("id",
@@ -92,7 +93,9 @@ final class BulkSteps {
 			jdbc.holdOff("maintenance");
 		}
 		List<UUID> busy = jdbc.query(TRY_LOCK_JOBS,
-				new MapSqlParameterSource("ids", SqlArrays.of("uuid", together, Selected::id)), BulkSteps::id);
+				new MapSqlParameterSource("ids", SqlArrays.of("uuid", together, Selected::id))
+					.addValue("with_ancestors", action.isOnDeadLetters()),
+				BulkSteps::id);
 		return together.stream().takeWhile((job) -> !busy.contains(job.id())).toList();
 	}
 
@@ -121,6 +124,7 @@ final class BulkSteps {
 			}
 			handled++;
 		}
+		changes.cancelChildren(jdbc);
 		return jdbc.queryOne(ADVANCE_BULK_ACTION,
 				action.values().addValue("handled", jobs.size()).addValue("applied", applied), PreparedAction::read);
 	}

@@ -43,11 +43,17 @@ public final class JobRemoval {
 	 * Cancel a job and the children that end with it. Call this in a transaction.
 	 */
 	public CancelOutcome cancel(UUID jobId) {
-		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB, values(null, jobId),
-				(row, index) -> CancelOutcome.valueOf(row.getString("outcome")));
-		if (outcomes.contains(CancelOutcome.CANCELLED)) {
+		CancelOutcome outcome = cancelWithoutChildren(jobId);
+		if (outcome == CancelOutcome.CANCELLED) {
 			CancelChildren.of(this.jdbc, List.of(jobId));
 		}
+		return outcome;
+	}
+
+	CancelOutcome cancelWithoutChildren(UUID jobId) {
+		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB, values(null, jobId),
+				(row, index) -> CancelOutcome.valueOf(row.getString("outcome")));
+
 		return (outcomes.isEmpty()) ? CancelOutcome.NOT_FOUND : outcomes.get(0);
 	}
 

@@ -4,8 +4,13 @@ select
   next.job_id, next.replacements, next.turn < 0 as postponed,
   case
     when :kind in ('retry', 'dismiss')
-      then (select num_nonnulls(parent_id, redrive_of, occurrence) > 0 from workhorse.job where id = next.job_id)
-        or (select true from workhorse.job_link where job_id = next.job_id limit 1)
+      then (
+        select bool_or(
+          (select num_nonnulls(redrive_of, occurrence) > 0 from workhorse.job where id = line.id)
+          or (select true from workhorse.job_link where job_id = line.id limit 1)
+        )
+        from workhorse.lineage(next.job_id) as line
+      )
     else (select after_id <> job_id from workhorse.job_run where job_id = next.job_id)
   end as alone
 from (

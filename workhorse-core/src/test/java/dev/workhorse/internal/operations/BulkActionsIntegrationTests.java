@@ -106,7 +106,7 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		});
 		UUID parent = enqueueAndRun("parent");
 		assertThat(this.jobs.prepare(BulkAction.retry(), ofType("call")).relatives()).isOne();
-		BulkProgress both = this.jobs.complete(this.jobs.prepare(BulkAction.retry(), JobSearch.all()).id(), ADA);
+		BulkProgress both = this.jobs.proceed(this.jobs.prepare(BulkAction.retry(), JobSearch.all()).id(), ADA);
 		assertThat(List.of(both.applied(), both.relatives())).containsExactly(2L, 0L);
 		repairAndRun();
 		assertThat(job(parent).state()).isEqualTo(JobState.SUCCEEDED);
