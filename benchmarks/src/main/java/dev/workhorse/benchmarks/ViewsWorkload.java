@@ -55,8 +55,7 @@ final class ViewsWorkload implements Workload {
 		BulkProgress counted = jobs.prepare(BulkAction.cancel(), JobSearch.of(JobFilter.all().ofType("newsletter")));
 		report.append(
 				task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6));
-		report.append(
-				task("cancel them", millis(() -> jobs.complete(counted.id(), new Audit("benchmark", "wrong jobs")))));
+		report.append(task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted))));
 		database.truncate();
 		return new Section(report.toString(), null);
 	}
