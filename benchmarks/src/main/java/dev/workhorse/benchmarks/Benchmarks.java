@@ -12,7 +12,8 @@ public final class Benchmarks {
 			new EventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
 			new WorkflowsWorkload(), new GroupWorkload(), new LatencyWorkload(), new RecurringWorkload(),
 			new BacklogWorkload(), new OldTransactionWorkload(), new LimitsWorkload(), new ViewsWorkload(),
-			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new FlowWorkload());
+			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(),
+			new FlowWorkload());
 
 	private Benchmarks() {
 	}

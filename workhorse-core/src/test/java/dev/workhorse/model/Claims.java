@@ -15,7 +15,7 @@ final class Claims {
 				Move.sometimes(6, (draw) -> new ReleaseAhead(draw.node())));
 	}
 
-	private static List<Claim> register(World world, Node node, List<SteppedWorker.Held> attempts) {
+	static List<Claim> register(World world, Node node, List<SteppedWorker.Held> attempts) {
 		List<Claim> claims = new ArrayList<>();
 		for (SteppedWorker.Held held : attempts) {
 			Job job = world.jobs.get(held.context().jobId());
@@ -34,9 +34,9 @@ final class Claims {
 		return claims;
 	}
 
-	private static void begin(World world, Claim claim) {
+	static void begin(World world, Claim claim, Runnable attempt) {
 		Job job = claim.job;
-		Integer payload = claim.handler.start(claim.held::run);
+		Integer payload = claim.handler.start(attempt);
 		claim.begun = true;
 		if (job.firstPlace == null && claim.hasLease()) {
 			job.firstPlace = job.place;
@@ -86,7 +86,12 @@ final class Claims {
 			else {
 				world.reached("job claimed ahead begins");
 			}
-			claims.stream().limit(free).forEach((claim) -> begin(world, claim));
+			Predicate<Claim> batched = (claim) -> claim.held.context().type().equals(Program.BATCH.type);
+			claims.stream()
+				.limit(free)
+				.filter(batched.negate())
+				.forEach((claim) -> begin(world, claim, claim.held::run));
+			Batches.run(world, node, claims.stream().filter(batched).toList());
 		}
 
 	}

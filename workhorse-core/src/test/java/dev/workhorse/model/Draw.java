@@ -17,7 +17,8 @@ final class Draw {
 	private static final List<Move> MOVES = Stream
 		.of(Requests.moves(), Links.moves(), Claims.moves(), Handlers.moves(), Results.moves(), Cluster.moves(),
 				Operators.moves(), Bulk.moves(), Overrides.moves(), Lingering.moves(), Recovery.moves(),
-				Retries.moves(), Redrives.moves(), Events.moves(), Schedules.moves(), Retention.moves())
+				Retries.moves(), Redrives.moves(), Events.moves(), Signals.moves(), AwaitResult.moves(),
+				Schedules.moves(), Retention.moves())
 		.flatMap(List::stream)
 		.toList();
 

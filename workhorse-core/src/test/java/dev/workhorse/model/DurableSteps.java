@@ -31,7 +31,7 @@ final class DurableSteps {
 	/** Allow jobs to resume that have nothing left to wait for. */
 	static void endWaits(World world) {
 		for (Job job : world.jobs.values()) {
-			if ((job.wait == Wait.CHILDREN && Children.haveEnded(job))
+			if ((job.wait == Wait.CHILDREN && Children.haveEnded(job)) || isSignalled(job)
 					|| (job.wait == Wait.EVENT && world.events.firstFor(job) != null)) {
 				job.dueAt = Math.min(job.dueAt, world.now);
 				job.place = Place.ANY;
@@ -43,12 +43,17 @@ final class DurableSteps {
 		if (job.wait == Wait.CHILDREN) {
 			return Children.haveEnded(job);
 		}
-		return (long) job.steps.get(WAIT) <= world.now || (job.wait == Wait.EVENT && world.events.isDispatchedFor(job));
+		return (long) job.steps.get(WAIT) <= world.now || isSignalled(job)
+				|| (job.wait == Wait.EVENT && world.events.isDispatchedFor(job));
+	}
+
+	private static boolean isSignalled(Job job) {
+		return job.wait == Wait.SIGNAL && !job.signals.isEmpty();
 	}
 
 	enum Wait {
 
-		SLEEP, CHILDREN, EVENT
+		SLEEP, CHILDREN, EVENT, SIGNAL
 
 	}
 

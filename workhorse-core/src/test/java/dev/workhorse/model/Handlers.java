@@ -15,7 +15,12 @@ final class Handlers {
 	static List<Move> moves() {
 		return List.of(move(false, 14, Action.FINISH), move(true, 6, Action.NEXT_CALL), move(true, 8, Action.THROW),
 				move(true, 10, Action.THROW_PERMANENT), move(true, 7, Action.TIME_OUT),
-				Move.always(12, Handlers::failChild));
+				Move.always(12, Handlers::failChild), Move.always(12, Handlers::failOccurrence));
+	}
+
+	private static Step failOccurrence(Draw draw) {
+		return new Handle(draw.handler((claim) -> claim.job.schedule != null), Action.THROW_PERMANENT, true,
+				draw.options());
 	}
 
 	private static Step failChild(Draw draw) {

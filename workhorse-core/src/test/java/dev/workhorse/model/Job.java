@@ -37,6 +37,9 @@ final class Job {
 
 	long finishedAt;
 
+	/** The content when it ended. A retained request may still change the payload. */
+	int result;
+
 	Place place;
 
 	/** Whether a claim must find the job, which no longer depends on the promoter. */
@@ -68,6 +71,8 @@ final class Job {
 
 	/** The stored checkpoints and waits by name. */
 	final Map<String, Object> steps = new HashMap<>();
+
+	final List<Signals.Signal> signals = new ArrayList<>();
 
 	final Map<String, Job> children = new LinkedHashMap<>();
 

@@ -103,7 +103,8 @@ final class Links {
 	/** A job, followed by those that took over from it. */
 	private static List<Job> line(Job job) {
 		List<Job> line = new ArrayList<>(List.of(job));
-		if (job.state == Job.State.SUPERSEDED) {
+		// a replaced occurrence has no successor
+		if (job.state == Job.State.SUPERSEDED && job.newer != null) {
 			line.addAll(line(job.newer));
 		}
 		else if (!job.redrives.isEmpty()) {

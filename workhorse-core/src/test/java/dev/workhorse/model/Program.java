@@ -9,7 +9,7 @@ import dev.workhorse.handler.Subscription;
 enum Program {
 
 	PLAIN("plain"), ONE_ATTEMPT("one-attempt"), TRANSACTIONAL("transactional"), SLEEPER("sleeper"), PARENT("parent"),
-	WAITER("waiter");
+	WAITER("waiter"), SIGNALLED("signalled"), BATCH("batch");
 
 	static final int DEFAULT_ATTEMPTS = 2;
 
@@ -23,11 +23,12 @@ enum Program {
 
 	List<Instruction> instructions() {
 		return switch (this) {
-			case PLAIN, ONE_ATTEMPT -> List.of();
+			case PLAIN, ONE_ATTEMPT, BATCH -> List.of();
 			case TRANSACTIONAL -> List.of(new DurableSteps.Checkpoint());
 			case SLEEPER -> List.of(new DurableSteps.Checkpoint(), new DurableSteps.Sleep());
 			case PARENT ->
 				List.of(new Children.Start("tied", true), new Children.Start("free", false), new Children.AwaitAll());
+			case SIGNALLED -> List.of(new Signals.AwaitSignal());
 			case WAITER -> List.of(new Events.AwaitEvent());
 		};
 	}
@@ -46,6 +47,7 @@ enum Program {
 		return switch (this) {
 			case ONE_ATTEMPT -> definition.maxAttempts(1);
 			case TRANSACTIONAL -> definition.inTransaction();
+			case BATCH -> Batches.definition(this.type);
 			default -> definition;
 		};
 	}

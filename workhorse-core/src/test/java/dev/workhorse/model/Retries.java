@@ -16,6 +16,8 @@ final class Retries {
 
 	static List<Move> moves() {
 		return List.of(Move.sometimes(4, (draw) -> new RetryOne(draw.job(Recovery::isDead), draw.upTo(3))),
+				Move.always(12,
+						(draw) -> new RetryOne(draw.job((job) -> job.schedule != null && Recovery.isDead(job)), 1)),
 				Move.always(8, (draw) -> new RetryOne(draw.job(Retries::failedWithFamily), draw.upTo(3))),
 				Move.sometimes(2, (draw) -> new RetryAll(draw.upTo(3), false)),
 				Move.sometimes(2, (draw) -> new RetryAll(-draw.number(), true)));
@@ -96,7 +98,7 @@ final class Retries {
 		if (!(job.steps.get(DurableSteps.WAIT) instanceof Long until)) {
 			return;
 		}
-		if (job.program == Program.WAITER && until <= world.now) {
+		if ((job.program == Program.WAITER || job.program == Program.SIGNALLED) && until <= world.now) {
 			job.steps.remove(DurableSteps.WAIT);
 		}
 		else if (job.program == Program.SLEEPER && until > world.now) {

@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import dev.workhorse.internal.worker.WorkerPool;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.attempt.HeldAttempts;
 import dev.workhorse.internal.worker.attempt.ResultRecorder;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
@@ -67,6 +69,27 @@ final class SteppedWorker {
 	boolean isWithinRound(String queue) {
 		Object limited = get(claimer(queue), "limited");
 		return limited != null && (boolean) get(limited, "resumes");
+	}
+
+	/**
+	 * Fill and run batches.
+	 * @return the attempts that were claimed to fill them
+	 */
+	List<Held> runBatches(List<Held> first) {
+		HeldAttempts held = part(this.pool, HeldAttempts.class);
+		List<Attempt> before = held.all();
+		List<Attempt> attempts = first.stream().map((each) -> each.attempt).toList();
+		Object claims = call(claimer(attempts.get(0).queue()), "batches");
+		this.timer.tasks = new ArrayList<>();
+		for (Object batch : (List<?>) call(claims, "form", attempts, attempts.size(), this.runner)) {
+			call(this.runner.batches(), "run", call(batch, "attempts"), call(batch, "budget"));
+		}
+		return held.all()
+			.stream()
+			.filter((attempt) -> !before.contains(attempt))
+			.sorted(Comparator.comparing(Attempt::jobId))
+			.map(Held::new)
+			.toList();
 	}
 
 	private JobClaimer claimer(String queue) {

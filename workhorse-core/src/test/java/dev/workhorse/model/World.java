@@ -122,6 +122,7 @@ final class World implements AutoCloseable {
 		job.state = state;
 		job.superseded = state == Job.State.SUPERSEDED;
 		job.finishedAt = this.now;
+		job.result = job.content;
 		job.claim = null;
 		job.wait = null;
 		job.after = null;

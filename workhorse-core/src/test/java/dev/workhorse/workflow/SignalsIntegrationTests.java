@@ -201,7 +201,8 @@ class SignalsIntegrationTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.node.conductor().emit(name, "yes"))
 			.withMessageContaining("reserved prefix");
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> HandlerDefinition.of("t", String.class, (p, job) -> p).subscribedTo(Subscription.to(name)))
+			.isThrownBy(
+					() -> HandlerDefinition.of("t", String.class, (p, job) -> p).subscribedTo(Subscription.to(name)))
 			.withMessageContaining("reserved prefix");
 	}
 

@@ -1,0 +1,53 @@
+package dev.workhorse.model;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.workhorse.operations.JobState;
+import dev.workhorse.workflow.AwaitTimeoutException;
+import dev.workhorse.workflow.JobNotSucceededException;
+import dev.workhorse.workflow.Workflows;
+
+/**
+ * A caller asks for the result of a job, and gets that of the job or of a successor.
+ */
+record AwaitResult(String job) implements Step {
+
+	static List<Move> moves() {
+		return List.of(Move.sometimes(3, (draw) -> new AwaitResult(draw.job((job) -> true))));
+	}
+
+	@Override
+	public void run(World world) {
+		Job job = world.job(this.job);
+		Violation.expect(expected(job), answer(world, job), "awaited result", job);
+		world.reached("await " + job.state);
+	}
+
+	private static Object expected(Job job) {
+		if (job.state == Job.State.SUPERSEDED) {
+			return (job.newer != null) ? expected(job.newer) : Job.State.CANCELLED;
+		}
+		if (job.isLive()) {
+			return Job.State.PENDING;
+		}
+		return (job.state == Job.State.SUCCEEDED) ? job.result : job.state;
+	}
+
+	private static Object answer(World world, Job job) {
+		Workflows workflows = world.api().workflows();
+		try {
+			return workflows.await(job.id, Integer.class, Duration.ofMillis(1));
+		}
+		catch (AwaitTimeoutException ex) {
+			return Job.State.PENDING;
+		}
+		catch (JobNotSucceededException ex) {
+			if (ex.state() == null) {
+				return Job.State.REMOVED;
+			}
+			return (ex.state() == JobState.FAILED) ? Job.State.FAILED : Job.State.CANCELLED;
+		}
+	}
+
+}
