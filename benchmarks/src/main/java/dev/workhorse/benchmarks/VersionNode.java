@@ -133,12 +133,14 @@ public final class VersionNode {
 	}
 
 	private void fill(int number, boolean keyed) {
-		EnqueueOptions.Schedulable options = EnqueueOptions.defaults();
+
 		for (int first = 0; first < number; first += 1_000) {
 			this.caller.queue()
 				.enqueueAll(IntStream.range(first, Math.min(number, first + 1_000))
-					.mapToObj((job) -> new EnqueueRequest(TYPE, Payload.small(job),
-							(keyed) ? options.concurrencyKey("key " + job % KEYS) : options))
+					.mapToObj((job) -> (keyed)
+							? new EnqueueRequest(TYPE, Payload.small(job),
+									EnqueueOptions.defaults().concurrencyKey("key " + job % KEYS))
+							: new EnqueueRequest(TYPE, Payload.small(job)))
 					.toList());
 		}
 		this.jdbc.execute("vacuum (analyze) workhorse.job, workhorse.job_run");
