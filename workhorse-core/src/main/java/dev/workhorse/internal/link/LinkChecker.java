@@ -37,10 +37,24 @@ public final class LinkChecker {
 
 	private long backOffMillis;
 
+	private boolean releasedAny;
+
+	private boolean upToDate;
+
 	public LinkChecker(SchemaJdbc jdbc, WakeUps wakeUps, Listeners listeners) {
 		this.jdbc = jdbc;
 		this.wakeUps = wakeUps;
 		this.listeners = listeners;
+	}
+
+	/**
+	 * Check before the promoter has asked what is due, if the last check released a job.
+	 * In a chain, the end of that job is the likely reason for the wake-up.
+	 */
+	public void checkIfLikely() {
+		if (this.releasedAny && this.upToDate) {
+			check();
+		}
 	}
 
 	/**
@@ -49,10 +63,18 @@ public final class LinkChecker {
 	 * @return how long to wait before looking for more, {@code null} for no limit
 	 */
 	public @Nullable Duration checkIfDue(@Nullable Duration untilDue) {
-		if (untilDue == null || untilDue.compareTo(Duration.ZERO) > 0) {
+		this.upToDate = untilDue == null || untilDue.compareTo(Duration.ZERO) > 0;
+		if (this.upToDate) {
 			this.backOffMillis = 0;
 			return untilDue;
 		}
+		boolean advanced = check().stream().anyMatch((check) -> !check.locked());
+		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
+		return Duration.ofMillis(this.backOffMillis);
+	}
+
+	private List<Check> check() {
+		this.releasedAny = false;
 		MapSqlParameterSource values = new MapSqlParameterSource("max_waiters", MAX_WAITERS).addValue("max_links",
 				MAX_LINKS);
 		List<Check> checks = this.jdbc.query(CHECK_WAITERS, values, Check::read);
@@ -62,12 +84,11 @@ public final class LinkChecker {
 			.distinct()
 			.forEach((queue) -> this.wakeUps.accepted(queue, 0));
 		checks.stream().map(Check::decided).filter(Objects::nonNull).forEach(this::report);
-		boolean advanced = checks.stream().anyMatch((check) -> !check.locked());
-		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
-		return Duration.ofMillis(this.backOffMillis);
+		return checks;
 	}
 
 	private void report(Decided job) {
+		this.releasedAny |= job.outcome() == DependentOutcome.RELEASED;
 		this.listeners
 			.tell((listener) -> listener.onDependentDecided(job.id(), job.queue(), job.type(), job.outcome()));
 	}

@@ -121,6 +121,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	protected Duration round() {
 		long start = System.nanoTime();
 		boolean polls = start - this.nextPoll >= 0;
+		this.links.checkIfLikely();
 		Promoted promoted = promote(polls);
 		this.dispatchers
 			.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(promoted.overrides().path(queue))));

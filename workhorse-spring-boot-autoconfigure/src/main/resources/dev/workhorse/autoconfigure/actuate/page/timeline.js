@@ -8,7 +8,8 @@ const SENTENCES = {
   accepted: () => 'Accepted',
   replaced: () => 'Replaced by a later request',
   running: ({ attempt }) => `Attempt ${attempt} runs`,
-  'attempt-failed': ({ attempt, last }) => (last ? `Attempts ${attempt} to ${last} failed the same way` : `Attempt ${attempt} failed`),
+  'attempt-failed': ({ attempt, last }) => (last ? `Attempts ${attempt} to ${last} failed the same way`
+    : attempt ? `Attempt ${attempt} failed` : 'Could not start'),
   'attempt-released': ({ attempt }) => `Attempt ${attempt} was given back`,
   'lease-expired': ({ attempt }) => `Attempt ${attempt} lost its node`,
   'run-now': () => 'Made due at once',
