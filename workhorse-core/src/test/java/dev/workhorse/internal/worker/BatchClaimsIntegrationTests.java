@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -17,6 +18,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.JobStore;
+import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
@@ -112,6 +115,17 @@ class BatchClaimsIntegrationTests {
 			.containsOnly(tuple(JobState.READY, 0));
 	}
 
+	@Test
+	void batchRunsAsTheTenantOfItsStore() throws Exception {
+		OneTenant tenant = new OneTenant(new ThreadLocal<>());
+		UUID job = enqueue(0, 1).get(0);
+		Workhorse node = start(
+				HandlerDefinition.ofBatch("batch", Integer.class, 4, (items) -> items.get(0).succeed(tenant.current())),
+				(builder) -> builder.stores(tenant));
+		assertThat(tenant.callIn("shop", () -> node.workflows().await(job, String.class, Polling.TIMEOUT)))
+			.isEqualTo("shop");
+	}
+
 	private Workhorse start(HandlerDefinition batches, UnaryOperator<WorkhorseBuilder> customizer) {
 		return this.nodes.start((node) -> customizer.apply(node.workOn(this.name, 10)
 			.lease(Duration.ofHours(1))
@@ -126,6 +140,31 @@ class BatchClaimsIntegrationTests {
 	private void awaitJobs(int count) {
 		Polling.await(count + " jobs")
 			.untilAsserted(() -> assertThat(this.calls.stream().flatMap(List::stream)).hasSize(count));
+	}
+
+	private record OneTenant(ThreadLocal<String> name) implements JobStores {
+
+		@Override
+		public List<JobStore> all() {
+			return List.of(JobStore.named("shop"));
+		}
+
+		@Override
+		public String current() {
+			return this.name.get();
+		}
+
+		@Override
+		public <T> T callIn(String store, Callable<T> work) throws Exception {
+			this.name.set(store);
+			try {
+				return work.call();
+			}
+			finally {
+				this.name.remove();
+			}
+		}
+
 	}
 
 }
