@@ -54,6 +54,9 @@ public final class DurableExecution {
 	private static final SqlStatement STORE_CHECKPOINT = SqlStatement.load(DurableExecution.class,
 			"store-checkpoint.sql");
 
+	private static final SqlStatement COMMIT_CHECKPOINT = SqlStatement.load(DurableExecution.class,
+			"commit-checkpoint.sql");
+
 	private static final SqlStatement FIND_CHILDREN = SqlStatement.load(DurableExecution.class, "find-children.sql");
 
 	private static final SqlStatement END_WAITS = SqlStatement.load(DurableExecution.class, "end-waits.sql");
@@ -146,13 +149,17 @@ public final class DurableExecution {
 	}
 
 	void storeCheckpoint(Lease lease, Step checkpoint, Type type) {
-		write(lease, "checkpoint '%s'".formatted(checkpoint.name()), STORE_CHECKPOINT,
-				lease.values()
-					.addValue("name", checkpoint.name())
-					.addValue("seq", checkpoint.seq())
-					.addValue("value", checkpoint.value())
-					.addValue("value_text", (MemberOrder.isVisibleIn(type)) ? checkpoint.value() : null, Types.VARCHAR),
-				(row, index) -> true);
+		MapSqlParameterSource values = lease.values()
+			.addValue("name", checkpoint.name())
+			.addValue("seq", checkpoint.seq())
+			.addValue("value", checkpoint.value())
+			.addValue("value_text", (MemberOrder.isVisibleIn(type)) ? checkpoint.value() : null, Types.VARCHAR);
+		boolean stored = !this.transaction.isActive() && this.transaction.write("store a step",
+				(session) -> session.isAutoCommit() && session.jdbc().update(COMMIT_CHECKPOINT, values) == 1);
+		if (!stored) {
+			write(lease, "checkpoint '%s'".formatted(checkpoint.name()), STORE_CHECKPOINT, values,
+					(row, index) -> true);
+		}
 	}
 
 	/**

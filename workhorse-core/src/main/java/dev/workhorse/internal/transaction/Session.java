@@ -69,6 +69,18 @@ public final class Session {
 	}
 
 	/**
+	 * Whether the next statement commits by itself.
+	 */
+	public boolean isAutoCommit() {
+		try {
+			return isOwn() && this.connection.getAutoCommit();
+		}
+		catch (SQLException ex) {
+			throw translate("read auto-commit", ex);
+		}
+	}
+
+	/**
 	 * Bound the waits for locks in a transaction of the request's own. The statements do
 	 * it themselves, which saves a round trip.
 	 */
@@ -188,7 +200,7 @@ public final class Session {
 	 */
 	public void begin() {
 		try {
-			if (isOwn() && this.connection.getAutoCommit()) {
+			if (isAutoCommit()) {
 				this.connection.setAutoCommit(false);
 			}
 		}

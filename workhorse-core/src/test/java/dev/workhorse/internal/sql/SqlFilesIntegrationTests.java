@@ -85,7 +85,8 @@ class SqlFilesIntegrationTests {
 
 	/** Those that callers send at any time, not only where a key has expired. */
 	static List<SqlFile> ofCallers() {
-		Pattern hot = Pattern.compile(".*/(accept-.*|decide-held|replace-waiting|find-holder|emit-event)\\.sql");
+		Pattern hot = Pattern
+			.compile(".*/(accept-.*|decide-held|commit-checkpoint|replace-waiting|find-holder|emit-event)\\.sql");
 		return all().stream().filter((file) -> hot.matcher(file.path().toString()).matches()).toList();
 	}
 
