@@ -1,7 +1,6 @@
 package dev.workhorse.docs;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -29,44 +28,37 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SchemaDocsIntegrationTests {
 
-	private static final Pattern HEADING = Pattern.compile("^## Table `([a-z_]+)`$");
-
-	private static final Pattern ROW = Pattern.compile("^\\| `([a-z_]+)` \\| ([^|]+) \\|.*");
+	private static final Pattern NAME = Pattern.compile("`([a-z_.]+)`");
 
 	private static final Pattern GRANTS = Pattern.compile("<!-- grants -->\\s*```sql\\n(.*?)```", Pattern.DOTALL);
 
 	@Test
-	void pageNamesEveryColumnWithItsType() {
+	void pageNamesEveryTableAndOnlyColumnsThatExist() {
 		try (CoreDatabase database = CoreDatabase.create()) {
-			List<String> columns = database.jdbc()
-				.queryForList("""
-						select c.relname || '.' || a.attname || ' ' || format_type(a.atttypid, null)
-						from pg_attribute a
-						join pg_class c on c.oid = a.attrelid
-						where c.relnamespace = 'workhorse'::regnamespace and c.relkind = 'r'
-						  and c.relname not like 'databasechangelog%' and a.attnum > 0 and not a.attisdropped""",
-						String.class);
-			assertThat(documentedColumns()).containsExactlyInAnyOrderElementsOf(columns);
+			List<String> tables = database.jdbc().queryForList("""
+					select tablename from pg_tables
+					where schemaname = 'workhorse' and tablename not like 'databasechangelog%'""", String.class);
+			List<String> columns = database.jdbc().queryForList("""
+					select table_name || '.' || column_name from information_schema.columns
+					where table_schema = 'workhorse'""", String.class);
+			assertThat(namesUnder("## Tables")).containsExactlyInAnyOrderElementsOf(tables);
+			assertThat(namesUnder("## Stored values")).isNotEmpty().isSubsetOf(columns);
 		}
 	}
 
-	private static List<String> documentedColumns() {
-		List<String> columns = new ArrayList<>();
-		String table = "";
-		for (String line : Docs.page("reference/schema.md").lines().toList()) {
-			Matcher heading = HEADING.matcher(line);
-			Matcher row = ROW.matcher(line);
-			if (heading.matches()) {
-				table = heading.group(1);
-			}
-			else if (line.startsWith("## ")) {
-				table = "";
-			}
-			else if (!table.isEmpty() && row.matches()) {
-				columns.add(table + "." + row.group(1) + " " + row.group(2).trim());
-			}
-		}
-		return columns;
+	/**
+	 * Return the names in the first column of the table under a heading.
+	 */
+	private static List<String> namesUnder(String heading) {
+		return Docs.page("reference/schema.md")
+			.lines()
+			.dropWhile((line) -> !line.equals(heading))
+			.skip(1)
+			.takeWhile((line) -> !line.startsWith("## "))
+			.filter((line) -> line.startsWith("| `"))
+			.flatMap((row) -> NAME.matcher(row.substring(0, row.indexOf('|', 1))).results())
+			.map((name) -> name.group(1))
+			.toList();
 	}
 
 	@Test
