@@ -58,7 +58,6 @@ class BatchDocsIntegrationTests {
 	}
 
 	private String importAll(List<EnqueueRequest> requests) {
-		// tag::conflict[]
 		try {
 			this.queue.enqueueAll(requests);
 		}
@@ -66,7 +65,6 @@ class BatchDocsIntegrationTests {
 			// nothing of the batch remains; what the transaction did before does
 			return "line " + ex.index() + " differs from job " + ex.existingJobId();
 		}
-		// end::conflict[]
 		return "done";
 	}
 

@@ -49,7 +49,6 @@ class ConductorDocsIntegrationTests {
 	@Test
 	void waitingExecutionRunsWithTheLastPayload() {
 		String orderId = "order-17";
-		// tag::dedupe[]
 		InvokeOptions order = InvokeOptions.dedupeKey(orderId);
 
 		InvokeResult pending = this.conductor.invokeWithResult("order.remind", new Update("pending"), order);
@@ -59,7 +58,6 @@ class ConductorDocsIntegrationTests {
 		// UPDATED while it waits: the same execution, which will run once, with "paid"
 		// SUPERSEDED while it runs: a new execution, what the old one does is refused
 		// RETAINED once it has finished: nothing runs
-		// end::dedupe[]
 		assertThat(pending.outcome()).isEqualTo(InvokeOutcome.CREATED);
 		assertThat(paid).isEqualTo(new InvokeResult(pending.jobId(), InvokeOutcome.UPDATED));
 		assertThat(database.payload(Objects.requireNonNull(paid.jobId()))).contains("paid");
@@ -67,7 +65,6 @@ class ConductorDocsIntegrationTests {
 
 	@Test
 	void longHandlerMayStopWhenItIsSuperseded() {
-		// tag::superseded[]
 		HandlerDefinition handler = HandlerDefinition.of("report.build", ReportRequest.class, (payload, job) -> {
 			for (int page = 0; page < 100; page++) {
 				if (job.isSuperseded()) {
@@ -77,7 +74,6 @@ class ConductorDocsIntegrationTests {
 			}
 			return "done";
 		});
-		// end::superseded[]
 		assertThat(handler.type()).isEqualTo("report.build");
 		assertThat(this.pages).isEmpty();
 	}
@@ -85,13 +81,11 @@ class ConductorDocsIntegrationTests {
 	@Test
 	void batchOfUpdates() {
 		List<Update> updates = List.of(new Update("pending"), new Update("paid"));
-		// tag::batch[]
 		List<InvokeRequest> requests = updates.stream()
 			.map((update) -> new InvokeRequest("order.sync", update, InvokeOptions.latest("order-18")))
 			.toList();
 		List<InvokeResult> results = this.conductor.invokeAll(requests);
 		// one execution with the last payload, whose id is at every position
-		// end::batch[]
 		assertThat(results).extracting(InvokeResult::outcome)
 			.containsExactly(InvokeOutcome.CREATED, InvokeOutcome.UPDATED);
 		assertThat(results.stream().map(InvokeResult::jobId).distinct()).hasSize(1);
@@ -100,14 +94,12 @@ class ConductorDocsIntegrationTests {
 	@Test
 	void throttledSyncIsNotAskedForTwiceWhileItRuns() {
 		String customer = "customer-1";
-		// tag::throttle[]
 		InvokeOptions notTwice = InvokeOptions.throttle(Duration.ofMinutes(1), customer);
 
 		UUID sync = this.conductor.invoke("customer.sync", customer, notTwice);
 
 		UUID dropped = this.conductor.invoke("customer.sync", customer, notTwice);
 		// null, as long as the first is pending or running and the minute is not over
-		// end::throttle[]
 		assertThat(sync).isNotNull();
 		assertThat(dropped).isNull();
 		database.clock().freezeAt(Instant.parse("2026-06-01T12:01:00Z"));

@@ -51,7 +51,6 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void laterRequestTakesThePlaceOfTheWaitingOne() {
 		String id = "product-1";
-		// tag::reset[]
 		EnqueueOptions debounced = EnqueueOptions
 			.debounce(Debounce.reset(id, Duration.ofSeconds(5)).scope("search-index"));
 
@@ -60,7 +59,6 @@ class DebounceDocsIntegrationTests {
 
 		EnqueueResult second = this.queue.enqueueWithResult("search.index", new Product(id, "Green tea"), debounced);
 		// REPLACED: the same job, now with "Green tea", due 5 seconds from now
-		// end::reset[]
 		assertThat(first.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
 		assertThat(second).isEqualTo(new EnqueueResult(first.jobId(), EnqueueOutcome.REPLACED));
 		assertThat(database.payload(first.jobId())).contains("Green tea");
@@ -80,11 +78,9 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void maxDelayBoundsThat() {
 		String id = "product-3";
-		// tag::max-delay[]
 		Debounce bounded = Debounce.reset(id, Duration.ofSeconds(5))
 			.scope("search-index")
 			.maxDelay(Duration.ofMinutes(1));
-		// end::max-delay[]
 		UUID job = request(bounded).jobId();
 		for (int i = 1; i <= 14; i++) {
 			database.clock().advance(Duration.ofSeconds(4));
@@ -104,9 +100,7 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void preserveKeepsTheTimeOfTheFirstRequest() {
 		String account = "account-1";
-		// tag::preserve[]
 		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest");
-		// end::preserve[]
 		UUID job = request(digest).jobId();
 		database.clock().advance(Duration.ofMinutes(14));
 		assertThat(request(digest).outcome()).isEqualTo(EnqueueOutcome.REPLACED);

@@ -125,14 +125,12 @@ class DurableDocsIntegrationTests {
 	@Test
 	void genericValueAndProgress() {
 		start(HandlerDefinition.of("import", String.class, (payload, job) -> {
-			// tag::generic[]
 			List<String> files = job.checkpoint("list", new ParameterizedTypeReference<>() {
 			}, () -> List.of("a.csv", "b.csv"));
 			for (String file : files) {
 				job.checkpoint("import " + file, Integer.class, () -> importFile(file));
 				job.progress(Map.of("file", file, "of", files.size()));
 			}
-			// end::generic[]
 			return files.size();
 		}));
 		UUID job = this.workhorse.queue().enqueue("import", "x");
@@ -175,7 +173,6 @@ class DurableDocsIntegrationTests {
 	}
 
 	private String careful(JobContext job) {
-		// tag::failure[]
 		job.invokeChild("rate", "rate", "EUR", ChildOptions.defaults().maxAttempts(2).queue("default"));
 		try {
 			return "at " + job.awaitChild("rate", Double.class, Duration.ofMinutes(1));
@@ -186,7 +183,6 @@ class DurableDocsIntegrationTests {
 		catch (WaitTimeoutException ex) {
 			return "without: it takes too long";
 		}
-		// end::failure[]
 	}
 
 	/**

@@ -88,7 +88,6 @@ class IdempotentEnqueueDocsIntegrationTests {
 	@Test
 	void everyOptionCanBeGiven() {
 		Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
-		// tag::options[]
 		EnqueueOptions options = EnqueueOptions
 			.idempotency(Idempotency.key("order-4711").scope("shop/invoices").ttl(Duration.ofDays(30)))
 			.queue("billing")
@@ -97,7 +96,6 @@ class IdempotentEnqueueDocsIntegrationTests {
 			.tags("invoice", "eu")
 			.maxAttempts(5)
 			.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(1)));
-		// end::options[]
 		EnqueueResult first = this.queue.enqueueWithResult("invoice", "4711", options);
 		assertThat(first.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
 		assertThat(this.queue.enqueueWithResult("invoice", "4711", options).outcome())
@@ -106,10 +104,8 @@ class IdempotentEnqueueDocsIntegrationTests {
 
 	@Test
 	void namingTheDefaultIsTheSameRequest() {
-		// tag::defaults[]
 		EnqueueOptions omitted = EnqueueOptions.idempotencyKey("report-2026-07");
 		EnqueueOptions named = EnqueueOptions.idempotencyKey("report-2026-07").queue("default").priority(0);
-		// end::defaults[]
 		UUID first = this.queue.enqueue("report", null, omitted);
 		assertThat(this.queue.enqueue("report", null, named)).isEqualTo(first);
 	}
@@ -152,9 +148,7 @@ class IdempotentEnqueueDocsIntegrationTests {
 	void keyIsOnlyShownAsAPreview() {
 		this.queue.enqueue("charge", null,
 				EnqueueOptions.idempotency(Idempotency.key("tok_live_0123456789abcdef").scope("payments")));
-		// tag::live-keys[]
 		List<LiveKey> keys = workhorse.jobs().liveKeys(100);
-		// end::live-keys[]
 		assertThat(keys).filteredOn((key) -> key.scope().equals("payments"))
 			.singleElement()
 			.satisfies((key) -> assertThat(key.preview()).isEqualTo("tok_…ef"));

@@ -75,9 +75,7 @@ class KeysDocsIntegrationTests {
 		String key = "payment-1002-release";
 		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key(key).scope("payments"));
 		UUID job = this.queue.enqueue("charge", 10, once);
-		// tag::release[]
 		boolean held = this.jobs.release("payments", key, new Audit("ada", "Customer asked to be charged again"));
-		// end::release[]
 		assertThat(held).isTrue();
 		EnqueueResult next = this.queue.enqueueWithResult("charge", 10, once);
 		assertThat(next.outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
@@ -89,9 +87,7 @@ class KeysDocsIntegrationTests {
 	void jobThatIsCancelledBeforeItsStartFreesItsKey() {
 		EnqueueOptions once = EnqueueOptions.idempotencyKey("payment-1003-cancel");
 		UUID jobId = this.queue.enqueue("charge", 10, once);
-		// tag::cancel[]
 		CancelOutcome outcome = this.jobs.cancel(jobId, new Audit("ada", "Ordered by mistake"));
-		// end::cancel[]
 		assertThat(outcome).isEqualTo(CancelOutcome.CANCELLED);
 		assertThat(find(jobId).state()).isEqualTo(JobState.CANCELLED);
 		assertThat(this.queue.enqueueWithResult("charge", 10, once).outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
@@ -101,9 +97,7 @@ class KeysDocsIntegrationTests {
 	void debouncedJobThatIsMadeDueGivesUpItsKey() {
 		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("product-1", Duration.ofHours(1)));
 		UUID jobId = this.queue.enqueue("index", 1, debounced);
-		// tag::run-now[]
 		boolean wasScheduled = this.jobs.runNow(jobId, new Audit("ada", "Needed for the demo"));
-		// end::run-now[]
 		assertThat(wasScheduled).isTrue();
 		assertThat(find(jobId).state()).isEqualTo(JobState.READY);
 		assertThat(this.queue.enqueueWithResult("index", 2, debounced).outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
@@ -124,9 +118,7 @@ class KeysDocsIntegrationTests {
 	void purgeRemovesWaitingJobsWithTheirKeys() {
 		EnqueueOptions once = EnqueueOptions.idempotencyKey("line-1").queue("imports");
 		UUID jobId = this.queue.enqueue("import", 1, once);
-		// tag::purge[]
 		long removed = this.jobs.purge("imports", new Audit("ada", "Imported the wrong file"));
-		// end::purge[]
 		assertThat(removed).isOne();
 		assertThat(this.jobs.find(jobId)).isEmpty();
 		assertThat(this.queue.enqueueWithResult("import", 1, once).outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);

@@ -101,7 +101,6 @@ class OutcomesDocsIntegrationTests {
 	}
 
 	private String describe(String payload, EnqueueOptions options) {
-		// tag::outcomes[]
 		try {
 			EnqueueResult result = this.queue.enqueueWithResult("type", payload, options);
 			return switch (result.outcome()) {
@@ -114,7 +113,6 @@ class OutcomesDocsIntegrationTests {
 		catch (EnqueueIdempotencyConflictException ex) {
 			return "refused, " + ex.fields() + " differ";
 		}
-		// end::outcomes[]
 	}
 
 	private static String page() {

@@ -112,9 +112,7 @@ class TransactionDocsIntegrationTests {
 
 	@Test
 	void boundedWaitLeavesTheTransactionUsable() {
-		// tag::key-wait[]
 		Workhorse workhorse = Workhorse.builder(database.dataSource()).keyWait(Duration.ofMillis(200)).build();
-		// end::key-wait[]
 		EnqueueOptions once = EnqueueOptions.idempotencyKey("busy");
 		this.transaction.executeWithoutResult((status) -> {
 			this.queue.enqueue("invoice.send", "A-4", once);
@@ -141,7 +139,6 @@ class TransactionDocsIntegrationTests {
 		return (count != null) ? count : -1;
 	}
 
-	// tag::join[]
 	@Service
 	static class Orders {
 
@@ -162,7 +159,6 @@ class TransactionDocsIntegrationTests {
 		}
 
 	}
-	// end::join[]
 
 	@Service
 	static class Imports {
@@ -176,7 +172,6 @@ class TransactionDocsIntegrationTests {
 			this.queue = queue;
 		}
 
-		// tag::catch[]
 		@Transactional
 		String read(String file, int rows) {
 			String outcome;
@@ -192,7 +187,6 @@ class TransactionDocsIntegrationTests {
 					outcome);
 			return outcome;
 		}
-		// end::catch[]
 
 	}
 

@@ -64,11 +64,9 @@ class EventsDocsIntegrationTests {
 
 	@Test
 	void subscriptionIsDeclaredWithoutSpringAndEnded() {
-		// tag::definition[]
 		HandlerDefinition handler = HandlerDefinition
 			.of("reserve-stock", OrderEvents.PaidOrder.class, (order, job) -> null)
 			.subscribedTo(Subscription.to("order.shipped").where("/digital", "false").payloadFields("id"));
-		// end::definition[]
 		Workhorse node = Workhorse.builder(database.dataSource()).handler(handler).workerEnabled(false).build();
 		node.start();
 		node.stop(Duration.ZERO);

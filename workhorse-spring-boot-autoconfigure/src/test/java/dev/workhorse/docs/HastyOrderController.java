@@ -24,13 +24,11 @@ class HastyOrderController {
 		this.queue = queue;
 	}
 
-	// tag::trap[]
 	@PostMapping("/hasty-orders")
 	UUID place(Idempotency key, @RequestBody OrderRequest request) {
 		Order order = new Order(UUID.randomUUID(), request.cart(), Instant.now());
 		return this.queue.enqueue("order.place", order, EnqueueOptions.idempotency(key));
 	}
-	// end::trap[]
 
 	// tag::openapi[]
 	@PostMapping("/described-orders")

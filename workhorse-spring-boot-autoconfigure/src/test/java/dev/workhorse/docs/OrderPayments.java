@@ -74,12 +74,10 @@ class OrderPayments {
 			this.mails = mails;
 		}
 
-		// tag::options[]
 		@DurableEventListener(id = "label.print", queue = "printer", maxAttempts = 5, retryPolicy = "fixed:PT10S")
 		void print(OrderShipped event) {
 			this.mails.send(event.orderId(), "A label of " + event.carrier());
 		}
-		// end::options[]
 
 	}
 

@@ -33,13 +33,11 @@ class Reminders {
 	}
 	// end::daily[]
 
-	// tag::configured[]
 	@JobHandler("carts.clean-up")
 	@Recurring(every = "${shop.clean-up:PT1H}", queue = "maintenance")
 	void cleanUp() {
 		this.invoices.removeAbandonedCarts();
 	}
-	// end::configured[]
 
 	record Invoice(long id) {
 

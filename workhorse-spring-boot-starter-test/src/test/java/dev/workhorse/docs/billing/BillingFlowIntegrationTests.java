@@ -44,7 +44,6 @@ class BillingFlowIntegrationTests {
 	}
 
 	// end::flow[]
-	// tag::retry[]
 	@Test
 	void reminderIsSentAgainWhenTheMailServerWasDown() {
 		willThrow(new IllegalStateException("no mail server")).willDoNothing().given(this.mails).remind(any());
@@ -55,7 +54,6 @@ class BillingFlowIntegrationTests {
 		this.jobs.advance(Duration.ofMinutes(1));
 		then(this.mails).should(times(2)).remind("ada@example.com");
 	}
-	// end::retry[]
 
 	// tag::dead-letter[]
 	@Test

@@ -13,7 +13,6 @@ import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-// tag::idempotent[]
 @SpringBootTest
 @AutoConfigureMockMvc
 @Transactional
@@ -43,4 +42,3 @@ class PaymentControllerIntegrationTests {
 	}
 
 }
-// end::idempotent[]

@@ -12,7 +12,6 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.mockito.BDDMockito.then;
 
-// tag::workers[]
 @SpringBootTest
 @AutoConfigureWorkhorse(workers = true)
 class WorkersIntegrationTests {
@@ -43,4 +42,3 @@ class WorkersIntegrationTests {
 	}
 
 }
-// end::workers[]

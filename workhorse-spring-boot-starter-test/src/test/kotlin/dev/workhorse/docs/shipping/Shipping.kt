@@ -27,12 +27,10 @@ class Shipping(private val queue: Queue, private val carrier: Carrier) {
 	fun weigh(grams: String): Result<Int> = runCatching { grams.toInt() }
 	// end::result[]
 
-	// tag::listener[]
 	@DurableEventListener(id = "parcel.replace")
 	suspend fun replace(event: ParcelLost) {
 		carrier.book(event.parcel)
 	}
-	// end::listener[]
 
 	// tag::handler[]
 }
