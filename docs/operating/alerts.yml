@@ -21,7 +21,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value | humanizePercentage }} of the attempts of {{ $labels.type }} fail"
-          description: "Look at the errors of its jobs at /actuator/workhorse. Attempts that are left are retried."
+          description: "Look at the errors of its jobs at /actuator/workhorse. Jobs with attempts left are retried."
 
       - alert: WorkhorseJobsRetrying
         expr: max by (type) (workhorse_retrying_jobs) >= 10
@@ -36,7 +36,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Jobs of type {{ $labels.type }} have failed for good"
+          summary: "Jobs of type {{ $labels.type }} have failed permanently"
           description: "Repair the cause, then retry or dismiss the dead letters at /actuator/workhorse."
 
       - alert: WorkhorseNoWorker

@@ -1,7 +1,7 @@
 package dev.workhorse;
 
 /**
- * Why a debounced request did not take the place of the one before it.
+ * Why a debounced request did not replace the previous one.
  */
 public enum NonReplaceableReason implements Labeled {
 

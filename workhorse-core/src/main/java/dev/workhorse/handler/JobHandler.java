@@ -123,10 +123,8 @@ public @interface JobHandler {
 	String eventQueue() default "";
 
 	/**
-	 * The maximum number of jobs in one call. The method then takes a {@code List<JobItem
-	 *
-	<P>
-	 * >} and nothing else, like a {@link BatchHandler}.
+	 * The maximum number of jobs in one call. The method then takes a list of
+	 * {@link JobItem}s and nothing else, like a {@link BatchHandler}.
 	 * @return 2 to 1,000; 0 for a handler of single jobs
 	 */
 	int batch() default 0;

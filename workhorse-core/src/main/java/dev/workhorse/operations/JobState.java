@@ -28,7 +28,7 @@ public enum JobState implements Labeled {
 	/** Failed permanently: a dead letter, unless a newer job took its place. */
 	FAILED,
 
-	/** Called off. */
+	/** Cancelled before it finished. */
 	CANCELLED;
 
 	private static final String SUPERSEDED = "superseded";

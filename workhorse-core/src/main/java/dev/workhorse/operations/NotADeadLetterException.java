@@ -6,7 +6,7 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job cannot be run again: it has not failed, is not stored any more, a newer job has
+ * A job cannot be run again: it has not failed, is no longer stored, a newer job has
  * taken its place, or there is another {@link #obstacle() obstacle}.
  */
 public class NotADeadLetterException extends WorkhorseException {
@@ -18,7 +18,7 @@ public class NotADeadLetterException extends WorkhorseException {
 	private final @Nullable RecoveryObstacle obstacle;
 
 	/**
-	 * Create the exception for a job that has not failed, or is not stored any more.
+	 * Create the exception for a job that has not failed, or is no longer stored.
 	 * @param jobId the job
 	 */
 	public NotADeadLetterException(UUID jobId) {
@@ -55,7 +55,8 @@ public class NotADeadLetterException extends WorkhorseException {
 
 	/**
 	 * Return what prevents the recovery of the dead letter.
-	 * @return the obstacle, or {@code null} if the job is no dead letter or was replaced
+	 * @return the obstacle, or {@code null} if the job is not a dead letter or was
+	 * replaced
 	 */
 	public @Nullable RecoveryObstacle obstacle() {
 		return this.obstacle;

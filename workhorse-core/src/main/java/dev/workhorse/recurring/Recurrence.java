@@ -91,7 +91,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Choose whether an occurrence runs even if the one before has not ended.
+	 * Choose whether an occurrence runs even if the previous one has not ended.
 	 * @param overlap whether they may overlap; default {@code false}
 	 * @return a copy that is cancelled with its parent
 	 * @see Recurring#overlap()

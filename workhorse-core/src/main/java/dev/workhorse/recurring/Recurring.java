@@ -26,7 +26,7 @@ import java.lang.annotation.Target;
 public @interface Recurring {
 
 	/**
-	 * When it runs, as Spring's {@code @Scheduled} has it: second, minute, hour, day of
+	 * A cron expression as in Spring's {@code @Scheduled}: second, minute, hour, day of
 	 * the month, month and day of the week, for example {@code 0 0 6 * * MON-FRI}, or a
 	 * macro such as {@code @daily}.
 	 * @return the cron expression; {@code -} switches the annotation off
@@ -67,7 +67,7 @@ public @interface Recurring {
 	String store() default "";
 
 	/**
-	 * Whether an occurrence runs even if the one before has not ended. Otherwise, it is
+	 * Whether an occurrence runs even if the previous one has not ended. Otherwise, it is
 	 * skipped while that one runs, and takes its place while that one waits to run.
 	 * @return whether occurrences may overlap
 	 */

@@ -324,7 +324,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Be told what happens.
+	 * Add a listener.
 	 * @param listener the listener
 	 * @return this builder
 	 */

@@ -25,11 +25,8 @@ import org.springframework.util.ClassUtils;
 record BatchHandlerMethod(JobHandlerMethod method) implements BatchHandler<Object> {
 
 	/**
-	 * Find the payload type in {@code List<JobItem
-	 *
-	<P>
-	 * >}.
-	 * @return {@code P}, or {@code null} for any other parameter
+	 * Find the payload type in a list of {@link JobItem}s.
+	 * @return the type, or {@code null} for any other parameter
 	 */
 	static @Nullable Type itemType(Type parameter) {
 		ResolvableType list = ResolvableType.forType(parameter);

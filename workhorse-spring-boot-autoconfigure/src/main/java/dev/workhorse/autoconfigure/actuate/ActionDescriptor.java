@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * What became of an action.
+ * The result of an action.
  *
  * @param action the action
- * @param outcome what became of it
+ * @param outcome the outcome
  * @param by who is noted to have done it
  * @param jobId the retried job, the new job of a redrive, or the newer job that prevents
  * either

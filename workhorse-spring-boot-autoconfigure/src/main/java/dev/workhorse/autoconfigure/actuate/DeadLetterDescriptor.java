@@ -8,7 +8,7 @@ import dev.workhorse.operations.DeadLetter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that has failed for good. The message is masked unless values are shown.
+ * A job that has failed permanently. The message is masked unless values are shown.
  *
  * @param id the job
  * @param queue the queue

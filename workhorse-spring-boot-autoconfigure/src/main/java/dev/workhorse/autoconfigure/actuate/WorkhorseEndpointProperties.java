@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What the endpoint shows.
+ * Configuration properties of the endpoint.
  *
  * @param showValues When to show payloads, results and error messages
  * @param roles Roles that may see values with show-values=when-authorized. If empty, any

@@ -55,20 +55,20 @@ final class JobGauges {
 
 	JobGauges(MeterRegistry registry, Duration longestSilence) {
 		this.longestSilence = longestSilence;
-		this.jobs = new Gauge(MultiGauge.builder("workhorse.jobs")
-			.description("Live jobs, each number counted up to 100,000")
-			.baseUnit("jobs"), registry);
+		this.jobs = new Gauge(
+				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
+				registry);
 		this.oldest = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
-			.description("How long the longest waiting due job has been due")
+			.description("How long the oldest ready job has waited")
 			.baseUnit("seconds"), registry);
 		this.unhandled = new Gauge(MultiGauge.builder("workhorse.unhandled")
-			.description("Due jobs that no living node would take")
+			.description("Due jobs that no live node handles")
 			.baseUnit("jobs"), registry);
-		this.keys = new Gauge(MultiGauge.builder("workhorse.keys")
-			.description("Held keys, estimated from 100,000 on")
-			.baseUnit("keys"), registry);
+		this.keys = new Gauge(
+				MultiGauge.builder("workhorse.keys").description("Held keys, estimated above 100,000").baseUnit("keys"),
+				registry);
 		this.deadLetters = new Gauge(MultiGauge.builder("workhorse.dead.letters.left")
-			.description("Dead letters that were neither run again nor replaced by a newer job")
+			.description("Dead letters that were not dismissed, run again or replaced by a newer job")
 			.baseUnit("jobs"), registry);
 		this.retrying = new Gauge(MultiGauge.builder("workhorse.retrying")
 			.description("Jobs whose last attempt failed and that have attempts left, up to 10,000 in total")
@@ -76,7 +76,7 @@ final class JobGauges {
 		this.capped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.nodes = new Gauge(
-				MultiGauge.builder("workhorse.nodes").description("Living nodes that run jobs").baseUnit("nodes"),
+				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
 				registry);
 		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
 			.description("How many more jobs this node could run at once"), registry);

@@ -117,13 +117,13 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onResultsRecorded(int attempts) {
-		summary("workhorse.completion.batch", "Ends of attempts stored by one statement").record(attempts);
+		summary("workhorse.completion.batch", "Results stored by one statement").record(attempts);
 	}
 
 	@Override
 	public void onAttemptEnd(AttemptEnded ended) {
-		timer("workhorse.handler", "How long handlers ran whose end is stored", "queue", ended.queue(), "type",
-				ended.type(), "outcome", ended.outcome().label())
+		timer("workhorse.handler", "Duration of recorded attempts", "queue", ended.queue(), "type", ended.type(),
+				"outcome", ended.outcome().label())
 			.record(ended.duration());
 		switch (ended.outcome()) {
 			case RETRIED -> retries(ended.queue(), ended.type()).increment();
@@ -144,7 +144,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	}
 
 	private Counter deadLetters(String queue, String type) {
-		return counter("workhorse.dead.letters", "Jobs that failed for good", "queue", queue, "type", type);
+		return counter("workhorse.dead.letters", "Jobs that failed permanently", "queue", queue, "type", type);
 	}
 
 	private Counter leasesLost(String queue, String type) {
@@ -203,7 +203,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 		return this.overdue.computeIfAbsent(Tags.of("queue", queue, "type", type), (tags) -> {
 			AtomicInteger handlers = new AtomicInteger();
 			Gauge.builder("workhorse.handlers.overdue", handlers, AtomicInteger::get)
-				.description("Handlers that keep their slot although their time is over")
+				.description("Handlers still running after their timeout")
 				.tags(tags)
 				.register(this.registry);
 			return handlers;

@@ -51,7 +51,7 @@ public final class TransactionalRunner {
 			});
 			// whoever ends the attempt first decides
 			if (!attempt.beginCommit()) {
-				throw new IllegalStateException("The attempt was over when its handler returned");
+				throw new IllegalStateException("The attempt had ended before its handler returned");
 			}
 			AttemptResult recorded = this.attempts.recordWithin(result);
 			this.transactionManager.commit(status);
