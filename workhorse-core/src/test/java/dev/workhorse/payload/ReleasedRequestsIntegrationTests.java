@@ -21,6 +21,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Circle;
 import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Shape;
@@ -28,6 +29,8 @@ import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Square;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.ParameterizedTypeReference;
@@ -143,6 +146,22 @@ class ReleasedRequestsIntegrationTests {
 				HandlerDefinition.of(this.type, new ParameterizedTypeReference<List<Shape>>() {
 				}, (shapes, job) -> seen.addAll(shapes)));
 		assertThat(seen).containsExactly(new Circle(1), new Square(1));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true,false", "false,true", "true,true" })
+	void filterMatchesWithAndWithoutAddedTypeIds(boolean typedFilter, boolean typedEvent) {
+		List<?> typed = List.of(new Circle(1), new Square(2));
+		List<?> plain = List.of(Map.of("size", 1), Map.of("size", 2));
+		EventMatch match = EventMatch.of(this.type).where("/shapes", (typedFilter) ? typed : plain);
+		List<Object> seen = new ArrayList<>();
+		HandlerDefinition handler = HandlerDefinition.of(this.type, String.class,
+				(payload, job) -> seen.add(job.awaitEvent("drawn", match, Object.class)));
+		run("x", handler);
+		this.conductor.emit(this.type, Map.of("shapes", List.of(new Circle(1), new Square(3))));
+		this.conductor.emit(this.type, Map.of("shapes", (typedEvent) ? typed : plain));
+		run("x", handler);
+		assertThat(seen).containsExactly(Map.of("shapes", plain));
 	}
 
 	private UUID run(Object payload, HandlerDefinition handler) {

@@ -31,6 +31,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.RowMapper;
@@ -253,7 +254,7 @@ public final class DurableExecution {
 		Map<String, String> conditions = new TreeMap<>();
 		match.filter()
 			.forEach((pointer, value) -> conditions.put(pointer,
-					BoundedJson.of(this.codec, "filter", value, this.maxBytes)));
+					TypeIds.remove(BoundedJson.of(this.codec, "filter", value, this.maxBytes))));
 		Subscription checked = new Subscription(match.event(), JobOptions.DEFAULT_QUEUE, conditions, List.of());
 		return new AwaitedEvent(match.event(), JsonText.object(checked.filter()));
 	}

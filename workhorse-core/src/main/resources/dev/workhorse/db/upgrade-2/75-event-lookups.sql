@@ -39,6 +39,36 @@ begin
 end
 $$;
 
+-- Filters compare values without the members that TypeIds adds, because older nodes write the same values without them.
+--changeset workhorse:2-without-type-ids splitStatements:false
+create function ${schema}.without_type_ids(value jsonb) returns jsonb
+language plpgsql immutable strict
+as $$
+declare
+  member constant text := E'"@workhorse:(?:[^"\\\\]|\\\\.)*": "(?:[^"\\\\]|\\\\.)*"';
+  written constant text := cast(value as text);
+begin
+  if strpos(written, '"@workhorse:') = 0 then
+    return value;
+  end if;
+  return regexp_replace(regexp_replace(written, ', ' || member, '', 'g'), '[{]' || member || '(, )?', '{', 'g');
+end
+$$;
+
+--changeset workhorse:2-matches splitStatements:false
+create or replace function ${schema}.matches(payload jsonb, filter jsonb) returns boolean
+language plpgsql immutable
+set search_path = pg_catalog
+as $$
+begin
+  return not exists (
+    select
+    from jsonb_each(filter) as wanted
+    where wanted.value is distinct from ${schema}.without_type_ids(payload #> ${schema}.pointer_path(wanted.key))
+  );
+end
+$$;
+
 -- Returns the jobs with an open wait that an event matches. For each set of pointers in use, it builds the one filter
 -- that the payload satisfies and looks that up.
 --changeset workhorse:2-jobs-awaiting splitStatements:false
@@ -61,6 +91,7 @@ begin
   while pointers is not null loop
     select coalesce(jsonb_object_agg(pointer, payload #> ${schema}.pointer_path(pointer)), '{}') into satisfied
     from jsonb_array_elements_text(pointers) as pointer;
+    satisfied := ${schema}.without_type_ids(satisfied);
     return query
       select wait.job_id
       from ${schema}.job_wait as wait
