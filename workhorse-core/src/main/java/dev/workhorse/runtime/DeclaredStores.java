@@ -85,6 +85,9 @@ final class DeclaredStores implements Stores {
 
 	private ServedStore find(String name) {
 		ServedStore store = this.registry.find(name);
+		if (store == null && StoreScope.isHandling(name)) {
+			store = this.registry.findClosing(name);
+		}
 		if (store == null) {
 			this.registry.refresh(this.declaration);
 			store = this.registry.find(name);

@@ -63,6 +63,10 @@ final class StoreRegistry {
 		return this.stores.get(name);
 	}
 
+	synchronized @Nullable ServedStore findClosing(String name) {
+		return this.closing.stream().filter((store) -> store.name().equals(name)).findAny().orElse(null);
+	}
+
 	List<ServedStore> all() {
 		return this.stores.values().stream().sorted(Comparator.comparing(ServedStore::name)).toList();
 	}

@@ -18,11 +18,26 @@ import org.slf4j.MDC;
  */
 record StoreScope(JobStores stores, String name) implements WorkhorseInterceptor {
 
+	private static final ThreadLocal<String> handling = new ThreadLocal<>();
+
+	/**
+	 * Whether this thread runs a handler of the store.
+	 */
+	static boolean isHandling(String store) {
+		return store.equals(handling.get());
+	}
+
 	@Override
 	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
 		// the attempt restores the logging context
 		MDC.put(StoreLoops.MDC_KEY, this.name);
-		return call(proceed);
+		handling.set(this.name);
+		try {
+			return call(proceed);
+		}
+		finally {
+			handling.remove();
+		}
 	}
 
 	@Override

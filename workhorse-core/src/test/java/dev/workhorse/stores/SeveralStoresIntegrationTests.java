@@ -7,11 +7,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -217,6 +220,48 @@ class SeveralStoresIntegrationTests {
 		Polling.await("all jobs").until(() -> this.ran.size() == 60);
 		assertThat(this.ran.subList(0, 20)).contains("a", "b", "c");
 		assertThat(threads).hasSize(1);
+	}
+
+	@Test
+	void storeWithSlowJobsDoesNotCollectTheSlotsOfAnother() {
+		Map<String, Semaphore> mayEnd = Map.of("a", new Semaphore(0), "b", new Semaphore(0));
+		Workhorse node = start(this.tenants.builder()
+			.workOn("default", 4)
+			.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+				this.ran.add(job.store());
+				mayEnd.get(job.store()).acquire();
+				return null;
+			})));
+		List<EnqueueRequest> backlog = Collections.nCopies(500, new EnqueueRequest(this.type, "job"));
+		node.inStore("b", () -> node.queue().enqueueAll(backlog));
+		awaitRuns("b", "b", "b", "b");
+		node.inStore("a", () -> node.queue().enqueueAll(backlog));
+		Polling.await("both stores to advance, though no job of one ends").until(() -> {
+			mayEnd.get("b").release();
+			List<String> starts = List.copyOf(this.ran);
+			return Collections.frequency(starts, "a") >= 2 && starts.size() - starts.lastIndexOf("a") > 30;
+		});
+	}
+
+	@Test
+	void onlyItsRunningHandlersStillUseARemovedStore() {
+		CountDownLatch removed = new CountDownLatch(1);
+		Workhorse node = start(
+				this.tenants.builder().handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+					this.ran.add("began");
+					removed.await();
+					this.nodes.get(0).queue().enqueue("follow-up", "job");
+					return this.ran.add("ended");
+				})));
+		enqueue(node, "b");
+		awaitRuns("began");
+		this.tenants.stores.remove("b");
+		CompletableFuture<Void> refresh = CompletableFuture.runAsync(node::refreshStores);
+		Polling.await("the removal").until(() -> node.stores().size() == 2);
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "b"));
+		removed.countDown();
+		refresh.join();
+		assertThat(this.ran).containsExactly("began", "ended");
 	}
 
 	@Test

@@ -55,7 +55,7 @@ public abstract class Loop {
 	/** The host's thread during a round; guarded by this object's monitor. */
 	private @Nullable Thread borrowed;
 
-	/** When the current round on the host was due. */
+	/** When the current round on the host was due; for a retry, the first that failed. */
 	private long due;
 
 	private UnaryOperator<Duration> waits = UnaryOperator.identity();
@@ -225,10 +225,11 @@ public abstract class Loop {
 	}
 
 	/**
-	 * How long a round on the host has been due without ending; negative if none is due.
+	 * How long a round on the host has been due without succeeding; negative if none is
+	 * due.
 	 */
 	public final synchronized Duration overdue() {
-		return Duration.ofNanos(System.nanoTime() - ((this.borrowed != null) ? this.due : this.next));
+		return Duration.ofNanos(System.nanoTime() - ((this.borrowed != null || isFailing()) ? this.due : this.next));
 	}
 
 	private void schedule(LoopHost host) {
@@ -262,7 +263,9 @@ public abstract class Loop {
 			return false;
 		}
 		this.borrowed = Thread.currentThread();
-		this.due = this.next;
+		if (!isFailing()) {
+			this.due = this.next;
+		}
 		this.next = System.nanoTime() + NEVER;
 		return true;
 	}
@@ -290,6 +293,10 @@ public abstract class Loop {
 		}
 	}
 
+	private synchronized String title() {
+		return StringUtils.capitalize((this.host != null) ? this.host.describe(this.name) : this.name);
+	}
+
 	private void finish() {
 		try {
 			if (!this.abandoned) {
@@ -297,8 +304,7 @@ public abstract class Loop {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			this.logger.info("{} could not finish its work: {}", StringUtils.capitalize(this.name),
-					DatabaseFailure.cause(ex));
+			this.logger.info("{} could not finish its work: {}", title(), DatabaseFailure.cause(ex));
 		}
 	}
 
@@ -314,7 +320,7 @@ public abstract class Loop {
 		try {
 			Duration wait = this.waits.apply(round());
 			if (isFailing()) {
-				this.logger.info("{} works again", StringUtils.capitalize(this.name));
+				this.logger.info("{} works again", title());
 				this.persistentFailure = null;
 				this.backOff = Duration.ZERO;
 			}
@@ -322,8 +328,7 @@ public abstract class Loop {
 		}
 		catch (RuntimeException | Error ex) {
 			if (this.running && !isFailing()) {
-				DatabaseFailure.log(this.logger,
-						StringUtils.capitalize(this.name) + " failed; retrying until it succeeds", ex);
+				DatabaseFailure.log(this.logger, title() + " failed; retrying until it succeeds", ex);
 			}
 			if (!isFailing()) {
 				this.failingSince = System.nanoTime();

@@ -10,4 +10,11 @@ public interface LoopHost {
 
 	Future<?> schedule(Runnable round, long delayNanos);
 
+	/**
+	 * Name one of its loops for the log.
+	 */
+	default String describe(String loop) {
+		return loop;
+	}
+
 }

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +30,19 @@ public record StoreLoops(String store, Idleness idleness) {
 	}
 
 	public LoopHost on(ScheduledExecutorService threads) {
-		return (round, delay) -> threads.schedule(() -> run(round), delay, TimeUnit.NANOSECONDS);
+		return new LoopHost() {
+
+			@Override
+			public Future<?> schedule(Runnable round, long delayNanos) {
+				return threads.schedule(() -> run(round), delayNanos, TimeUnit.NANOSECONDS);
+			}
+
+			@Override
+			public String describe(String loop) {
+				return "%s of job store '%s'".formatted(loop, store());
+			}
+
+		};
 	}
 
 	private void run(Runnable round) {

@@ -164,7 +164,8 @@ public final class AwaitedJobs implements WorkhorseListener {
 	 * Deliver the results that are there, and end all other waits.
 	 */
 	public void stop() {
-		RuntimeException stopped = new CancellationException("This node is stopping; wait for the job on another one");
+		RuntimeException stopped = new CancellationException(
+				"This node is stopping or no longer serves the job store; wait for the job on another node");
 		try {
 			read(this.waiters.keySet());
 		}

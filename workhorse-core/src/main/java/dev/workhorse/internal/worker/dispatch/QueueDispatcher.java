@@ -255,12 +255,21 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		try {
 			Duration untilNext = claim();
 			// at its own limit, it is woken when one of its jobs ends
-			needsSlots = this.moreToClaim && inFlight() < slots() && !this.runner.isSaturated();
+			boolean atOwnLimit = inFlight() >= slots() && this.nodeSlots.free() > 0;
+			needsSlots = this.moreToClaim && !atOwnLimit && !this.runner.isSaturated();
 			return untilNext;
 		}
 		finally {
 			this.nodeSlots.endTurn(this, needsSlots);
 		}
+	}
+
+	// Short jobs may exceed their store's share, because they return the slots soon.
+	private int freeInTurn() {
+		if (!this.nodeSlots.isShared() || this.speed.jobsWithin(WORK_AHEAD, slots(), MOST_AHEAD) > 0) {
+			return free();
+		}
+		return Math.min(free(), Math.max(1, this.nodeSlots.share() - inFlight()));
 	}
 
 	private Duration claim() {
@@ -269,7 +278,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (this.runner.isSaturated()) {
 			return WHILE_SATURATED;
 		}
-		int free = free();
+		int free = freeInTurn();
 		if (free > 0) {
 			long sentAt = System.nanoTime();
 			SlotClaim claimed = this.claimer.forFreeSlots(free);

@@ -1,8 +1,9 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +20,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The handler threads of one queue on this node. The dispatchers of several job stores
  * take turns to claim for them, so that a store with a backlog cannot starve the others.
+ * A store that holds its share of the slots misses its turn, or slow jobs would end up
+ * with all of them.
  */
 public final class QueueSlots {
 
 	/** How long the next store waits for a claim, whose database may hang. */
 	private static final Duration MAX_TURN = Duration.ofMillis(20);
+
+	/** How long a store keeps its share during a claim. */
+	private static final Duration MAX_RESERVATION = Duration.ofSeconds(1);
 
 	private volatile int size;
 
@@ -38,9 +44,9 @@ public final class QueueSlots {
 	private final Set<QueueDispatcher> waiting = new LinkedHashSet<>();
 
 	/**
-	 * Dispatchers that were given a turn and have not ended it, even if it has expired.
+	 * When each turn began that has not been ended, even if it has expired.
 	 */
-	private final Set<QueueDispatcher> invited = new HashSet<>();
+	private final Map<QueueDispatcher, Long> invited = new HashMap<>();
 
 	private @Nullable QueueDispatcher current;
 
@@ -112,11 +118,11 @@ public final class QueueSlots {
 	 * Whether a dispatcher may claim now. If not, it is woken when its turn comes.
 	 */
 	synchronized boolean beginTurn(QueueDispatcher dispatcher) {
-		if (!this.shared || this.invited.contains(dispatcher)) {
+		if (!this.shared || this.invited.containsKey(dispatcher)) {
 			return true;
 		}
 		this.waiting.add(dispatcher);
-		if (this.current == null && this.waiting.size() == 1) {
+		if (this.current == null && this.waiting.size() == 1 && mayClaim(dispatcher, share())) {
 			invite(dispatcher);
 			return true;
 		}
@@ -142,15 +148,35 @@ public final class QueueSlots {
 
 	private synchronized void inviteNext() {
 		if (this.current == null && !this.waiting.isEmpty() && free() > 0) {
-			QueueDispatcher next = this.waiting.iterator().next();
-			invite(next);
-			next.wake();
+			int share = share();
+			this.waiting.stream().filter((next) -> mayClaim(next, share)).findFirst().ifPresent((next) -> {
+				invite(next);
+				next.wake();
+			});
 		}
+	}
+
+	private boolean mayClaim(QueueDispatcher dispatcher, int share) {
+		return share >= this.size || dispatcher.inFlight() < share;
+	}
+
+	/**
+	 * The slots divided by the stores that ask for one, rounded up so that none stays
+	 * unused.
+	 */
+	synchronized int share() {
+		int stores = this.waiting.size();
+		for (long since : this.invited.values()) {
+			if (System.nanoTime() - since < MAX_RESERVATION.toNanos()) {
+				stores++;
+			}
+		}
+		return (stores > 1) ? (this.size + this.spare + stores - 1) / stores : this.size;
 	}
 
 	private void invite(QueueDispatcher dispatcher) {
 		this.waiting.remove(dispatcher);
-		this.invited.add(dispatcher);
+		this.invited.put(dispatcher, System.nanoTime());
 		this.current = dispatcher;
 		this.expiry = this.timer.schedule(() -> passTurn(dispatcher), MAX_TURN.toNanos(), TimeUnit.NANOSECONDS);
 	}
