@@ -8,18 +8,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Bounds the JSON that the calls of a JVM hold at the same time. A call learns its size
  * only while it writes, so one call at a time may exceed the shared budget. Otherwise all
  * calls could wait for each other halfway.
+ * <p>
+ * The calls that hold the budget may need the connection or the locks of a transaction
+ * that waits here. When they stall, such a transaction may overdraw the budget by a
+ * third. The connection pool bounds how many do so.
  */
 public final class CallMemory {
 
 	/** Characters that a call may write before it reserves them. */
 	private static final int UNRESERVED = 64 * 1024;
 
-	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(30));
+	private static final CallMemory SHARED = new CallMemory(HeapShare.CONCURRENT_CALLS, Duration.ofSeconds(2),
+			Duration.ofSeconds(30));
 
 	private static final ThreadLocal<@Nullable Call> OF_THREAD = new ThreadLocal<>();
 
@@ -29,14 +35,19 @@ public final class CallMemory {
 
 	private final int budget;
 
+	private final Duration stalledAfter;
+
 	private final Duration maxWait;
 
 	private long used;
 
 	private @Nullable Call exceeding;
 
-	CallMemory(int budget, Duration maxWait) {
+	private long exceedingSince;
+
+	CallMemory(int budget, Duration stalledAfter, Duration maxWait) {
 		this.budget = budget;
+		this.stalledAfter = stalledAfter;
 		this.maxWait = maxWait;
 	}
 
@@ -78,18 +89,27 @@ public final class CallMemory {
 	private void reserve(Call call, long characters) {
 		this.lock.lock();
 		try {
-			long nanos = this.maxWait.toNanos();
+			long deadline = System.nanoTime() + this.maxWait.toNanos();
+			boolean mayOverdraw = call.written <= this.budget / 3
+					&& TransactionSynchronizationManager.isActualTransactionActive();
 			while (this.exceeding != call) {
 				if (this.used + characters <= this.budget) {
 					this.used += characters;
 					call.reserved += characters;
 					return;
 				}
+				long now = System.nanoTime();
+				long untilStalled = (mayOverdraw) ? this.stalledAfter.toNanos() - (now - this.exceedingSince)
+						: Long.MAX_VALUE;
 				if (this.exceeding == null) {
 					this.exceeding = call;
+					this.exceedingSince = now;
 				}
-				else if (nanos > 0) {
-					nanos = this.released.awaitNanos(nanos);
+				else if (untilStalled <= 0) {
+					return;
+				}
+				else if (deadline - now > 0) {
+					this.released.awaitNanos(Math.min(deadline - now, untilStalled));
 				}
 				else {
 					// the other call may be waiting for this thread's transaction
@@ -125,6 +145,8 @@ public final class CallMemory {
 
 	private final class Call {
 
+		private long written;
+
 		private long unreserved;
 
 		private long reserved;
@@ -132,6 +154,7 @@ public final class CallMemory {
 		private boolean large;
 
 		void add(int characters) {
+			this.written += characters;
 			this.unreserved += characters;
 			if (this.unreserved > UNRESERVED) {
 				this.large = true;

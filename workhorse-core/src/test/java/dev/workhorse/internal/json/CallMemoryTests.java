@@ -9,6 +9,7 @@ import dev.workhorse.payload.PayloadCodec;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -16,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 class CallMemoryTests {
 
-	private final CallMemory memory = new CallMemory(100_000, Duration.ZERO);
+	private final CallMemory memory = new CallMemory(100_000, Duration.ZERO, Duration.ZERO);
 
 	private final PayloadCodec codec = new Jackson2PayloadCodec();
 
@@ -38,6 +39,32 @@ class CallMemoryTests {
 	void refusedCallReleasesItsMemory() {
 		assertThatIllegalArgumentException().isThrownBy(() -> write(2_000_000));
 		assertThat(writeOnAnotherThread(300_000)).hasSize(300_002);
+	}
+
+	@Test
+	void transactionPassesStalledCallsWithAThirdOfTheBudget() {
+		CallMemory full = new CallMemory(300_000, Duration.ZERO, Duration.ZERO);
+		full.run(() -> {
+			CallMemory.add(300_000);
+			CallMemory.add(300_000);
+			assertThat(passes(full, 100_000, true)).isTrue();
+			assertThat(passes(full, 100_001, true)).isFalse();
+			assertThat(passes(full, 100_000, false)).isFalse();
+			return true;
+		});
+	}
+
+	private static boolean passes(CallMemory memory, int characters, boolean inTransaction) {
+		return CompletableFuture.supplyAsync(() -> memory.run(() -> {
+			TransactionSynchronizationManager.setActualTransactionActive(inTransaction);
+			try {
+				CallMemory.add(characters);
+				return true;
+			}
+			catch (TransientDataAccessResourceException ex) {
+				return false;
+			}
+		}), (task) -> new Thread(task).start()).join();
 	}
 
 	private String writeOnAnotherThread(int length) {
