@@ -37,6 +37,7 @@
 	<modules>
 		<module>workhorse-test-support</module>
 		<module>workhorse-core</module>
+		<module>workhorse-core/citus</module>
 		<module>workhorse-spring-boot-autoconfigure</module>
 		<module>workhorse-spring-boot-starter</module>
 		<module>workhorse-spring-boot-starter-test</module>

@@ -15,6 +15,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.DatabaseVariant;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	private @Nullable DatabaseClock clock;
 
 	private CoreDatabase(@Nullable Instant start) {
-		this.database = TestDatabase.create("core", CoreDatabase::migrate);
+		this.database = DatabaseVariant.CURRENT.create(CoreDatabase::migrate);
 		this.start = start;
 	}
 
@@ -76,7 +77,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	}
 
 	public JdbcTemplate jdbc() {
-		return new JdbcTemplate(dataSource());
+		return DatabaseVariant.CURRENT.jdbc(this.database);
 	}
 
 	/**
@@ -210,7 +211,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 			checkInvariants();
 		}
 		finally {
-			this.database.close();
+			DatabaseVariant.CURRENT.drop(this.database);
 		}
 	}
 

@@ -75,9 +75,12 @@ class LatestContractIntegrationTests {
 	private void bringAbout(String state, UUID job) {
 		switch (state) {
 			case "GIVEN_BACK" -> database.jdbc().update("update workhorse.job_run set fence = 2 where job_id = ?", job);
-			case "GIVEN_BACK_IN_STEPS" -> database.jdbc()
-				.update("insert into workhorse.checkpoint (job_id, name, seq, value, stored_at) "
-						+ "values (?, 'read', 1, '1', workhorse.clock())", job);
+			case "GIVEN_BACK_IN_STEPS" -> {
+				bringAbout("GIVEN_BACK", job);
+				database.jdbc()
+					.update("insert into workhorse.checkpoint (job_id, name, seq, value, stored_at) "
+							+ "values (?, 'read', 1, '1', workhorse.clock())", job);
+			}
 			case "RESUMING" -> {
 				StoredState.WAITING.bringAbout(database.jdbc(), job);
 				this.jobs.runNow(job, new Audit("test", "wake it"));

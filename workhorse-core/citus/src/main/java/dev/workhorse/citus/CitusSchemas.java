@@ -1,0 +1,29 @@
+package dev.workhorse.citus;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.citus.CitusSupport;
+
+/**
+ * Distributes job stores with Citus. Experimental: it relies on the names of shards,
+ * which Citus does not promise to keep.
+ */
+public final class CitusSchemas {
+
+	private CitusSchemas() {
+	}
+
+	/**
+	 * Distribute the schema of an existing job store, with all its tables, and create the
+	 * functions that this release needs. No node may be serving the store, unless the
+	 * schema is already distributed; then only the functions are updated.
+	 * @param coordinator connects to the coordinator as the owner of the schema
+	 * @param schema the name of the schema
+	 * @throws dev.workhorse.WorkhorseException if the schema has no current job store, or
+	 * Citus refuses it
+	 */
+	public static void distribute(DataSource coordinator, String schema) {
+		new CitusSupport().distribute(coordinator, schema);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Experimental support for job stores in schemas that Citus distributes.
+ */
+@NullMarked
+package dev.workhorse.citus;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package dev.workhorse.internal.citus;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.schema.Distribution;
+import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.schema.SchemaException;
+import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.DistributedSchemas;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.StatementForm;
+import dev.workhorse.internal.transaction.OwnConnections;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Prepares and checks distributed job stores.
+ */
+public final class CitusSupport implements DistributedSchemas {
+
+	private static final Logger logger = LoggerFactory.getLogger(CitusSupport.class);
+
+	static final SqlStatement PROBE = SqlStatement.load(CitusSupport.class, "probe.sql");
+
+	private static final String TESTED_VERSION = "13.2";
+
+	/** The SQL states of lost connections, exhausted resources and shutdowns. */
+	private static final Pattern OUTAGE = Pattern.compile("(08|53|57)...");
+
+	private final Set<String> reportedVersions = ConcurrentHashMap.newKeySet();
+
+	@Override
+	public StatementForm formFor(String schema) {
+		return new FunctionForm(schema);
+	}
+
+	@Override
+	public void beforeCreation(JdbcTemplate transaction) {
+		Installation.allowChanges(transaction);
+	}
+
+	public void distribute(DataSource coordinator, String schema) {
+		if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
+			throw new InvalidRequestException("schema", "a lower-case identifier of at most 63 characters",
+					"'" + schema + "'");
+		}
+		DataSource dataSource = new OwnConnections(coordinator);
+		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
+		if (!Distribution.isDistributed(jdbc.template(), schema)) {
+			new JobSchema(dataSource, schema, true).validate();
+			change(jdbc, () -> {
+				Installation.allowChanges(jdbc.template());
+				return jdbc.template().queryForList("select citus_schema_distribute(to_regnamespace(?))", schema);
+			});
+		}
+		migrate(dataSource, schema);
+	}
+
+	@Override
+	public void migrate(DataSource dataSource, String schema) {
+		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
+		int changes = change(jdbc, () -> Installation.apply(jdbc.template(), schema));
+		if (changes > 0) {
+			logger.info("Prepared distributed schema '{}' with {} changes", schema, changes);
+		}
+		probe(jdbc);
+	}
+
+	private static <T> T change(SchemaJdbc jdbc, Supplier<T> work) {
+		try {
+			return jdbc.inTransaction(work);
+		}
+		catch (DataAccessException ex) {
+			throw new SchemaException(("Cannot prepare schema '%s' for Citus: %s; connect to the coordinator as the "
+					+ "owner of the job store, while all data nodes are up")
+				.formatted(jdbc.schema(), DatabaseFailure.cause(ex)), ex);
+		}
+	}
+
+	@Override
+	public void validate(DataSource dataSource, String schema) {
+		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
+		if (!jdbc.inTransaction(() -> Installation.pending(jdbc.template(), schema)).isEmpty()) {
+			throw new SchemaException(("Distributed schema '%s' lacks the functions of this release; "
+					+ "set workhorse.schema.mode=migrate, or call CitusSchemas.distribute as its owner")
+				.formatted(schema), null);
+		}
+		probe(jdbc);
+	}
+
+	private void probe(SchemaJdbc jdbc) {
+		warnOfUntestedVersion(jdbc.template());
+		String isolation = isolationOnShard(jdbc);
+		if (!isolation.equals("read committed")) {
+			throw new SchemaException(
+					("The data node of schema '%s' runs statements as %s, so limits and keys would not "
+							+ "hold; set default_transaction_isolation to 'read committed' for this user on all data nodes")
+						.formatted(jdbc.schema(), isolation),
+					null);
+		}
+	}
+
+	private static String isolationOnShard(SchemaJdbc jdbc) {
+		try {
+			return jdbc.queryOne(PROBE, new MapSqlParameterSource(), (row, index) -> row.getString("isolation"));
+		}
+		catch (DataAccessException ex) {
+			if (ex.getRootCause() instanceof IOException || (ex.getRootCause() instanceof SQLException cause
+					&& OUTAGE.matcher(String.valueOf(cause.getSQLState())).matches())) {
+				throw ex;
+			}
+			throw new SchemaException(
+					("Cannot use the shards of schema '%s' by name: %s; check that the user may read and "
+							+ "write all its tables, and that Citus is version %s")
+						.formatted(jdbc.schema(), DatabaseFailure.cause(ex), TESTED_VERSION),
+					ex);
+		}
+	}
+
+	private void warnOfUntestedVersion(JdbcTemplate jdbc) {
+		for (String version : jdbc.queryForList("select extversion from pg_extension where extname = 'citus'",
+				String.class)) {
+			if (!version.startsWith(TESTED_VERSION + "-") && this.reportedVersions.add(version)) {
+				logger.warn(
+						"Workhorse was tested with Citus {}, not {}; run its cluster tests before you move a job store",
+						TESTED_VERSION, version);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.workhorse.internal.citus;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+import dev.workhorse.internal.schema.Distribution;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.StatementForm;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Sends the statements of a distributed store as calls, and those of any other store
+ * unchanged. The first statement finds out which applies, because a store can be used
+ * before its node starts.
+ */
+final class FunctionForm implements StatementForm {
+
+	private final String schema;
+
+	private volatile @Nullable StatementForm known;
+
+	FunctionForm(String schema) {
+		this.schema = schema;
+	}
+
+	@Override
+	public SqlStatement of(SqlStatement statement, JdbcTemplate jdbc) {
+		StatementForm form = this.known;
+		if (form == null) {
+			SchemaFunctions functions = new SchemaFunctions(jdbc, this.schema);
+			if (functions.isEmpty()) {
+				// the store does not exist yet, and may be created either way
+				return statement.inSchema(this.schema);
+			}
+			form = Distribution.isDistributed(jdbc, this.schema) ? calls(functions.writers())
+					: (plain, connection) -> plain.inSchema(this.schema);
+			this.known = form;
+		}
+		return form.of(statement, jdbc);
+	}
+
+	private StatementForm calls(Pattern writers) {
+		Map<SqlStatement, SqlStatement> calls = new ConcurrentHashMap<>();
+		return (statement, jdbc) -> {
+			SqlStatement call = calls.get(statement);
+			if (call == null) {
+				// outside the map's lock, since this may wait for a connection
+				call = StatementFunction.of(statement, jdbc, this.schema)
+					.call(this.schema, writers.matcher(statement.text()).find());
+				calls.put(statement, call);
+			}
+			return call;
+		};
+	}
+
+}

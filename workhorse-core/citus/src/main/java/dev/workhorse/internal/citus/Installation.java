@@ -1,0 +1,166 @@
+package dev.workhorse.internal.citus;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
+
+/**
+ * Compares a distributed store with what this release needs. It must run in a
+ * transaction.
+ */
+final class Installation {
+
+	private static final String FIND_SHARDS = """
+			select relname, shard_name(logicalrelid, shardid)
+			from pg_dist_shard
+			join pg_class on pg_class.oid = logicalrelid
+			where relnamespace = to_regnamespace(?) and relname = any (?)
+			""";
+
+	private static final String FIND_VIEWS = """
+			select relname, rtrim(pg_get_viewdef(oid), ';')
+			from pg_class
+			where relnamespace = to_regnamespace(?) and relname = any (?) and relkind = 'v'
+			""";
+
+	private static final String FIND_LOCAL_FUNCTIONS = """
+			select proname
+			from pg_proc
+			where pronamespace = to_regnamespace(?) and proname = any (?)
+			and not exists (select from pg_dist_object where classid = to_regclass('pg_proc') and objid = pg_proc.oid)
+			""";
+
+	private static final String FIND_IDENTITIES = """
+			select relname, attname, pg_get_serial_sequence(cast(cast(attrelid as regclass) as text), attname) as sequence,
+			exists (select from pg_trigger where tgrelid = attrelid and tgname = ? || attname) as has_trigger
+			from pg_attribute
+			join pg_class on pg_class.oid = attrelid
+			where relnamespace = to_regnamespace(?) and relname = any (?) and attidentity <> ''
+			""";
+
+	private static final String FIND_HASHES = """
+			select left(split_part(prosrc, ?, 2), 32) from pg_proc where pronamespace = to_regnamespace(?)
+			""";
+
+	private static final String LACKS_REPLICA_IDENTITY = """
+			select exists (select from pg_class where oid = to_regclass(?) and relreplident = 'd')
+			""";
+
+	private final JdbcTemplate jdbc;
+
+	private final String schema;
+
+	private final String[] ownNames = SchemaFunctions.OWN_NAMES.toArray(String[]::new);
+
+	private final Set<String> installed;
+
+	private final List<String> changes = new ArrayList<>();
+
+	private Installation(JdbcTemplate jdbc, String schema) {
+		this.jdbc = jdbc;
+		this.schema = schema;
+		this.installed = new HashSet<>(jdbc.queryForList(FIND_HASHES, String.class, GeneratedFunction.MARK, schema));
+	}
+
+	/**
+	 * Allow triggers, functions that name tables of another node, and a mix of both in
+	 * one transaction.
+	 */
+	static void allowChanges(JdbcTemplate jdbc) {
+		jdbc.execute("set local citus.enable_unsafe_triggers = on; set local check_function_bodies = off; "
+				+ "set local citus.multi_shard_modify_mode = sequential");
+	}
+
+	/**
+	 * Make the pending changes, one node at a time, and return their number.
+	 */
+	static int apply(JdbcTemplate jdbc, String schema) {
+		jdbc.queryForList("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workhorse functions of " + schema);
+		allowChanges(jdbc);
+		List<String> changes = pending(jdbc, schema);
+		changes.forEach(jdbc::execute);
+		return changes.size();
+	}
+
+	static List<String> pending(JdbcTemplate jdbc, String schema) {
+		return new Installation(jdbc, schema).compare();
+	}
+
+	private List<String> compare() {
+		Map<String, String> shards = byName(FIND_SHARDS);
+		List<String> localFunctions = this.jdbc.queryForList(FIND_LOCAL_FUNCTIONS, String.class, this.schema,
+				this.ownNames);
+		// so that the catalog prints every name with its schema
+		this.jdbc.execute("set local search_path = pg_catalog");
+		SchemaFunctions functions = new SchemaFunctions(this.jdbc, this.schema);
+		ShardNames names = new ShardNames(this.schema, shards, byName(FIND_VIEWS), functions);
+		ShardFunctions writer = new ShardFunctions(names);
+		for (SchemaFunctions.Stored function : functions.all()) {
+			if (localFunctions.contains(function.name())) {
+				// Citus could not send it to the nodes when it was created
+				this.changes.add(function.definition());
+			}
+			if (names.isCopied(function.name())) {
+				require(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
+			}
+
+		}
+		require(writer.terminate());
+		for (SqlStatement statement : Statements.ALL) {
+			require(StatementFunction.of(statement, this.jdbc, this.schema).define(names));
+		}
+		requireIdentities(names, writer);
+		requireMovableChangelog();
+		return this.changes;
+	}
+
+	private void require(GeneratedFunction function) {
+		if (!this.installed.contains(function.hash())) {
+			this.changes.add(function.sql());
+		}
+	}
+
+	private void requireIdentities(ShardNames names, ShardFunctions writer) {
+		this.jdbc.query(FIND_IDENTITIES, (row) -> {
+			String table = row.getString("relname");
+			String column = row.getString("attname");
+			String function = "fill_" + table + "_" + column;
+			require(writer.fillIdentity(function, column, row.getString("sequence")));
+			if (!row.getBoolean("has_trigger")) {
+				this.changes.add("create trigger %s before insert on %s.%s for each row execute function %s()"
+					.formatted(ShardNames.PREFIX + column, SchemaName.inSql(this.schema), table,
+							names.generated(function)));
+			}
+		}, ShardNames.PREFIX, this.schema, this.ownNames);
+	}
+
+	// Liquibase's table has no key. In a shared schema it is the application's.
+	private void requireMovableChangelog() {
+		String table = SchemaName.inSql(this.schema) + ".databasechangelog";
+		if (isTrue(LACKS_REPLICA_IDENTITY + " and has_table_privilege(to_regclass(?), 'select')", table, table)
+				&& isTrue("select bool_and(author = 'workhorse') from " + table)) {
+			this.changes.add("alter table " + table + " replica identity full");
+		}
+	}
+
+	private boolean isTrue(String query, Object... values) {
+		return Boolean.TRUE.equals(this.jdbc.queryForObject(query, Boolean.class, values));
+	}
+
+	private Map<String, String> byName(String query) {
+		Map<String, String> found = new HashMap<>();
+		RowCallbackHandler add = (row) -> found.put(row.getString(1), row.getString(2));
+		this.jdbc.query(query, add, this.schema, this.ownNames);
+		return found;
+	}
+
+}

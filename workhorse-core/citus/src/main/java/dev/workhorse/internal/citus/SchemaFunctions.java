@@ -1,0 +1,86 @@
+package dev.workhorse.internal.citus;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import dev.workhorse.internal.schema.SharedSchema;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * The functions that migrations have created in a store, and which of them call which.
+ */
+final class SchemaFunctions {
+
+	static final List<String> OWN_NAMES = SharedSchema.reservedNames();
+
+	/** Writes, locks and settings, none of which may be left behind by a move. */
+	private static final String WRITES = "\\b(insert|update|delete|merge|share|set_config|pg_\\w*advisory_\\w+)\\b";
+
+	private static final String FIND_FUNCTIONS = """
+			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger
+			from pg_proc
+			where pronamespace = to_regnamespace(?) and proname = any (?) and prokind = 'f'
+			order by oid
+			""";
+
+	private final List<Stored> functions;
+
+	SchemaFunctions(JdbcTemplate jdbc, String schema) {
+		this.functions = jdbc.query(FIND_FUNCTIONS,
+				(row, index) -> new Stored(row.getString("proname"), row.getString("prosrc"),
+						row.getString("definition"), row.getBoolean("is_trigger")),
+				schema, OWN_NAMES.toArray(String[]::new));
+	}
+
+	boolean isEmpty() {
+		return this.functions.isEmpty();
+	}
+
+	List<Stored> all() {
+		return this.functions;
+	}
+
+	/**
+	 * Return a pattern that is found in SQL that writes, directly or through a function.
+	 */
+	Pattern writers() {
+		return withCallsOf(WRITES, reaching(WRITES));
+	}
+
+	/**
+	 * Name the functions that contain a pattern, and their direct and indirect callers.
+	 */
+	Set<String> reaching(String regex) {
+		Set<String> names = new HashSet<>();
+		boolean grown = true;
+		while (grown) {
+			Pattern wanted = withCallsOf(regex, names);
+			grown = names.addAll(this.functions.stream()
+				.filter((function) -> !names.contains(function.name()))
+				.filter((function) -> wanted.matcher(function.definition().replaceAll("--.*", "")).find())
+				.map(Stored::name)
+				.toList());
+		}
+		return names;
+	}
+
+	private static Pattern withCallsOf(String regex, Set<String> functions) {
+		return Pattern.compile(regex + "|\\.(" + String.join("|", functions) + ")\\(");
+	}
+
+	/**
+	 * A function in the catalog.
+	 *
+	 * @param name its name without the schema
+	 * @param body its source
+	 * @param definition the statement that creates or replaces it
+	 * @param trigger whether it is a trigger's function
+	 */
+	record Stored(String name, String body, String definition, boolean trigger) {
+
+	}
+
+}

@@ -1,0 +1,100 @@
+package dev.workhorse.internal.citus;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.internal.sql.SqlStatement;
+
+/**
+ * Rewrites Workhorse's SQL for the node that has a store: tables become shards, views
+ * become subqueries, and functions that use either become their copies. It is no parser,
+ * and relies on every name being written with its schema.
+ */
+final class ShardNames {
+
+	/** Starts the name of everything that this module creates. */
+	static final String PREFIX = "whc_";
+
+	static final String TERMINATE = "pg_terminate_backend";
+
+	/** Matches after a table if an alias follows. */
+	private static final Pattern ALIAS = Pattern
+		.compile("\\s+(?!(where|set|on|using|join|cross|left|right|full|inner|natural|"
+				+ "group|having|window|order|limit|offset|fetch|for|union|intersect|except|returning|tablesample|select|"
+				+ "with|values|default|overriding|into|loop)\\b)[a-z_]", Pattern.CASE_INSENSITIVE);
+
+	private final String prefix;
+
+	private final Map<String, String> shards;
+
+	private final Map<String, String> views;
+
+	private final Set<String> copied;
+
+	/**
+	 * Create the names of a store.
+	 * @param shards the qualified name of each table's shard
+	 * @param views the query of each view
+	 */
+	ShardNames(String schema, Map<String, String> shards, Map<String, String> views, SchemaFunctions functions) {
+		this.prefix = SchemaName.inSql(schema) + ".";
+		this.shards = shards;
+		this.views = views;
+		this.copied = functions.reaching(String.join("|", anyOf(shards.keySet()), anyOf(views.keySet()), TERMINATE));
+	}
+
+	private String anyOf(Set<String> relations) {
+		return Pattern.quote(this.prefix) + "(" + String.join("|", relations) + ")(?!\\w)";
+	}
+
+	String generated(String name) {
+		return this.prefix + PREFIX + name;
+	}
+
+	boolean isCopied(String function) {
+		return this.copied.contains(function);
+	}
+
+	/**
+	 * Let parameters that take a table's row take that of its shard, whose type exists on
+	 * one node only.
+	 */
+	String inParameters(String parameters) {
+		return parameters.replaceAll(anyOf(this.shards.keySet()), "anyelement");
+	}
+
+	String inStatement(String sql) {
+		return rewrite(sql, SqlStatement.DEFAULT_SCHEMA + ".");
+	}
+
+	String inFunction(String body) {
+		return rewrite(body.replaceAll("--.*", ""), this.prefix).replace(TERMINATE, generated("terminate"));
+	}
+
+	private String rewrite(String sql, String writtenPrefix) {
+		Pattern names = Pattern.compile("((?:\\b(?:from|join|update|into|using)\\s|,)[\\s(]*)?(?<![\\w.])"
+				+ Pattern.quote(writtenPrefix) + "(\\w+)", Pattern.CASE_INSENSITIVE);
+		return names.matcher(sql).replaceAll((match) -> {
+			String lead = match.group(1);
+			String name = match.group(2);
+			boolean relation = this.shards.containsKey(name) || this.views.containsKey(name);
+			boolean needsAlias = relation && lead != null
+					&& !ALIAS.matcher(sql).region(match.end(), sql.length()).lookingAt();
+			return Matcher
+				.quoteReplacement(Objects.toString(lead, "") + replace(name) + (needsAlias ? " as " + name : ""));
+		});
+	}
+
+	private String replace(String name) {
+		String view = this.views.get(name);
+		if (view != null) {
+			return "(" + inFunction(view) + ")";
+		}
+		return this.shards.getOrDefault(name, isCopied(name) ? generated(name) : this.prefix + name);
+	}
+
+}

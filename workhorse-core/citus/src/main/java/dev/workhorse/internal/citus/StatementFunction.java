@@ -1,0 +1,146 @@
+package dev.workhorse.internal.citus;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCallback;
+import org.springframework.util.DigestUtils;
+
+/**
+ * One statement as a function, with the types that PostgreSQL infers for it. The name
+ * contains a hash of the statement, so that two releases can run at once.
+ */
+final class StatementFunction {
+
+	/** The types are the same in every store. */
+	private static final Map<String, StatementFunction> DESCRIBED = new ConcurrentHashMap<>();
+
+	/** The settings of the worker's connections do not reach the data node. */
+	private static final String WORKER_SETTINGS = "set enable_seqscan = off set enable_bitmapscan = off "
+			+ "set jit = off set plan_cache_mode = force_generic_plan";
+
+	private static final Pattern WORKER_PATH = Pattern.compile("/(worker|maintenance|recurring)/");
+
+	/** For types that the driver reports, but that no result column can have. */
+	private static final Map<String, String> SUBSTITUTES = Map.of("bigserial", "int8", "serial", "int4", "void",
+			"text");
+
+	private final SqlStatement statement;
+
+	/** One for each question mark. */
+	private final List<Typed> placeholders = new ArrayList<>();
+
+	private final List<Typed> parameters;
+
+	private final List<Typed> columns = new ArrayList<>();
+
+	private final boolean returnsRows;
+
+	private StatementFunction(SqlStatement statement, PreparedStatement prepared) throws SQLException {
+		this.statement = statement;
+		ParameterMetaData types = prepared.getParameterMetaData();
+		for (String name : statement.parameters()) {
+			this.placeholders.add(new Typed(name, types.getParameterTypeName(this.placeholders.size() + 1)));
+		}
+		this.parameters = this.placeholders.stream().distinct().toList();
+		ResultSetMetaData result = prepared.getMetaData();
+		this.returnsRows = result != null;
+		if (result == null) {
+			this.columns.add(new Typed("changed", "int4"));
+		}
+		for (int column = 1; result != null && column <= result.getColumnCount(); column++) {
+			String type = result.getColumnTypeName(column);
+			this.columns.add(new Typed(result.getColumnLabel(column), SUBSTITUTES.getOrDefault(type, type)));
+		}
+		if (this.columns.isEmpty()) {
+			this.columns.add(new Typed("nothing", "bool"));
+		}
+	}
+
+	/**
+	 * Describe a statement, without running it.
+	 */
+	static StatementFunction of(SqlStatement statement, JdbcTemplate jdbc, String schema) {
+		String key = statement.path() + statement.text();
+		StatementFunction function = DESCRIBED.get(key);
+		if (function == null) {
+			PreparedStatementCallback<StatementFunction> describe = (prepared) -> new StatementFunction(statement,
+					prepared);
+			function = Objects.requireNonNull(jdbc.execute(statement.inSchema(schema).text(), describe));
+			DESCRIBED.put(key, function);
+		}
+		return function;
+	}
+
+	private String name() {
+		String path = this.statement.path();
+		String file = path.substring(path.lastIndexOf('/') + 1, path.lastIndexOf('.')).replace('-', '_');
+		String hash = DigestUtils
+			.md5DigestAsHex((path + this.statement.text() + signature()).getBytes(StandardCharsets.UTF_8));
+		return file.substring(0, Math.min(file.length(), 40)) + "_" + hash.substring(0, 16);
+	}
+
+	private String signature() {
+		return "(bigint%s) returns table (%s)".formatted(
+				this.parameters.stream().map((parameter) -> ", " + parameter.type()).collect(Collectors.joining()),
+				eachColumn((column) -> " " + column.type()));
+	}
+
+	GeneratedFunction define(ShardNames names) {
+		Iterator<Typed> next = this.placeholders.iterator();
+		String sql = names.inStatement(Pattern.compile("\\?")
+			.matcher(this.statement.text())
+			.replaceAll((mark) -> "\\$" + (this.parameters.indexOf(next.next()) + 2)));
+		// unlike "return query", a loop converts a domain to its base type
+		String run = this.returnsRows
+				? "for %s in\n%s\nloop return next; end loop;".formatted(eachColumn((column) -> ""), sql)
+				: sql + ";\nget diagnostics out_0 = row_count; return next;";
+		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_SETTINGS : "";
+		return new GeneratedFunction(names.generated(name()) + signature() + " language plpgsql " + settings,
+				"#variable_conflict use_column\nbegin\n" + run + "\nend");
+	}
+
+	/**
+	 * Write the query that Citus sends to the store's node. Counting a table leads it
+	 * there, and passing the count keeps the coordinator from calling the function
+	 * itself. Citus cannot see that the function writes: the empty delete makes the call
+	 * wait for a move and take part in two-phase commit.
+	 */
+	SqlStatement call(String schema, boolean writes) {
+		String arguments = this.parameters.stream()
+			.map((parameter) -> ", cast(:%s as %s)".formatted(parameter.name(), parameter.type()))
+			.collect(Collectors.joining());
+		String query = (writes ? "with writes as (delete from workhorse.key_secret where id = 0) " : "") + "select "
+				+ eachColumn((column) -> " as \"" + column.name() + "\"")
+				+ " from (select count(*) as n from workhorse.key_secret) as here cross join lateral workhorse."
+				+ ShardNames.PREFIX + name() + "(here.n" + arguments + ") as result";
+		return this.statement.asCall(query).inSchema(schema);
+	}
+
+	private String eachColumn(Function<Typed, String> suffix) {
+		return IntStream.range(0, this.columns.size())
+			.mapToObj((index) -> "out_" + index + suffix.apply(this.columns.get(index)))
+			.collect(Collectors.joining(", "));
+	}
+
+	private record Typed(String name, String type) {
+
+	}
+
+}
