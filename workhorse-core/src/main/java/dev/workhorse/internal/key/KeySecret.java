@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -87,7 +88,14 @@ public final class KeySecret {
 	}
 
 	private void verify(SchemaJdbc jdbc, byte[] checkValue) {
-		if (!Arrays.equals(find(jdbc).checkValue(), checkValue)) {
+		Stored stored = find(jdbc);
+		if (stored.checkValue() == null && Arrays.equals(stored.scheme(this.pepper).hash(CHECKED_TEXT), checkValue)) {
+			this.known = null;
+			throw new ConcurrencyFailureException(
+					"This transaction began before schema '%s' got its first key; retry the transaction"
+						.formatted(jdbc.schema()));
+		}
+		if (!Arrays.equals(stored.checkValue(), checkValue)) {
 			forget();
 			throw new KeySecretException(
 					"The key secret in schema '%s' was replaced, as by a restore, and the request was not accepted; send it again"
