@@ -40,6 +40,12 @@
 			<groupId>dev.dbos</groupId>
 			<artifactId>transact</artifactId>
 			<version>${dbos.version}</version>
+			<exclusions>
+				<exclusion>
+					<groupId>org.jetbrains</groupId>
+					<artifactId>annotations</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.jobrunr</groupId>

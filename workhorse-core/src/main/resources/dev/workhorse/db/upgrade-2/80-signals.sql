@@ -18,7 +18,7 @@ create index concurrently job_wait_signal_idx on ${schema}.job_wait (since, job_
 where ended_at is null and event ~ '^workhorse[.]signal/';
 
 --changeset workhorse:2-signal-name splitStatements:false
--- Returns the name of a signal from that of its event, workhorse.signal/<job id>/<name>; null for any other event.
+-- Returns the name of a signal from that of its event, 'workhorse.signal/<job id>/<name>'; otherwise null.
 create function ${schema}.signal_name(event text) returns text
 language sql immutable
 as $$

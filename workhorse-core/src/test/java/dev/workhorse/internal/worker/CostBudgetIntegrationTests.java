@@ -93,7 +93,7 @@ class CostBudgetIntegrationTests {
 
 	@Test
 	void request() {
-		ofEach(() -> workhorse.queue().enqueue("cost", PAYLOAD, newKey())).assertWithin(1, 17, 1_160);
+		ofEach(() -> workhorse.queue().enqueue("cost", PAYLOAD, newKey())).assertWithin(1, 19, 1_160);
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -47,7 +48,7 @@ class LostAnswerIntegrationTests {
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
 
-	private final LostAnswers link = new LostAnswers(database.dataSource(), "result, error, delay_ms");
+	private final LostAnswers link = new LostAnswers(database.dataSource(), "(job_id, state, attempt, result,");
 
 	private final CountDownLatch go = new CountDownLatch(1);
 

@@ -74,6 +74,8 @@ class WakeUpIntegrationTests {
 	void hintsAreCoalescedAndNoneFollowsARollback() {
 		StatementCounter counter = StatementCounter.on(database.dataSource());
 		Workhorse accepting = accepting(counter.dataSource());
+		// the start has identified the database
+		counter.reset();
 		List<UUID> jobs = new ArrayList<>();
 		database.transaction().executeWithoutResult((status) -> {
 			accepting.queue().enqueue("many", "x", EnqueueOptions.defaults().queue("many"));

@@ -36,8 +36,8 @@ public final class WorkhorseEndpointAutoConfiguration {
 	}
 
 	@Bean
-	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs,
-			ObjectProvider<Workhorse> workhorse, ObjectProvider<WorkhorseEndpointWebExtension> web) {
+	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs, ObjectProvider<Workhorse> workhorse,
+			ObjectProvider<WorkhorseEndpointWebExtension> web) {
 		WebRoutes routes = new WebRoutes(jobs::getObject, (security) -> web.getObject().values(security));
 		return new EndpointRequestReader(new QueueNames(jobs::getObject), routes, workhorse::getObject);
 	}
