@@ -165,6 +165,33 @@ class BatchHandlerIntegrationTests {
 	}
 
 	@Test
+	void itemsThatFindTheTransactionAbortedAreNotCounted() {
+		List<UUID> jobs = enqueue(3);
+		run(transactional((items) -> items.forEach(BatchHandlerIntegrationTests::divideByPayload)));
+		assertThat(ends(jobs)).containsExactly("failed 1", "succeeded 1", "succeeded 1");
+		assertThat(effects()).containsExactly(1, 2);
+	}
+
+	@Test
+	void exceptionAfterAFailedItemDoesNotCountForTheOthers() {
+		List<UUID> jobs = enqueue(3);
+		run(transactional((items) -> {
+			divideByPayload(items.get(0));
+			database.jdbc().execute("select 1");
+		}));
+		assertThat(ends(jobs)).containsExactly("failed 1", "succeeded 1", "succeeded 1");
+	}
+
+	private static void divideByPayload(JobItem<Integer> item) {
+		try {
+			database.jdbc().execute("select 1 / " + item.payload());
+		}
+		catch (RuntimeException ex) {
+			item.fail(ex);
+		}
+	}
+
+	@Test
 	void transactionThatFailsAfterAllItemsSucceededFailsThemAll() {
 		List<UUID> jobs = enqueue(2);
 		run(transactional((items) -> {

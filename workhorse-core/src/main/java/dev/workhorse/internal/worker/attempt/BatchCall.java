@@ -108,9 +108,14 @@ final class BatchCall {
 	}
 
 	private void failWith(Throwable error) {
+		if (this.definition.transactional() && this.items.stream().anyMatch(BatchItem::hasFailed)) {
+			// An item's failed statement aborts the transaction, so the next one throws.
+			logger.warn("The handler of '{}' threw after an item had failed; the other items run again: {}",
+					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+			return;
+		}
 		List<BatchItem> failing = this.items.stream().filter((item) -> !item.isDecided()).toList();
-		if (failing.isEmpty() && this.definition.transactional()
-				&& this.items.stream().noneMatch(BatchItem::hasFailed)) {
+		if (failing.isEmpty() && this.definition.transactional()) {
 			failing = this.items;
 		}
 		failing.forEach((item) -> item.overrule(error));
@@ -126,9 +131,12 @@ final class BatchCall {
 	List<AttemptResult> end() {
 		Duration duration = duration();
 		List<AttemptResult> results = new ArrayList<>();
+		boolean hasCulprit = this.items.stream()
+			.anyMatch((item) -> item.hasFailed() && !item.foundTransactionAborted());
 		for (BatchItem item : this.all) {
 			if (item.context().end()) {
-				boolean rolledBack = this.definition.transactional() && !item.hasFailed();
+				boolean rolledBack = this.definition.transactional()
+						&& (!item.hasFailed() || (hasCulprit && item.foundTransactionAborted()));
 				results.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));
 			}
 		}

@@ -1,8 +1,10 @@
 package dev.workhorse.internal.worker.attempt;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.workhorse.handler.JobItem;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * An attempt as a batch handler sees it, and the result that the handler gives it.
  */
 final class BatchItem implements JobItem<@Nullable Object> {
+
+	private static final String IN_FAILED_TRANSACTION = "25P02";
+
+	/** Causes may form a cycle. */
+	private static final int MAX_CAUSES = 20;
 
 	private final Attempt attempt;
 
@@ -91,6 +98,15 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	synchronized boolean hasFailed() {
 		return this.error != null;
+	}
+
+	/**
+	 * Whether the item failed because an earlier statement had aborted the transaction.
+	 */
+	synchronized boolean foundTransactionAborted() {
+		return Stream.iterate(this.error, Objects::nonNull, Throwable::getCause)
+			.limit(MAX_CAUSES)
+			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
 	}
 
 	/**
