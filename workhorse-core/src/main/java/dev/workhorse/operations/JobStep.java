@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A step of a durable handler: something it has done, or waits for.
  *
  * @param name the name of the step
- * @param kind {@code checkpoint}, {@code child}, {@code sleep} or {@code event}
+ * @param kind {@code checkpoint}, {@code child}, {@code sleep}, {@code event} or
+ * {@code signal}
  * @param state {@code done}, {@code waiting}, {@code timed-out}, or {@code abandoned} if
  * the job ended first; for a child the state of its job
  * @param at when it was done or began

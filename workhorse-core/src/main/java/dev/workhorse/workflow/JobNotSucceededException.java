@@ -45,6 +45,10 @@ public class JobNotSucceededException extends WorkhorseException {
 			return "does not exist; check that it was committed, and has not been purged or removed by retention";
 		}
 		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
+		if ("prerequisite-failed".equals(type)) {
+			// The message has the next step; retrying only this job would fail again.
+			return "failed" + cause;
+		}
 		return (state == JobState.FAILED) ? "failed" + cause + "; retry it, then wait again"
 				: "was cancelled" + cause + "; enqueue a new job if you still need the result";
 	}

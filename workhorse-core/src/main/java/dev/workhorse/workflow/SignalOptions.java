@@ -11,15 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignalOptions {
 
-	private static final SignalOptions DEFAULTS = new SignalOptions(null, null);
+	private static final SignalOptions DEFAULTS = new SignalOptions(null, null, false);
 
 	private final @Nullable EnqueueKey key;
 
 	private final @Nullable Audit audit;
 
-	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit) {
+	private final boolean discardable;
+
+	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardable) {
 		this.key = key;
 		this.audit = audit;
+		this.discardable = discardable;
 	}
 
 	/**
@@ -37,7 +40,7 @@ public final class SignalOptions {
 	 * @return the options
 	 */
 	public static SignalOptions idempotencyKey(String key) {
-		return new SignalOptions(EnqueueKey.of(key), null);
+		return new SignalOptions(EnqueueKey.of(key), null, false);
 	}
 
 	/**
@@ -46,7 +49,26 @@ public final class SignalOptions {
 	 * @return new options
 	 */
 	public SignalOptions audit(Audit audit) {
-		return new SignalOptions(this.key, audit);
+		return new SignalOptions(this.key, audit, this.discardable);
+	}
+
+	/**
+	 * Discard the signal if the handler cannot read its payload. The job then keeps
+	 * waiting, the key is free again, and the timeline names the expected type. Use this
+	 * for payloads that people type. By default, the attempt fails and the signal is kept
+	 * for a corrected handler.
+	 * @return new options
+	 */
+	public SignalOptions discardIfUnreadable() {
+		return new SignalOptions(this.key, this.audit, true);
+	}
+
+	/**
+	 * Return whether the signal is discarded if the handler cannot read it.
+	 * @return {@code true} after {@link #discardIfUnreadable()}
+	 */
+	public boolean isDiscardable() {
+		return this.discardable;
 	}
 
 	/**
@@ -68,17 +90,17 @@ public final class SignalOptions {
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof SignalOptions options && Objects.equals(this.key, options.key)
-				&& Objects.equals(this.audit, options.audit);
+				&& Objects.equals(this.audit, options.audit) && this.discardable == options.discardable;
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.key, this.audit);
+		return Objects.hash(this.key, this.audit, this.discardable);
 	}
 
 	@Override
 	public String toString() {
-		return "SignalOptions[key=%s, audit=%s]".formatted(this.key, this.audit);
+		return "SignalOptions[key=%s, audit=%s, discardable=%s]".formatted(this.key, this.audit, this.discardable);
 	}
 
 }

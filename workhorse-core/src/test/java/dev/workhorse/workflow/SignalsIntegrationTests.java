@@ -12,12 +12,14 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.runtime.Workhorse;
@@ -160,6 +162,36 @@ class SignalsIntegrationTests {
 		assertThat(this.node.run(job).orElseThrow().error()).isInstanceOf(WaitTimeoutException.class);
 		this.node.jobs().retry(job, "once", AUDIT);
 		assertThat(finish(job)).isEqualTo("late");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void discardedSignalFreesItsKeyAndKeepsTheTimeout(boolean early) {
+		UUID job = (early) ? enqueue(1) : waiting();
+		Instant accepted = this.node.jobs().timeline(job).get(0).at();
+		for (int typo = 0; typo < 2; typo++) {
+			this.workflows.signal(job, "review", List.of(typo), FIRST.discardIfUnreadable().audit(AUDIT));
+			this.node.run(job);
+			assertThat(this.workflows.signalWait(job).orElseThrow().until()).isEqualTo(accepted.plus(TIMEOUT));
+			database.clock().advance(Duration.ofHours(1));
+		}
+		this.workflows.signal(job, "review", List.of(), SignalOptions.defaults().discardIfUnreadable());
+		this.workflows.signal(job, "review", "yes", FIRST);
+		assertThat(finish(job)).isEqualTo("yes");
+		assertThat(this.node.jobs().steps(job)).extracting(JobStep::kind).containsExactly("signal");
+		assertThat(this.node.jobs().timeline(job)).extracting(TimelineEntry::kind, TimelineEntry::reason)
+			.contains(tuple("signal", "review: within budget"),
+					tuple("signal-discarded", "step 'step-0' cannot read it as java.lang.String"));
+	}
+
+	@Test
+	void awaitOfADependentPointsToTheFailedPrerequisite() {
+		UUID job = enqueue(1);
+		UUID dependent = this.node.queue().enqueue("review", 0, EnqueueOptions.defaults().after(job));
+		this.workflows.signal(job, "review", List.of());
+		this.node.run(job);
+		assertThatExceptionOfType(JobNotSucceededException.class).isThrownBy(() -> finish(dependent))
+			.withMessageEndingWith(job + " failed; retry it to retry this job too");
 	}
 
 	@Test

@@ -64,6 +64,8 @@ public final class DurableExecution {
 
 	private static final SqlStatement DECIDE_EVENT = SqlStatement.load(DurableExecution.class, "decide-event.sql");
 
+	private static final SqlStatement DISCARD_SIGNAL = SqlStatement.load(DurableExecution.class, "discard-signal.sql");
+
 	private static final SqlStatement FIND_BLOCKED_CHILD = SqlStatement.load(DurableExecution.class,
 			"find-blocked-child.sql");
 
@@ -183,6 +185,19 @@ public final class DurableExecution {
 					.addValue("filter", event.filter()),
 				(row, index) -> new Step(StepKind.EVENT, name, seq, row.getString("value"), null,
 						row.getObject("event_id", UUID.class), null, row.getBoolean("decided"), false));
+	}
+
+	/**
+	 * Undo the decision for a signal that the handler cannot read, if its sender allows
+	 * that.
+	 * @return whether the signal was discarded
+	 */
+	boolean discardSignal(Lease lease, Step step, Class<?> expected) {
+		return write(lease, "the signal of step '%s'".formatted(step.name()), DISCARD_SIGNAL, lease.values()
+			.addValue("name", step.name())
+			.addValue("event_id", step.event())
+			.addValue("reason", "step '%s' cannot read it as %s".formatted(step.name(), expected.getTypeName())),
+				(row, index) -> row.getBoolean("discarded"));
 	}
 
 	/** The first column of the answer tells whether the attempt still has its lease. */

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
@@ -228,10 +229,28 @@ public abstract class StepContext implements JobContext {
 	private <T extends @Nullable Object> T awaitEvent(String name, EventMatch match, Class<T> type, WaitTime time) {
 		checkMaySuspend();
 		begin(name);
-		Step step = this.record.reach(name, StepKind.EVENT);
-		if (step == null || !step.ended()) {
-			step = decide(name, this.durable.awaited(match), step, time);
+		Step known = this.record.reach(name, StepKind.EVENT);
+		if (known != null && known.ended()) {
+			// Never discarded, because the handler may have acted on it.
+			return readEvent(known, type);
 		}
+		int seq = (known != null) ? known.seq() : this.record.nextSeq();
+		WaitTime remaining = (known != null) ? new WaitTime(null, known.until()) : time;
+		while (true) {
+			Step decided = decide(name, seq, this.durable.awaited(match), remaining);
+			try {
+				return readEvent(decided, type);
+			}
+			catch (CheckpointReadException ex) {
+				if (!this.durable.discardSignal(this.lease, decided, type)) {
+					throw ex;
+				}
+			}
+		}
+	}
+
+	private <T extends @Nullable Object> T readEvent(Step step, Class<T> type) {
+		String name = step.name();
 		if (step.event() == null) {
 			throw this.failedWaits.add(StepKind.EVENT, List.of(name), new WaitTimeoutException(name));
 		}
@@ -239,11 +258,10 @@ public abstract class StepContext implements JobContext {
 				type);
 	}
 
-	private Step decide(String name, AwaitedEvent event, @Nullable Step known, WaitTime time) {
-		int seq = (known != null) ? known.seq() : this.record.nextSeq();
+	private Step decide(String name, int seq, AwaitedEvent event, WaitTime time) {
 		Step decided = this.durable.decideEvent(this.lease, name, seq, event);
 		if (!decided.ended()) {
-			throw suspend(StepKind.EVENT, name, seq, (known != null) ? new WaitTime(null, known.until()) : time, event);
+			throw suspend(StepKind.EVENT, name, seq, time, event);
 		}
 		this.record.add(decided);
 		return decided;

@@ -87,7 +87,8 @@ public final class PostgresSignals {
 		String event = Bounds.signalEvent(jobId, name);
 		Signal signal = new Signal(jobId, name, payload, this.payloads.writeChecked(payload),
 				key(jobId, name, options));
-		MapSqlParameterSource values = values(signal, options.audit()).addValue("event", event);
+		MapSqlParameterSource values = values(signal, options.audit()).addValue("event", event)
+			.addValue("discardable", options.isDiscardable());
 		SignalOutcome outcome = this.transaction.execute((session) -> decide(session, signal, values));
 		this.transaction.afterCommit(() -> announce(signal,
 				(outcome == SignalOutcome.ACCEPTED) ? RequestOutcome.ACCEPTED : RequestOutcome.REPLAYED));

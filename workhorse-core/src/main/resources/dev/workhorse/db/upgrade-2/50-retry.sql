@@ -33,7 +33,7 @@ create index concurrently job_run_schedule_idx on ${schema}.job_run (schedule) w
 -- Stored rows need no validation: they passed the narrower constraint that this one replaces.
 alter table ${schema}.job_event add constraint job_event_kinds_ck check (kind in (
   'attempt-failed', 'lease-expired', 'attempt-released', 'cancel-requested', 'cancelled', 'key-released', 'purged',
-  'redriven', 'run-now', 'superseded', 'retried', 'dismissed', 'handler-released', 'rescheduled'
+  'redriven', 'run-now', 'superseded', 'retried', 'dismissed', 'handler-released', 'rescheduled', 'signal-discarded'
 )) not valid;
 
 --changeset workhorse:2-job-event-old-kinds

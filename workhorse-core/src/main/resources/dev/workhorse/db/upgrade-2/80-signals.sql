@@ -8,6 +8,10 @@ comment on column ${schema}.event.job_id is 'The job that a signal is addressed 
 alter table ${schema}.event add column audit jsonb;
 comment on column ${schema}.event.audit is 'Who sent a signal, and why.';
 
+--changeset workhorse:2-event-discardable
+alter table ${schema}.event add column discardable boolean;
+comment on column ${schema}.event.discardable is 'Whether a signal is discarded if its handler cannot read it.';
+
 --changeset workhorse:2-event-job-idx runInTransaction:false
 drop index concurrently if exists ${schema}.event_job_idx;
 create index concurrently event_job_idx on ${schema}.event (job_id) where job_id is not null;

@@ -9,7 +9,8 @@ with step as (
     and (:with_children or child_id is null)
   union all
   select
-    job_wait.seq, job_wait.name, job_wait.kind,
+    job_wait.seq, job_wait.name,
+    case when workhorse.signal_name(job_wait.event) is not null then 'signal' else job_wait.kind end,
     case
       when job_wait.event_id is not null then 'done'
       when job_wait.kind = 'event' and job_wait.ended_at is not null then 'timed-out'

@@ -11,11 +11,11 @@ with found as materialized (
 ),
 sent as (
   insert into workhorse.event (
-    id, name, payload, emitted_at, dispatched_at, key_hash, key_preview, key_length, job_id, audit
+    id, name, payload, emitted_at, dispatched_at, key_hash, key_preview, key_length, job_id, audit, discardable
   )
   select
     :id, :event, cast(:payload as jsonb), greatest(workhorse.clock(), found.accepted_at), 'infinity', :key_hash,
-    :key_preview, :key_length, :job_id, cast(:details as jsonb)
+    :key_preview, :key_length, :job_id, cast(:details as jsonb), :discardable
   from found
   where found.live
     and found.earlier_payload is null

@@ -50,7 +50,9 @@ final class SignalsView {
 		}
 		try {
 			return Actions.outcome(request,
-					this.workflows.signal(jobId, signal.name(), payload, signal.options().audit(request.audit()))
+					this.workflows
+						.signal(jobId, signal.name(), payload,
+								signal.options().audit(request.audit()).discardIfUnreadable())
 						.label());
 		}
 		catch (EnqueueIdempotencyConflictException ex) {

@@ -47,6 +47,9 @@ class SignalsPageIntegrationTests {
 		awaitStep(job, "finance");
 		page.open("job/" + job).awaitText("review: ticket 4711");
 		page.inspect("signal-job");
+		post(job, "'step': 'finance', 'payload': '[]'");
+		browser.awaitText("discarded");
+		awaitStep(job, "finance");
 		answer(browser, "{\"amount\": 2}");
 		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT)).isEqualTo("1.10 and 2");
 	}
