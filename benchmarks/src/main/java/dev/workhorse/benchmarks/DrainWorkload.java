@@ -79,8 +79,9 @@ final class DrainWorkload implements Workload {
 		database.settle();
 		CountDownLatch done = new CountDownLatch(number);
 		Usage before = Usage.read(database.jdbc());
-		long start = System.nanoTime();
 		contender.start((job) -> work(), (ended) -> done.countDown());
+		long start = System.nanoTime();
+		long left = done.getCount();
 		boolean complete = done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 		double seconds = (System.nanoTime() - start) / 1e9;
 		Usage used = Usage.read(database.jdbc()).since(before);
@@ -88,7 +89,7 @@ final class DrainWorkload implements Workload {
 		if (!complete) {
 			throw new IllegalStateException(contender.name() + " has not ended " + done.getCount() + " jobs");
 		}
-		rates.add(number / seconds);
+		rates.add(left / seconds);
 		return used.perEach(number);
 	}
 

@@ -121,13 +121,15 @@ public final class VersionNode {
 		fill(number, keyed);
 		this.calls = new CountDownLatch(number);
 		Workhorse node = builder.build();
-		long start = System.nanoTime();
 		node.start();
+		// the start checks the schema, which is not the work of jobs
+		long start = System.nanoTime();
+		long left = this.calls.getCount();
 		this.calls.await();
 		while (!this.jdbc.queryForList("select 1 from workhorse.job_run where state = 'running' limit 1").isEmpty()) {
 			LockSupport.parkNanos(1_000_000);
 		}
-		double rate = number * 1e9 / (System.nanoTime() - start);
+		double rate = left * 1e9 / (System.nanoTime() - start);
 		node.stop(Duration.ZERO);
 		return rate;
 	}

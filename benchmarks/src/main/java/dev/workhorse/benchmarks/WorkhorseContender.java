@@ -17,6 +17,7 @@ import dev.workhorse.JobOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -78,10 +79,11 @@ final class WorkhorseContender implements Contender {
 			UnaryOperator<WorkhorseBuilder> settings) throws InterruptedException {
 		CountDownLatch done = new CountDownLatch(jobs);
 		try (Contender workhorse = new WorkhorseContender(database, settings)) {
-			long start = System.nanoTime();
 			workhorse.start(handler, (ended) -> done.countDown());
+			long start = System.nanoTime();
+			long left = done.getCount();
 			done.await();
-			return jobs / ((System.nanoTime() - start) / 1e9);
+			return left / ((System.nanoTime() - start) / 1e9);
 		}
 	}
 
