@@ -69,7 +69,7 @@ class IncidentPageIntegrationTests {
 		awaitRetryingGauge(300);
 
 		Browser browser = page.open("overview");
-		assertThat(browser.awaitText("300 × crm.sync are being retried")).contains("One thing needs you",
+		assertThat(browser.awaitText("300 × crm.sync are being retried")).contains("One issue needs attention",
 				"UncheckedIOException caused by ConnectException: The CRM does not answer",
 				"300 failed attempts in the last hour");
 		page.inspect("incident");
@@ -139,7 +139,7 @@ class IncidentPageIntegrationTests {
 	void waitingJobNamesItsEventAndTimeout() throws Exception {
 		UUID job = waitingOrder();
 		page.open("job/" + job)
-			.awaitText("It waits for the event order.paid with /customer = \"lovelace\". It times out at");
+			.awaitText("Waiting for the event order.paid with /customer = \"lovelace\". It times out at");
 		assertThat(masked(job)).doesNotContain("lovelace");
 		SanitizingFunction customers = SanitizingFunction.sanitizeValue().ifKeyEquals("payload.customer");
 		assertThat(json(DiagnosisView.find(this.jobs, job, new Values(List.of(customers), true)))).contains("/customer")
@@ -177,7 +177,7 @@ class IncidentPageIntegrationTests {
 			.hasSizeLessThan(400_000);
 		page.inspect("parent");
 		browser.click("row-");
-		browser.awaitText("It failed for good");
+		browser.awaitText("It failed permanently");
 	}
 
 	@Test

@@ -74,7 +74,7 @@ class JobListPageIntegrationTests {
 		browser.click("Continue");
 		assertThat(browser.awaitText("Reschedule 2 jobs to")).doesNotContain("cannot be undone");
 		finish(browser, "Reschedule 2 jobs", "2 jobs rescheduled.");
-		browser.awaitText("There is no such job.");
+		browser.awaitText("No jobs found.");
 		browser.choose("State", "scheduled");
 		browser.awaitText("3 jobs found.");
 		browser.run("document.querySelector('[type=checkbox]').click()");
@@ -83,7 +83,7 @@ class JobListPageIntegrationTests {
 		finish(browser, "Cancel 1 job", "1 job cancelled.");
 		browser.awaitText("2 jobs found.");
 		browser.click("Run now…");
-		finish(browser, "Run 2 jobs now", "2 jobs made due.");
+		finish(browser, "Run 2 jobs now", "2 jobs queued to run now.");
 		assertThat(this.jobs.timeline(later)).last()
 			.extracting("kind", "by", "reason")
 			.containsExactly("cancelled", "ada", "ticket 4711");
@@ -112,7 +112,7 @@ class JobListPageIntegrationTests {
 		browser.awaitText("This is the id of order.fulfil");
 		browser.fill("Search", "9876");
 		browser.click("Search");
-		browser.awaitText("There is no such job.");
+		browser.awaitText("No jobs found.");
 		assertThat(browser.run("performance.getEntriesByType('resource').map(({ name }) => name).join()").asText())
 			.contains("/search?")
 			.doesNotContain("q=");

@@ -35,9 +35,9 @@ class OverviewIntegrationTests {
 				browser.look(1240, 905, dark);
 				browser.open("about:blank");
 				browser.open(WorkhorsePageIntegrationTests.address(shop, ""));
-				assertThat(browser.awaitText("Requests of the last hour")).contains("Three things need you",
+				assertThat(browser.awaitText("Requests in the last hour")).contains("Three issues need attention",
 						"17 × invoice.capture failed", "1 × label.print failed", "search is", "302 ready, 10 running",
-						"jobs finished in the last hour");
+						"jobs succeeded in the last hour");
 				Path picture = PICTURES.resolve((dark) ? "page-dark.png" : "page.png");
 				browser.picture(picture);
 				assertThat(picture).isNotEmptyFile();

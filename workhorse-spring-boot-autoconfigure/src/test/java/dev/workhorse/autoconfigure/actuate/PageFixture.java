@@ -90,8 +90,8 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	 * Answer the open dialog as "ada" with the reason "ticket 4711".
 	 */
 	void confirm(String button) throws Exception {
-		this.browser.fill("Who are you?", "ada");
-		this.browser.fill("Why?", "ticket 4711");
+		this.browser.fill("Your name", "ada");
+		this.browser.fill("Reason", "ticket 4711");
 		this.browser.click(button);
 	}
 

@@ -103,7 +103,7 @@ class RecoveryPageIntegrationTests {
 		open("", "1 × import failed");
 		browser.click("Run 1 again…");
 		confirm("continues at the step that failed", "retry");
-		browser.awaitText("2 jobs run again.");
+		browser.awaitText("2 jobs will run again.");
 		TestJobStore.awaitState(shop, job, JobState.SUCCEEDED);
 		assertThat(this.handlers.imported).containsExactlyInAnyOrderElementsOf(ROWS);
 		assertThat(this.handlers.mails).containsExactly(job);
@@ -113,10 +113,10 @@ class RecoveryPageIntegrationTests {
 	@Test
 	void startingOverWarnsAndMakesANewJob() throws Exception {
 		UUID job = failedRow();
-		open("job/" + job, "It failed for good");
+		open("job/" + job, "It failed permanently");
 		browser.click("Start over…");
 		confirm("can happen twice", "start-over");
-		browser.awaitText("It runs again as a new job");
+		browser.awaitText("It will run again as a new job");
 		TestJobStore.awaitState(shop, this.jobs.find(job).orElseThrow().redrivenAs().get(0), JobState.SUCCEEDED);
 	}
 
@@ -129,7 +129,7 @@ class RecoveryPageIntegrationTests {
 		browser.run("document.querySelector('.selection button:last-child').click()");
 		confirm("no longer needs attention", "dismiss");
 		browser.awaitText("1 job dismissed.");
-		browser.awaitText("Nothing waits to be run again.");
+		browser.awaitText("No failures need attention.");
 		open("job/" + job, "was dismissed");
 		browser.click("Run again…");
 		confirm("Run the job again?", "retry-dismissed");
@@ -150,11 +150,11 @@ class RecoveryPageIntegrationTests {
 			this.jobs.resume("default");
 			new JdbcTemplate(database.dataSource())
 				.update("update workhorse.lingering_handler set since = since - interval '1 minute'");
-			open("", "A handler of sync has not returned – it was superseded");
+			open("", "A handler for sync has not returned – it was superseded");
 			assertThat(this.jobs.find(next).orElseThrow().state()).isEqualTo(JobState.READY);
-			browser.click("Free its place…");
+			browser.click("Free its slot…");
 			confirm("The handler keeps running", "lingering");
-			browser.awaitText("The place is free.");
+			browser.awaitText("The slot is free.");
 			TestJobStore.awaitState(shop, next, JobState.SUCCEEDED);
 			assertThat(this.jobs.lingeringHandlers()).isEmpty();
 			assertThat(this.jobs.releaseLingeringHandlers(stuck, new Audit("ada", "again"))).isFalse();

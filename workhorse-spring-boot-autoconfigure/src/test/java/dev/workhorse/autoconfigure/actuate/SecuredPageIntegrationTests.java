@@ -73,7 +73,7 @@ class SecuredPageIntegrationTests {
 			signIn(browser, readersPage, "reader");
 			browser.click("Keys");
 			browser.fill("Key", "größe+" + place);
-			browser.click("Who holds it?");
+			browser.click("Look up");
 			assertThat(browser.awaitText("All keys")).doesNotContain("Release…");
 			browser.click(job.toString().substring(24));
 			assertThat(browser.awaitText("What happened")).contains("You have read-only access")
@@ -81,10 +81,10 @@ class SecuredPageIntegrationTests {
 
 			signIn(browser, browser.run("location.href").asText().replace("127.0.0.1", "localhost"), "grace");
 			browser.click("Cancel…");
-			assertThat(browser.awaitText("Cancel the job?")).doesNotContain("Who are you?");
+			assertThat(browser.awaitText("Cancel the job?")).doesNotContain("Your name");
 			browser.type("reason", "ordered twice");
 			browser.click("Cancel the job");
-			browser.awaitText("The job is cancelled.");
+			browser.awaitText("The job was cancelled.");
 			assertThat(shop.getBean(Jobs.class).timeline(job)).last()
 				.extracting(TimelineEntry::by, TimelineEntry::reason)
 				.containsExactly("grace", "ordered twice");

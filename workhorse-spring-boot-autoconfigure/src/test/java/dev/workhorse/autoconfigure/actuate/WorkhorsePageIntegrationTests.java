@@ -92,7 +92,7 @@ class WorkhorsePageIntegrationTests {
 		awaitUpdate();
 		browser.type("reason", "the bank is back");
 		browser.click("Run again");
-		browser.awaitText("2 jobs run again.");
+		browser.awaitText("2 jobs will run again.");
 		for (UUID job : new UUID[] { first, second }) {
 			assertThat(this.jobs.timeline(job)).filteredOn((entry) -> entry.by() != null)
 				.singleElement()
@@ -116,7 +116,7 @@ class WorkhorsePageIntegrationTests {
 		browser.click("Search");
 		browser.awaitText("Show all");
 		browser.click("declines");
-		assertThat(browser.awaitText("What happened")).contains("It failed for good",
+		assertThat(browser.awaitText("What happened")).contains("It failed permanently",
 				"PermanentFailureException: limit exceeded", "invoice:4711");
 	}
 
@@ -126,10 +126,10 @@ class WorkhorsePageIntegrationTests {
 		UUID holder = this.queue.enqueue("later", 1,
 				EnqueueOptions.idempotency(Idempotency.key(key).scope("payments")));
 		browser.open(address(shop, "keys"));
-		browser.awaitText("Who holds it?");
+		browser.awaitText("Look up");
 		browser.type("scope", "payments");
 		browser.type("key", key);
-		browser.click("Who holds it?");
+		browser.click("Look up");
 		assertThat(browser.awaitText("All keys")).contains(holder.toString().substring(24));
 		assertThat(browser.run("location.href + JSON.stringify(performance.getEntries().map(({ name }) => name))")
 			.asText()).contains("digest=").doesNotContain(key);
@@ -161,7 +161,7 @@ class WorkhorsePageIntegrationTests {
 		browser.awaitText("until it is resumed");
 		browser.type("by", "ada");
 		browser.type("reason", "holiday");
-		browser.click("Pause it");
+		browser.click("Pause");
 		browser.awaitText("is paused.");
 		browser.awaitText("Resume…");
 		assertThat(this.recurringJobs.list(null, 10).items()).extracting(RecurringJob::pause)
@@ -194,9 +194,9 @@ class WorkhorsePageIntegrationTests {
 			assertThat(browser.awaitText("PermanentFailureException")).contains("management.endpoint.workhorse.access")
 				.doesNotContain("Run 1 again", "limit exceeded");
 			browser.open(address(readOnly, "keys"));
-			browser.awaitText("Who holds it?");
+			browser.awaitText("Look up");
 			browser.type("key", "unknown");
-			browser.click("Who holds it?");
+			browser.click("Look up");
 			browser.awaitText("No job holds this key");
 			browser.open("about:blank");
 		}

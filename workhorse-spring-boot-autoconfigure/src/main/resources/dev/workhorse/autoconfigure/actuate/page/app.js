@@ -96,14 +96,14 @@ function App() {
     <main id="main" tabindex="-1" ref=${main}>
       ${shown?.error && html`<p class="warning" role="alert">${errorText(shown)}</p>`}
       ${shown?.data && html`<${shown.view.View} key=${place} route=${shown.route} data=${shown.data} />`}
-      ${shown && !shown.view && html`<h1>There is no such view</h1><p><a href="#/">Overview</a></p>`}
+      ${shown && !shown.view && html`<h1>Page not found</h1><p><a href="#/">Overview</a></p>`}
     </main>
     <${Question} />`;
 }
 
 function errorText({ error, at }) {
-  const reason = error.status ? error.message : 'The application does not answer.';
-  return at ? `${reason} This is what it said at ${time(at)}.` : reason;
+  const reason = error.status ? error.message : 'The application is not responding.';
+  return at ? `${reason} Showing data from ${time(at)}.` : reason;
 }
 
 function Header({ view, at, failed, paused, setPaused }) {
@@ -118,7 +118,7 @@ function Header({ view, at, failed, paused, setPaused }) {
           <a href=${link(name)} aria-current=${name === current ? 'page' : undefined}>
             ${label}${name === 'failed' && failed > 0 && html` <b>${number(failed)}</b>`}</a>`)}
       </nav>
-      <button class="live" aria-pressed=${paused} title=${paused ? 'Go on updating' : 'Stop updating'}
+      <button class="live" aria-pressed=${paused} title=${paused ? 'Resume updates' : 'Pause updates'}
           onClick=${() => setPaused(!paused)}>
         ${paused ? 'paused' : 'live'}${at && ` · ${time(at)}`}
       </button>

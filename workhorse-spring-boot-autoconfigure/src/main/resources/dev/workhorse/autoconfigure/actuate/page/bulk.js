@@ -15,8 +15,8 @@ import { mayAct } from './question.js';
 /** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, danger?: boolean }>} */
 const ACTIONS = {
   'run-now': {
-    label: 'Run now…', command: 'Run # now', result: '# made due.', states: ['scheduled'],
-    text: 'Applies to scheduled jobs, including those between two attempts. Limits and order still hold.',
+    label: 'Run now…', command: 'Run # now', result: '# queued to run now.', states: ['scheduled'],
+    text: 'Applies to scheduled jobs, including those waiting to retry. Limits and ordering still apply.',
   },
   reschedule: {
     label: 'Reschedule…', command: 'Reschedule #', result: '# rescheduled.', states: ['scheduled', 'ready'],
@@ -153,12 +153,12 @@ function BulkDialog({ action, criteria, close, onDone }) {
         ${count.relatives > 0 && html`
           <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
         <${AuditFields} />
-        <p class="hint">Kept in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
+        <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />
       <div class="buttons">
         ${busy && audit
           ? html`<button type="button" onClick=${stop}>Stop</button>`
-          : html`<button type="button" onClick=${close}>${audit || count?.done ? 'Close' : 'Never mind'}</button>`}
+          : html`<button type="button" onClick=${close}>${audit || count?.done ? 'Close' : 'Go back'}</button>`}
         ${!busy && !count?.done && html`<button class=${danger ? 'primary danger' : 'primary'}>${asks ? phrase : 'Continue'}</button>`}
       </div>
     </form>`;

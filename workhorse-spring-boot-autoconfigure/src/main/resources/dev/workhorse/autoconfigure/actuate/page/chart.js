@@ -39,7 +39,7 @@ function Lines({ lines, label }) {
 function Top({ lines, format }) {
   const top = highest(whole(lines));
   const begins = top === 0 && highest(lines) > 0;
-  return html`<span class="top">${begins ? 'begins when this minute is over' : top > 0 && format(top)}</span>`;
+  return html`<span class="top">${begins ? 'data appears after the first full minute' : top > 0 && format(top)}</span>`;
 }
 
 /** A chart with its highest value and the time below it. */

@@ -24,7 +24,7 @@ export function concerns(queues, failures, handlers) {
   ];
 }
 
-const look = (href) => html`<a class="button" href=${href}>Look</a>`;
+const look = (href) => html`<a class="button" href=${href}>View</a>`;
 
 function failed(group) {
   const { type, errorName: errorType, jobs, firstAt, latestAt } = group;
@@ -32,7 +32,7 @@ function failed(group) {
     key: `failed/${type}/${errorType}`,
     level: 'bad',
     what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
-    details: jobs > 1 && html`the last one at <${Time} at=${latestAt} />`,
+    details: jobs > 1 && html`Most recently at <${Time} at=${latestAt} />`,
     buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAgain} jobs=${jobs} run=${onGroup(group)} />`],
   };
 }
@@ -40,8 +40,8 @@ function failed(group) {
 const unhandled = ({ queue, type, jobs }) => ({
   key: `unhandled/${queue}/${type}`,
   level: 'bad',
-  what: html`<strong>Nobody handles ${type}</strong> – ${many(jobs, 'job')} in the queue ${queue}`,
-  details: 'No running node has a handler for this type and works on this queue.',
+  what: html`<strong>No handler for ${type}</strong> – ${many(jobs, 'job')} in the queue ${queue}`,
+  details: 'No running node handles this type in this queue.',
   buttons: look(link('jobs', null, { type, state: 'ready' })),
 });
 
@@ -60,6 +60,6 @@ const late = ({ queue, jobs, readySince, nodes }) => ({
   key: `late/${queue}`,
   level: 'warn',
   what: html`<strong>${queue} is ${since(readySince)} late</strong> – ${count(jobs.ready)} ready, ${count(jobs.running)} running`,
-  details: nodes.length ? `${many(nodes.length, 'node works', 'nodes work')} on it` : 'No node works on it',
+  details: nodes.length ? `Served by ${many(nodes.length, 'node')}.` : 'No node serves this queue.',
   buttons: look(link('jobs', null, { queue, state: 'ready' })),
 });

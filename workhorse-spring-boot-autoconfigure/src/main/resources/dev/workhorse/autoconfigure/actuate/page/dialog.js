@@ -21,8 +21,8 @@ export function openDialog(content) {
 }
 
 export const AuditFields = () => html`
-  ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-  <label>Why?<input name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
+  ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
+  <label>Reason<input name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
 
 /**
  * Returns the filled fields of a form, and remembers the audit for the next one.
@@ -41,4 +41,4 @@ export function submitted(event) {
 
 /** @param {{ error?: Error & { status?: number } }} props */
 export const Failure = ({ error }) => error && html`
-  <p class="warning" role="alert">${error.status ? error.message : 'The application does not answer. It is safe to try again.'}</p>`;
+  <p class="warning" role="alert">${error.status ? error.message : 'The application is not responding. It is safe to try again.'}</p>`;

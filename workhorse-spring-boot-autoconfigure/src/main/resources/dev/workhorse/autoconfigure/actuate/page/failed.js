@@ -32,7 +32,7 @@ const groupColumns = (filter) => [
 
 const became = ({ redrivenAs, newerJob }) => {
   const next = redrivenAs.at(-1) ?? newerJob;
-  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : 'nothing yet';
+  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : '–';
 };
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
@@ -44,12 +44,12 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
   const ids = letters.items.filter((letter) => picked.includes(letter.id) && isOpen(letter)).map(({ id }) => id);
   const columns = [
     { name: '', kind: 'pick', cell: (letter) => mayAct && isOpen(letter) && html`
-      <input type="checkbox" aria-label=${`Pick ${letter.type}, ${letter.id}`} checked=${picked.includes(letter.id)} onChange=${() => pick(letter.id)} />` },
+      <input type="checkbox" aria-label=${`Select ${letter.type}, ${letter.id}`} checked=${picked.includes(letter.id)} onChange=${() => pick(letter.id)} />` },
     { name: 'job', cell: ({ id, type, tags }) => html`<${JobLink} id=${id}>${type}<//><${Tags} tags=${tags} />` },
     { name: 'error', kind: 'main', cell: ErrorText },
     { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },
     { name: 'failed', kind: 'number', cell: ({ failedAt }) => html`<${Time} at=${failedAt} />` },
-    { name: 'since then', kind: 'wide', cell: became },
+    { name: 'follow-up', kind: 'wide', cell: became },
   ];
   return html`
     <h1>Failed</h1>
@@ -58,16 +58,16 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
       <${Field} name="errorType" label="Error" filter=${filter} />
       <${Field} name="queue" label="Queue" filter=${filter} />
       <${TimeField} name="from" label="Failed from" filter=${filter} />
-      <${TimeField} name="until" label="until" filter=${filter} />
+      <${TimeField} name="until" label="Failed until" filter=${filter} />
     <//>
     <h2>By error</h2>
     ${capped && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
-    <${Table} label="Failed jobs by error" columns=${groupColumns(group)} empty="Nothing waits to be run again."
+    <${Table} label="Failed jobs by error" columns=${groupColumns(group)} empty="No failures need attention."
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
     <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} run=${onPicked(ids, filter.type)} />` : `${many(letters.items.length, 'job')}`}</p>
     <${Table} label="Failed jobs" columns=${columns} rows=${letters.items.map((letter) => ({ key: letter.id, ...letter }))}
-      empty="No job has failed for good." />
+      empty="No failed jobs." />
     <${Next} view="failed" filter=${filter} page=${letters} />`;
 }

@@ -22,28 +22,28 @@ const rate = ({ kind, limit, until }) => html`has used its <code>${kind}</code> 
 
 /** @type {Record<string, (hold: Hold, queue: unknown) => unknown>} */
 const SENTENCES = {
-  event: (hold) => html`It waits for the event <code>${hold.name}</code>${conditions(hold)}. ${timeout(hold)}`,
-  signal: (hold) => html`It waits for the signal <code>${hold.name}</code>. ${timeout(hold)}`,
-  children: (hold) => html`It waits for its children. ${timeout(hold)}`,
-  sleep: ({ name, until }) => html`The step <code>${name}</code> sleeps until <${Time} at=${until} />.`,
-  predecessor: ({ jobId }) => html`It waits for <${JobLink} id=${jobId}>an earlier job with its key<//> to end.`,
-  schedule: ({ name }) => html`It waits for another run of <code>${name}</code> to end.`,
-  debounce: ({ until }) => html`Its key collects further requests until <${Time} at=${until} />.`,
+  event: (hold) => html`Waiting for the event <code>${hold.name}</code>${conditions(hold)}. ${timeout(hold)}`,
+  signal: (hold) => html`Waiting for the signal <code>${hold.name}</code>. ${timeout(hold)}`,
+  children: (hold) => html`Waiting for its children. ${timeout(hold)}`,
+  sleep: ({ name, until }) => html`The step <code>${name}</code> is sleeping until <${Time} at=${until} />.`,
+  predecessor: ({ jobId }) => html`Waiting for <${JobLink} id=${jobId}>an earlier job with its key<//> to end.`,
+  schedule: ({ name }) => html`Waiting for another run of <code>${name}</code> to end.`,
+  debounce: ({ until }) => html`Debouncing: later requests with its key are merged into this job until <${Time} at=${until} />.`,
   'lingering-handler': () => html`An earlier handler of its key or schedule <a href=${link('overview')}>has not returned</a>.`,
   paused: (hold, queue) => html`The queue ${queue} is paused.`,
   unhandled: (hold, queue) => html`No running node handles this type in the queue ${queue}.`,
-  concurrency: ({ limit }, queue) => html`The queue ${queue} has no free slot: its <code>concurrency</code> gives it ${many(limit, 'slot')} on all nodes.`,
+  concurrency: ({ limit }, queue) => html`The queue ${queue} is at capacity: its <code>concurrency</code> allows ${many(limit, 'job')} across all nodes.`,
   'total-concurrency': ({ kind, limit }, queue) => html`The queue ${queue} has reached its <code>${kind}</code> of ${limit}.`,
   'concurrency-per-key': (hold, queue) => html`The ${key(hold)} has reached the <code>${hold.kind}</code> of ${hold.limit} in ${queue}.${' '}
     <${JobLink} id=${hold.jobId}>See a job that holds it<//>.`,
-  ordered: (hold, queue) => html`The queue ${queue} is ordered, and <${JobLink} id=${hold.jobId}>another job<//> of the ${key(hold)} comes first.`,
+  ordered: (hold, queue) => html`The queue ${queue} is ordered, and <${JobLink} id=${hold.jobId}>another job<//> with the ${key(hold)} comes first.`,
   'rate-limit': (hold, queue) => html`The queue ${queue} ${rate(hold)}.`,
   'rate-limit-per-key': (hold, queue) => html`In ${queue}, the ${key(hold)} ${rate(hold)}.`,
 };
 
 /** @param {{ holds: Hold[], queue: string }} props */
 export const Holds = ({ holds, queue }) => holds.length > 0 && html`
-  <ul class="concerns" aria-label="Why it waits">
+  <ul class="concerns" aria-label="Why the job is waiting">
     ${holds.map((hold) => html`
       <li key=${hold.kind}><div><p>${SENTENCES[hold.kind]?.(hold, html`<a href=${link('queue', queue)}>${queue}</a>`) ?? hold.kind}</p></div></li>`)}
   </ul>`;

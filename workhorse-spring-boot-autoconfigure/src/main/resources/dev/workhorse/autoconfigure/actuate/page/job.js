@@ -51,9 +51,9 @@ function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, fi
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
     case 'scheduled': return html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
-    case 'ready': return `It has been due for ${since(runAt)}${holds.length ? '' : ' and waits for its turn'}.`;
+    case 'ready': return `It has been due for ${since(runAt)}${holds.length ? '' : ' and is waiting for its turn'}.`;
     case 'running': return `Attempt ${attempt} of ${maxAttempts} has been running for ${since(startedAt)}${node ? ` on ${node}` : ''}.`;
-    case 'waiting': return 'It takes up no worker while it waits.';
+    case 'waiting': return 'It does not occupy a worker while waiting.';
     case 'succeeded': return html`Attempt ${attempt} succeeded${after}, at <${Time} at=${finishedAt} />.`;
     case 'cancelled': return html`Cancelled at <${Time} at=${finishedAt} />.`;
     default:
@@ -62,9 +62,9 @@ function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, fi
     return html`A <${JobLink} id=${newerJob}>newer job<//> has taken over its work.`;
   }
   if (redrivenAs.length) {
-    return html`It failed for good, and <${JobLink} id=${redrivenAs.at(-1)}>was started over<//>.`;
+    return html`It failed permanently and <${JobLink} id=${redrivenAs.at(-1)}>was started over<//>.`;
   }
-  return html`It failed for good at <${Time} at=${finishedAt} />, after ${attempt} of ${maxAttempts} attempts${dismissed && ', and was dismissed'}.`;
+  return html`It failed permanently at <${Time} at=${finishedAt} />, after ${attempt} of ${maxAttempts} attempts${dismissed && ', and was dismissed'}.`;
 }
 
 /** What the endpoint answers, for people. */
@@ -73,22 +73,22 @@ const OUTCOMES = {
   'schedule-changed': 'The job cannot run again: its recurring job has changed. Run the recurring job instead.',
   'child-dismissed': 'The job needs a child that was dismissed. Run that child again.',
   'child-lost': 'The job needs a child that was cancelled, removed or started over. Start the job over, or dismiss it.',
-  cancelled: 'The job is cancelled.',
-  requested: 'Its handler is told within seconds.',
-  'already-finished': 'The job had finished before.',
+  cancelled: 'The job was cancelled.',
+  requested: 'Cancellation requested. The handler will be notified within seconds.',
+  'already-finished': 'The job has already finished.',
   'made-ready': 'The job is due now.',
-  dismissed: 'The job is dismissed.',
+  dismissed: 'The job was dismissed.',
   'nothing-to-do': 'There was nothing to do.',
-  'not-a-dead-letter': 'The job has not failed for good.',
+  'not-a-dead-letter': 'The job has not failed permanently.',
 };
 
 function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, errors, failedAttempts } }) {
   const run = (action, options) => async (audit) => {
     const { outcome, jobId, jobs } = await post(`jobs/${id}`, { action, ...options, ...audit });
     if (outcome === 'retried') {
-      return jobs > 1 ? `The job runs again with ${many(jobs - 1, 'related job')}.` : 'The job runs again.';
+      return jobs > 1 ? `The job will run again with ${many(jobs - 1, 'related job')}.` : 'The job will run again.';
     }
-    return jobId ? html`<${JobLink} id=${jobId}>${outcome === 'newer-job' ? 'A newer job has taken its place' : 'It runs again as a new job'}<//>.`
+    return jobId ? html`<${JobLink} id=${jobId}>${outcome === 'newer-job' ? 'A newer job has taken its place' : 'It will run again as a new job'}<//>.`
       : OUTCOMES[outcome];
   };
   /** @type {import('./recover.js').Run} */
@@ -105,7 +105,7 @@ function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, erro
       ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} run=${run('cancel')} />`}
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
-        text="The thread of its handler is interrupted." run=${run('cancel', { interrupt: true })} />`}
+        text="This interrupts the handler’s thread." run=${run('cancel', { interrupt: true })} />`}
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
     </div>
     ${(isLive || state === 'failed') && html`<${HowToAct} />`}`;
@@ -130,7 +130,7 @@ function Facts({ job }) {
     priority: job.priority,
     accepted: html`<${Time} at=${job.createdAt} />`,
     parent: job.parentId && html`<${JobLink} id=${job.parentId} />`,
-    'runs again': job.redriveOf && html`<${JobLink} id=${job.redriveOf} />`,
+    'restart of': job.redriveOf && html`<${JobLink} id=${job.redriveOf} />`,
   };
   return html`
     <section>

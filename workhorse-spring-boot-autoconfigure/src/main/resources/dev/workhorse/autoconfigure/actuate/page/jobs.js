@@ -28,7 +28,7 @@ export async function load({ filter: { q = '', queue } }) {
 /** @param {ReturnType<typeof useSearch>} props */
 function Status({ search: { status, items, scanned, next }, stop, resume }) {
   if (status === 'done') {
-    const found = items.length ? `${many(items.length, 'job')}${next ? ' on this page' : ' found'}.` : 'There is no such job.';
+    const found = items.length ? `${many(items.length, 'job')}${next ? ' on this page' : ' found'}.` : 'No jobs found.';
     return html`${found}${scanned > MAX_LIVE_SCAN && ` Searched ${many(scanned, 'job')}; search again to update.`}`;
   }
   const extent = next && html` Searched ${many(scanned, 'job')}, back to <${Time} at=${new Date(timeOf(next)).toISOString()} />. `;

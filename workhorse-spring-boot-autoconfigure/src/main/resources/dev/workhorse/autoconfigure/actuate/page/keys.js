@@ -12,10 +12,10 @@ export const title = () => 'Keys';
 export const load = ({ filter }) => get('keys', filter);
 
 export const Release = ({ path, digest, label = 'Release…' }) => html`
-  <${Act} danger label=${label} title="Release the key?" confirm="Release" text="The next request with it is accepted as new. The job that holds it goes on."
+  <${Act} danger label=${label} title="Release the key?" confirm="Release" text="The next request with this key creates a new job. The current job is not affected."
     run=${async (audit) => {
       const { outcome } = await post(path, { action: 'release-key', digest, ...audit });
-      return outcome === 'released' ? 'The key is free.' : 'The key was free already.';
+      return outcome === 'released' ? 'The key is free.' : 'The key was already free.';
     }} />`;
 
 const columns = [
@@ -50,7 +50,7 @@ function Lookup() {
     <form class="filter" onSubmit=${find}>
       <label>Scope or job type<input name="scope" required defaultValue="default" /></label>
       <label>Key<input name="key" required autocomplete="off" spellcheck=${false} /></label>
-      <button class="primary">Who holds it?</button>
+      <button class="primary">Look up</button>
       ${error && html`<p role="alert">${error}</p>`}
     </form>
     <p class="hint">The key is hashed and discarded. It never appears in a URL.</p>`;
@@ -62,7 +62,7 @@ export const View = ({ route: { filter }, data }) => html`
   <h2>${filter.digest ? html`Key <code>${filter.digest}</code>` : 'Held keys'}</h2>
   ${!filter.digest && html`<${Filter} view="keys" filter=${filter}><${Field} name="scope" label="Scope" filter=${filter} /><//>`}
   <${Table} label="Held keys" columns=${columns} rows=${data.items.map((key) => ({ key: key.jobId, ...key }))}
-    empty=${filter.digest ? 'No job holds this key: the next request with it is accepted.' : 'No key is held.'} />
+    empty=${filter.digest ? 'No job holds this key: the next request with it is accepted.' : 'No keys are held.'} />
   ${filter.digest && html`<p><a href=${link('keys')}>All keys</a></p>`}
   <${HowToAct} />
   <${Next} view="keys" filter=${filter} page=${data} />`;

@@ -82,7 +82,7 @@ function OverrideForm({ queue, tuning, close }) {
       <${AuditFields} />
       <${Failure} error=${error} />
       <div class="buttons">
-        <button type="button" onClick=${close}>Never mind</button>
+        <button type="button" onClick=${close}>Go back</button>
         <button class="primary">Apply</button>
       </div>
     </form>`;
@@ -97,7 +97,7 @@ export function Limits({ queue, tuning }) {
     { name: 'override', cell: (limit) => (tuning.override[limit.key] ? html`<mark>${describe(limit, tuning.override)}</mark>` : '–') },
   ];
   const change = () => openDialog((close) => html`<${OverrideForm} queue=${queue} tuning=${tuning} close=${close} />`);
-  const reset = (/** @type {object} */ audit) => post(`limits/${queue}`, { action: 'reset', ...audit }).then(() => `${queue} runs as configured.`);
+  const reset = (/** @type {object} */ audit) => post(`limits/${queue}`, { action: 'reset', ...audit }).then(() => `${queue} uses its configured limits again.`);
   return html`
     <div class="columns">
       <section class="limits">
@@ -112,7 +112,7 @@ export function Limits({ queue, tuning }) {
       </section>
       <section>
         <h2>Recent changes</h2>
-        ${tuning.changes.length === 0 ? html`<p class="empty">Nobody has changed these limits.</p>` : html`
+        ${tuning.changes.length === 0 ? html`<p class="empty">No changes yet.</p>` : html`
           <ol class="timeline">
             ${tuning.changes.map(({ at, by, reason, limits }) => html`
               <li>${describeAll(limits) || 'Reset'}<p class="details"><${Time} at=${at} /> by ${by}: ${reason}</p></li>`)}

@@ -16,12 +16,12 @@ const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped
 
 /** @param {{ jobId: string }} props */
 const FreePlace = ({ jobId }) => html`
-  <${Act} danger label="Free its place…" title="Free the handler’s place?" confirm="Free the place"
-    text="Jobs that wait for this handler can start."
+  <${Act} danger label="Free its slot…" title="Free the handler’s slot?" confirm="Free the slot"
+    text="Jobs waiting for this handler can start."
     warning="The handler keeps running. Other jobs will run concurrently with it, whatever their limits or order. To stop it, restart its node."
     run=${async (/** @type {import('./recover.js').Audit} */ audit) => {
       const { outcome } = await post(`lingering-handlers/${jobId}`, { action: 'release', ...audit });
-      return outcome === 'released' ? 'The place is free.' : 'The place was already free.';
+      return outcome === 'released' ? 'The slot is free.' : 'The slot was already free.';
     }} />`;
 
 /**
@@ -33,7 +33,7 @@ export const lingering = (handlers) => handlers
   .map(({ jobId, queue, type, node, cause, since }) => ({
     key: `lingering/${jobId}/${since}`,
     level: 'warn',
-    what: html`<strong>A handler of ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
-    details: `It still runs on ${node} and keeps its place in the queue ${queue}.`,
-    buttons: html`<a class="button" href=${link('job', jobId)}>Look</a><${FreePlace} jobId=${jobId} />`,
+    what: html`<strong>A handler for ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
+    details: `It is still running on ${node} and occupies a slot in the queue ${queue}.`,
+    buttons: html`<a class="button" href=${link('job', jobId)}>View</a><${FreePlace} jobId=${jobId} />`,
   }));

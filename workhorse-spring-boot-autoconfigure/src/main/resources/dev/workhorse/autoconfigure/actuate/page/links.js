@@ -35,8 +35,8 @@ export function AwaitedPrerequisites({ job: { state, attempt, links } }) {
   const named = live.filter((job) => job === live.find(({ type }) => type === job.type)).slice(0, MAX_NAMED);
   const intro = named.length < pending ? ', including ' : ': ';
   return state === 'waiting' && attempt === 0 && pending > 0 && html`
-    <ul class="concerns" aria-label="Jobs that it waits for"><li><div>
-      <p>It waits for ${many(pending, isGroup(links) ? 'member' : 'prerequisite')}${named.map(({ id, type }, index) =>
+    <ul class="concerns" aria-label="Unfinished prerequisites"><li><div>
+      <p>Waiting for ${many(pending, isGroup(links) ? 'member' : 'prerequisite')}${named.map(({ id, type }, index) =>
         html`${index ? ', ' : intro}<${JobLink} id=${id}>${type}<//>`)}. <em>Run now</em> does not end this wait.</p>
     </div></li></ul>`;
 }

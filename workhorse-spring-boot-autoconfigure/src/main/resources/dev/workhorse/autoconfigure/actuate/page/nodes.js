@@ -22,4 +22,4 @@ const columns = [
 export const View = ({ data: { items } }) => html`
   <h1>Nodes</h1>
   <${Table} label="Nodes" columns=${columns} rows=${items.map((node) => ({ key: node.id, ...node }))}
-    empty="No node runs jobs. Jobs are accepted and wait." />`;
+    empty="No nodes are running jobs. New jobs wait until one starts." />`;

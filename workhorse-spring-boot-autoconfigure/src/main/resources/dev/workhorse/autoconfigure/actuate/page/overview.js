@@ -24,7 +24,7 @@ export function View({ data: { queues, failures, handlers, activity, retrying } 
   return html`
     <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>
     <p class="lead">
-      ${finished ? `${many(finished, 'job')} finished in the last hour.` : 'No job has finished in the last hour.'}
+      ${finished ? `${many(finished, 'job')} succeeded in the last hour.` : 'No jobs succeeded in the last hour.'}
       ${found.length > 0 && ' Everything else is on time.'}
       <${OccasionalRetries} ...${retrying} />
     </p>
@@ -44,7 +44,7 @@ const sum = (values) => values.reduce((total, value) => total + value, 0);
 
 function verdict(concerned, queues) {
   if (concerned) {
-    return `${inWords(concerned)} thing${concerned === 1 ? ' needs' : 's need'} you`;
+    return `${inWords(concerned)} issue${concerned === 1 ? ' needs' : 's need'} attention`;
   }
   return queues ? 'Everything is on time' : 'There are no jobs yet';
 }
@@ -59,14 +59,14 @@ const Concern = ({ level, what, details, figure, buttons }) => html`
 function JobsAMinute({ activity: { from, total } }) {
   const lines = [
     { name: 'accepted', kind: 'area', values: total.accepted },
-    { name: 'finished', kind: 'line', values: total.succeeded },
-    { name: 'repeats answered', kind: 'dashed', values: total.repeated },
+    { name: 'succeeded', kind: 'line', values: total.succeeded },
+    { name: 'repeated', kind: 'dashed', values: total.repeated },
     { name: 'failed', kind: 'bad', values: total.failed },
   ].filter(({ kind, values }) => kind === 'area' || sum(values));
   const legend = lines.map(({ name, values }) => `${number(sum(values))} ${name}`);
   return html`
     <section>
-      <h2>Jobs a minute</h2>
+      <h2>Jobs per minute</h2>
       <${Chart} from=${from} lines=${lines} format=${number} label=${`In the last hour: ${legend.join(', ')}`} />
       <p class="legend">${lines.map(({ kind }, line) => html`<span class=${kind}>${legend[line]}</span>`)}</p>
     </section>`;
@@ -74,10 +74,10 @@ function JobsAMinute({ activity: { from, total } }) {
 
 const Waits = ({ activity: { from, total } }) => html`
   <section>
-    <h2>Wait for a start, p95</h2>
+    <h2>Queue latency, p95</h2>
     <${Chart} from=${from} lines=${[{ kind: 'wait', values: total.waited }]} format=${duration}
-      label=${`How long 95 of 100 jobs waited at most once they were due, now ${duration(total.waited.findLast((value) => value != null) ?? 0)}`} />
-    <p class="legend">95 of 100 due jobs started within this time</p>
+      label=${`95th percentile of the time from due to started, currently ${duration(total.waited.findLast((value) => value != null) ?? 0)}`} />
+    <p class="legend">95% of due jobs started within this time</p>
   </section>`;
 
 function Queues({ queues, activity }) {
@@ -89,13 +89,13 @@ function Queues({ queues, activity }) {
     { name: 'waiting', kind: 'number wide', cell: ({ jobs }) => count(jobs.waiting) },
     { name: 'oldest', kind: 'number', cell: ({ readySince }) => (readySince ? since(readySince) : '–') },
     { name: 'last hour', kind: 'wide', cell: ({ queue }) => activity.queues[queue] && html`
-      <${Spark} values=${activity.queues[queue].succeeded} label=${`${number(sum(activity.queues[queue].succeeded))} finished`} />` },
+      <${Spark} values=${activity.queues[queue].succeeded} label=${`${number(sum(activity.queues[queue].succeeded))} succeeded`} />` },
   ];
   return html`
     <section>
       <h2>Queues</h2>
       <${Table} label="Queues" columns=${columns} rows=${queues.map((queue) => ({ key: queue.queue, ...queue }))}
-        empty="No node works on a queue, and no queue has jobs." />
+        empty="No queues have nodes or jobs yet." />
     </section>`;
 }
 
@@ -117,8 +117,8 @@ function Requests({ requests }) {
   ];
   return html`
     <section>
-      <h2>Requests of the last hour</h2>
-      <${Table} label="Requests" columns=${columns} empty="Nobody has asked for a job."
+      <h2>Requests in the last hour</h2>
+      <${Table} label="Requests" columns=${columns} empty="No requests."
         rows=${Object.entries(requests).map(([key, outcomes]) => ({ key, outcomes }))} />
     </section>`;
 }

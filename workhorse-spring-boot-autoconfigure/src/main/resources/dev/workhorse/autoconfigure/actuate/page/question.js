@@ -23,7 +23,7 @@ export const Act = ({ label, primary, ...action }) => mayAct && html`
 
 /** Says how to allow actions, where there would be some. */
 export const HowToAct = () => !mayAct && (actionsEnabled ? html`<p class="hint">You have read-only access.</p>` : html`
-  <p class="hint">To act from here, set <code>management.endpoint.workhorse.access=unrestricted</code>.</p>`);
+  <p class="hint">To enable actions, set <code>management.endpoint.workhorse.access=unrestricted</code>.</p>`);
 
 /** The dialog, and the message of the last action. */
 export function Question() {
@@ -47,7 +47,7 @@ export function Question() {
     try {
       setMessage(await action.run(audit));
     } catch (error) {
-      setMessage(error.status ? error.message : 'The application does not answer. It is safe to try again.');
+      setMessage(error.status ? error.message : 'The application is not responding. It is safe to try again.');
     }
     refresh();
   }
@@ -64,11 +64,11 @@ export function Question() {
           ${action.danger && html`<p class="danger">This cannot be undone.</p>`}
           ${action.warning && html`<p class="warning">${action.warning}</p>`}
           ${action.fields}
-          ${!who && html`<label>Who are you?<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-          <label>Why?<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
-          <p class="hint">Kept in the timeline${who && `, with your name ${who}`}.</p>
+          ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
+          <label>Reason<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
+          <p class="hint">Recorded in the timeline${who && ` as ${who}`}.</p>
           <div class="buttons">
-            <button type="button" onClick=${() => dialog.current.close()}>Never mind</button>
+            <button type="button" onClick=${() => dialog.current.close()}>Go back</button>
             <button class=${action.danger ? 'primary danger' : 'primary'}>${action.confirm}</button>
           </div>
         </form>

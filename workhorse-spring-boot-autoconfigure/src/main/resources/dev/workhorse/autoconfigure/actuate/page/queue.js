@@ -22,7 +22,7 @@ const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { ac
 /** @param {{ queue: string }} props */
 export const Resume = ({ queue }) => html`
   <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume"
-    run=${send(queue, 'resume', `${queue} goes on.`)} />`;
+    run=${send(queue, 'resume', `${queue} was resumed.`)} />`;
 
 /** @param {{ queue: string }} props */
 const Pause = ({ queue }) => html`

@@ -43,8 +43,7 @@ function report(action, jobs, type) {
   if (action === 'dismiss') {
     return `${many(jobs, 'job')} dismissed.`;
   }
-  const [one, several] = action === 'retry' ? ['runs again', 'run again'] : ['starts over', 'start over'];
-  return html`${many(jobs, 'job')} ${jobs === 1 ? one : several}. <a href=${link('jobs', null, { type })}>Watch</a>`;
+  return html`${many(jobs, 'job')} will ${action === 'retry' ? 'run again' : 'start over'}. <a href=${link('jobs', null, { type })}>Watch</a>`;
 }
 
 /**

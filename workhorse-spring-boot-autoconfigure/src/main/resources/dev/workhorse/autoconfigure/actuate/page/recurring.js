@@ -18,12 +18,12 @@ const send = (name, action, message) => async (audit) => {
 
 const Actions = ({ name, pause }) => html`
   ${pause
-    ? html`<${Act} label="Resume…" title=${`Resume ${name}?`} text="It runs again at its next planned time." confirm="Resume it"
-        run=${send(name, 'resume', `${name} goes on.`)} />`
-    : html`<${Act} label="Pause…" title=${`Pause ${name}?`} text="It does not run until it is resumed, also after a deployment."
-        confirm="Pause it" run=${send(name, 'pause', `${name} is paused.`)} />`}
-  <${Act} label="Run now…" title=${`Run ${name} now?`} text="One run, unless the last one is still going on." confirm="Run it"
-    run=${send(name, 'run-now', `${name} runs.`)} />`;
+    ? html`<${Act} label="Resume…" title=${`Resume ${name}?`} text="It runs again at its next planned time." confirm="Resume"
+        run=${send(name, 'resume', `${name} was resumed.`)} />`
+    : html`<${Act} label="Pause…" title=${`Pause ${name}?`} text="It does not run until it is resumed, even after a deployment."
+        confirm="Pause" run=${send(name, 'pause', `${name} is paused.`)} />`}
+  <${Act} label="Run now…" title=${`Run ${name} now?`} text="Starts one run, unless the previous one is still in progress." confirm="Run now"
+    run=${send(name, 'run-now', `Requested a run of ${name}.`)} />`;
 
 const columns = [
   { name: 'name', kind: 'main', cell: ({ name }) => name },
@@ -40,7 +40,7 @@ const columns = [
 export const View = ({ route: { filter }, data: { items, next } }) => html`
   <h1>Recurring jobs</h1>
   <${Table} label="Recurring jobs" columns=${columns} rows=${items.map((job) => ({ key: job.name, ...job }))}
-    empty="No job recurs. Annotate a handler with @Recurring, or use RecurringJobs." />
+    empty="No recurring jobs. Annotate a handler with @Recurring, or use RecurringJobs." />
   <${HowToAct} />
   <p class="pages">
     ${filter.after && html`<a href=${link('recurring')}>First</a>`}

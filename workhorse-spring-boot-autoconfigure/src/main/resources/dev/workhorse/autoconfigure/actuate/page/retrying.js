@@ -47,7 +47,7 @@ export const incidents = ({ items, capped }) => items.filter(isIncident).map((gr
     details: html`Since <${Time} at=${firstAt} />, ${highestAttempt > 1 && 'up to '}${many(highestAttempt, 'attempt')} each${
       nextAttemptAt && html`, next at <${Time} at=${nextAttemptAt} />`}. <${JobLink} id=${latestJob}>Latest failure<//>`,
     figure: html`<${FailedAttempts} values=${failedAttempts} />`,
-    buttons: html`<a class="button" href=${link('jobs', null, filter)}>Look</a>
+    buttons: html`<a class="button" href=${link('jobs', null, filter)}>View</a>
       <${BulkButton} action="run-now" label="Retry all now…" primary filter=${filter} />`,
   };
 });

@@ -57,7 +57,7 @@ async function step({ q, ...filter }, before) {
     return { ...found, items, scanned: before.scanned + found.scanned, status };
   } catch (error) {
     const { status, message } = /** @type {Error & { status?: number }} */ (error);
-    return { ...before, status: 'stopped', error: status ? message : 'The application does not answer.' };
+    return { ...before, status: 'stopped', error: status ? message : 'The application is not responding.' };
   }
 }
 

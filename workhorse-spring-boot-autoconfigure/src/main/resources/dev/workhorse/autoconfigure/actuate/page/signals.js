@@ -73,4 +73,4 @@ export const withSignalWait = async (job) => (job.state === 'waiting'
 
 /** @param {{ wait?: Wait }} props */
 export const SignalWait = ({ wait }) => wait && html`
-  <p>It waits for the signal <strong>${wait.signal}</strong> until <${Time} at=${wait.until} />. <${Answer} wait=${wait} /></p>`;
+  <p>Waiting for the signal <strong>${wait.signal}</strong> until <${Time} at=${wait.until} />. <${Answer} wait=${wait} /></p>`;

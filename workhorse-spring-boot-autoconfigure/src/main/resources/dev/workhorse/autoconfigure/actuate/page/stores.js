@@ -31,7 +31,7 @@ export function View({ data: { items, totals } }) {
   return html`
     <h1>Stores</h1>
     <${Table} label="Stores" columns=${columns} rows=${rows.map((row) => ({ key: row.name, ...row }))}
-      empty="The application declares no store yet." />`;
+      empty="The application has no stores yet." />`;
 }
 
 /** Names the current store in the header, and leads back to the list. */
