@@ -395,6 +395,14 @@ public interface Jobs {
 	}
 
 	/**
+	 * List the queues whose limits are overridden.
+	 * @return their names, sorted
+	 */
+	default List<String> overriddenQueues() {
+		throw notImplemented("overriddenQueues");
+	}
+
+	/**
 	 * Override the limits of a queue on all nodes that work on it, until you reset them.
 	 * Nodes apply the change when they are notified, or with their next poll. Running
 	 * handlers finish, and jobs that are claimed ahead are released.

@@ -235,6 +235,11 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
+	public List<String> overriddenQueues() {
+		return this.overrides.queues();
+	}
+
+	@Override
 	public QueueTuning limits(String queue) {
 		return this.overrides.find(queue);
 	}

@@ -31,6 +31,9 @@ final class QueueOverrides {
 	private static final SqlStatement OVERRIDE_QUEUE_LIMITS = SqlStatement.load(QueueOverrides.class,
 			"override-queue-limits.sql");
 
+	private static final SqlStatement LIST_OVERRIDDEN_QUEUES = SqlStatement.load(QueueOverrides.class,
+			"list-overridden-queues.sql");
+
 	private final CallerTransaction transaction;
 
 	private final WakeUps wakeUps;
@@ -44,6 +47,11 @@ final class QueueOverrides {
 		return this.transaction
 			.query(FIND_QUEUE_LIMITS, new MapSqlParameterSource("queue", Bounds.name("queue", queue)), Tuning::read)
 			.get(0);
+	}
+
+	List<String> queues() {
+		return this.transaction.query(LIST_OVERRIDDEN_QUEUES, new MapSqlParameterSource(),
+				(row, index) -> row.getString("queue"));
 	}
 
 	boolean override(String queue, QueueLimits limits, Audit audit) {

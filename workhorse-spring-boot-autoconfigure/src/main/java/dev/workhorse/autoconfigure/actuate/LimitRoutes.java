@@ -29,6 +29,11 @@ final class LimitRoutes {
 		this.jobs = jobs;
 	}
 
+	OperationResponseBody overridden(RouteRequest request) {
+		request.refuseOthers();
+		return new Overridden(this.jobs.overriddenQueues());
+	}
+
 	OperationResponseBody show(RouteRequest request) {
 		QueueTuning tuning = this.jobs.limits(request.required("name", String.class));
 		List<Change> changes = tuning.changes()
@@ -100,6 +105,9 @@ final class LimitRoutes {
 			json.put(starts, rate.starts());
 			json.put(period, rate.period().toString());
 		}
+	}
+
+	private record Overridden(List<String> overridden) implements OperationResponseBody {
 	}
 
 	private record Tuning(Map<String, ?> configured, Map<String, ?> override, Map<String, ?> effective, boolean ordered,

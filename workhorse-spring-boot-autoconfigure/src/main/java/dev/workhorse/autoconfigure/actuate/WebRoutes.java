@@ -47,6 +47,7 @@ final class WebRoutes {
 				case "GET search" -> search.step(request);
 				case "POST bulk-actions" -> new BulkRoutes(jobs).prepare(request, search.criteria(request));
 				case "POST bulk-actions/{name}" -> new BulkRoutes(jobs).act(request);
+				case "GET limits" -> new LimitRoutes(jobs).overridden(request);
 				case "GET limits/{name}" -> new LimitRoutes(jobs).show(request);
 				case "POST limits/{name}" -> new LimitRoutes(jobs).act(request);
 				default -> null;

@@ -118,6 +118,37 @@ class IncidentPageIntegrationTests {
 	}
 
 	@Test
+	void errorNameInTheSearchBoxLeadsToABulkRetry() throws Exception {
+		UUID job = failedSync("default");
+		page.bean(Shop.class).down = false;
+		Browser browser = page.open("jobs");
+		browser.fill("Search", "ConnectException");
+		browser.click("Search");
+		browser.click("as an error name");
+		browser.click("Run again…");
+		page.confirm("Run 1 job again");
+		browser.awaitText("1 job retried.");
+		TestJobStore.awaitState(page.context(), job, JobState.SUCCEEDED);
+	}
+
+	@Test
+	void openingAGroupOfFailuresKeepsTheFilter() throws Exception {
+		UUID shown = failedSync("exports");
+		UUID other = failedSync("default");
+		Browser browser = page.open("failed?queue=exports");
+		browser.click("crm.sync");
+		Polling.await("the group")
+			.until(() -> browser.run("document.querySelector('[name=type]').value").asText(), "crm.sync"::equals);
+		assertThat(browser.text()).contains("Run 1 again", shown.toString().substring(24))
+			.doesNotContain(other.toString().substring(24));
+	}
+
+	private UUID failedSync(String queue) {
+		UUID job = this.queue.enqueue("crm.sync", 1, EnqueueOptions.defaults().queue(queue).maxAttempts(1));
+		return TestJobStore.awaitState(page.context(), job, JobState.FAILED).id();
+	}
+
+	@Test
 	void waitingJobLeadsToTheJobThatHoldsItsKey() throws Exception {
 		UUID first = this.queue.enqueue("export", 1, EnqueueOptions.defaults().queue("exports").concurrencyKey("acme"));
 		Polling.await("progress").until(() -> this.jobs.find(first).orElseThrow().progress() != null);

@@ -1,9 +1,13 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueOptions;
@@ -131,9 +135,37 @@ class JobListPageIntegrationTests {
 				"no limit\t30 per minute");
 		awaitSlots(1);
 		page.inspect("queue");
+		browser.click("Overview");
+		browser.awaitText("exports override");
+		browser.click("exports");
 		browser.click("Reset…");
 		page.confirm("Reset");
 		awaitSlots(4);
+		assertThat(this.jobs.overriddenQueues()).isEmpty();
+	}
+
+	@Test
+	void escapeStopsARunningActionAndShowsWhatIsLeft() throws Exception {
+		enqueue("survey", "surveys", 201);
+		Browser browser = page.open("jobs?type=survey");
+		browser.click("Cancel…");
+		browser.awaitText("Cancel 201 jobs?");
+		assertThat(browser.run("document.activeElement.tagName").asText()).isEqualTo("INPUT");
+		try (Connection blocker = page.bean(DataSource.class).getConnection();
+				Statement statement = blocker.createStatement()) {
+			blocker.setAutoCommit(false);
+			statement.execute("lock table workhorse.bulk_action");
+			page.confirm("Cancel 201 jobs");
+			browser.awaitText("Keep this page open.");
+			assertThat(browser.run("dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', cancelable: true }))")
+				.asBoolean()).as("the browser closes the dialog").isFalse();
+			blocker.rollback();
+		}
+		String shown = browser.awaitText("Stopped with");
+		int left = this.jobs.list(JobFilter.all().ofType("survey").in(JobState.READY), null, 200).items().size();
+		assertThat(shown).contains("Stopped with " + left + " job");
+		browser.click("Continue");
+		browser.awaitText("201 jobs cancelled.");
 	}
 
 	private static void awaitSlots(int slots) {

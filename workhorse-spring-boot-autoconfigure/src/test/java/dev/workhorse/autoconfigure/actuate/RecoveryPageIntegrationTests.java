@@ -123,7 +123,7 @@ class RecoveryPageIntegrationTests {
 	@Test
 	void dismissedJobLeavesTheListAndCanStillRunAgain() throws Exception {
 		UUID job = failedRow();
-		open("failed", "nothing yet");
+		open("failed", "none yet");
 		browser.run("document.querySelector('[type=checkbox]').click()");
 		await().until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
 		browser.run("document.querySelector('.selection button:last-child').click()");
@@ -152,6 +152,8 @@ class RecoveryPageIntegrationTests {
 				.update("update workhorse.lingering_handler set since = since - interval '1 minute'");
 			open("", "A handler for sync has not returned – it was superseded");
 			assertThat(this.jobs.find(next).orElseThrow().state()).isEqualTo(JobState.READY);
+			open("job/" + next, "An earlier handler of its key");
+			open("job/" + stuck, "A handler for sync has not returned");
 			browser.click("Free its slot…");
 			confirm("The handler keeps running", "lingering");
 			browser.awaitText("The slot is free.");

@@ -18,4 +18,4 @@ export const AttemptLog = ({ attempt, log = [], droppedLines = 0, open }) => log
 /** @param {Attempt} props */
 export const AttemptError = ({ type, cause, message, stack }) => html`
   <p><code title=${type}>${errorLabel({ errorType: type, cause })}${message && `: ${message}`}</code></p>
-  ${stack && html`<details><summary>stack trace, ${many(stack.split('\n').length, 'line')}</summary><pre tabindex="0">${stack}</pre></details>`}`;
+  ${stack && stack !== MASKED && html`<details><summary>stack trace, ${many(stack.split('\n').length, 'line')}</summary><pre tabindex="0">${stack}</pre></details>`}`;

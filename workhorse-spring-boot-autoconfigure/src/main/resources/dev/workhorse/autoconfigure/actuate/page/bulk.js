@@ -1,6 +1,6 @@
 // Acts on the jobs of a filter: counts them, asks, then shows the progress.
 
-import { html, useEffect, useRef, useState } from './preact.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
 import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
 import { many, time } from './format.js';
@@ -42,6 +42,10 @@ const ACTIONS = {
 
 /** @type {Record<string, string>} */
 const CRITERIA = { q: 'search', errorType: 'error' };
+
+/** @type {Record<string, string>} */
+const FLAGS = { ids: 'selected rows', retrying: 'being retried' };
+
 const HOUR = 3600000;
 
 /**
@@ -59,7 +63,7 @@ const Scope = ({ criteria }) => html`
   <p class="job-facts bulk-scope">
     ${Object.keys(criteria).length === 0 && html`<b>No filter: all queues and types</b>`}
     ${Object.entries(criteria).map(([name, value]) => (
-      name === 'ids' ? html`<b>selected rows</b>` : html`<span>${CRITERIA[name] ?? name} <b>${value}</b></span>`))}
+      name in FLAGS ? html`<b>${FLAGS[name]}</b>` : html`<span>${CRITERIA[name] ?? name} <b>${value}</b></span>`))}
   </p>`;
 
 /**
@@ -114,6 +118,7 @@ const Outcome = ({ count, result, busy }) => html`
   <p role="status">
     ${busy ? 'Keep this page open.' : result.replace('#', many(count.applied, 'job'))}
     ${count.skipped > 0 && ` Skipped ${many(count.skipped, 'job')} that changed after the count.`}
+    ${!busy && !count.done && ` Stopped with ${many(count.total - count.applied - count.skipped, 'job')} left.`}
   </p>`;
 
 /** @param {{ action: string, criteria: Criteria, close: () => void, onDone?: () => void }} props */
@@ -128,6 +133,19 @@ function BulkDialog({ action, criteria, close, onDone }) {
       prepare();
     }
   }, []);
+
+  // Escape stops a running action but keeps the dialog open, so that you see how far it got.
+  useLayoutEffect(() => {
+    /** @param {KeyboardEvent} event */
+    function stopOnEscape(event) {
+      if (event.key === 'Escape' && busy && audit) {
+        event.preventDefault();
+        stop();
+      }
+    }
+    addEventListener('keydown', stopOnEscape);
+    return () => removeEventListener('keydown', stopOnEscape);
+  }, [busy, audit]);
 
   /** @param {Submit} event */
   function submit(event) {
@@ -152,7 +170,7 @@ function BulkDialog({ action, criteria, close, onDone }) {
         ${danger && html`<p class="danger">This cannot be undone.</p>`}
         ${count.relatives > 0 && html`
           <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
-        <${AuditFields} />
+        <${AuditFields} focus />
         <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />
       <div class="buttons">

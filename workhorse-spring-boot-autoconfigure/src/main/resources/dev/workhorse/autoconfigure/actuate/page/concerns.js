@@ -24,6 +24,16 @@ export function concerns(queues, failures, handlers) {
   ];
 }
 
+const Concern = ({ level, what, details, figure, buttons }) => html`
+  <li class=${level}>
+    <div><p>${what}</p><p class="details">${details}</p></div>
+    ${figure}
+    <div class="buttons">${buttons}</div>
+  </li>`;
+
+export const Concerns = ({ items }) => items.length > 0 && html`
+  <ul class="concerns">${items.map((concern) => html`<${Concern} key=${concern.key} ...${concern} />`)}</ul>`;
+
 const look = (href) => html`<a class="button" href=${href}>View</a>`;
 
 function failed(group) {
@@ -42,7 +52,7 @@ const unhandled = ({ queue, type, jobs }) => ({
   level: 'bad',
   what: html`<strong>No handler for ${type}</strong> – ${many(jobs, 'job')} in the queue ${queue}`,
   details: 'No running node handles this type in this queue.',
-  buttons: look(link('jobs', null, { type, state: 'ready' })),
+  buttons: look(link('jobs', null, { queue, type, state: 'ready' })),
 });
 
 const pausedQueue = ({ queue, jobs, paused }) => ({
@@ -56,10 +66,13 @@ const pausedQueue = ({ queue, jobs, paused }) => ({
 const isLate = ({ readySince, paused, unhandled: types }) => readySince && !paused && types.length === 0
   && Date.now() - Date.parse(readySince) > LATE;
 
-const late = ({ queue, jobs, readySince, nodes }) => ({
+const late = ({ queue, jobs, readySince, nodes, overridden }) => ({
   key: `late/${queue}`,
   level: 'warn',
   what: html`<strong>${queue} is ${since(readySince)} late</strong> – ${count(jobs.ready)} ready, ${count(jobs.running)} running`,
-  details: nodes.length ? `Served by ${many(nodes.length, 'node')}.` : 'No node serves this queue.',
+  details: [
+    nodes.length ? `Served by ${many(nodes.length, 'node')}.` : 'No node serves this queue.',
+    overridden && html` <a href=${link('queue', queue)}>Its limits are overridden</a>.`,
+  ],
   buttons: look(link('jobs', null, { queue, state: 'ready' })),
 });

@@ -1,6 +1,6 @@
 // A dialog that stays open while its action runs, even if the view behind it changes.
 
-import { html, render } from './preact.js';
+import { html, render, useLayoutEffect, useRef } from './preact.js';
 import { refresh } from './refresh.js';
 
 /** @typedef {Event & { target: HTMLFormElement }} Submit */
@@ -20,9 +20,18 @@ export function openDialog(content) {
   dialog.showModal();
 }
 
-export const AuditFields = () => html`
-  ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-  <label>Reason<input name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
+/** @param {{ focus?: boolean }} props Set `focus` if the fields appear after the dialog has opened. */
+export function AuditFields({ focus }) {
+  const reason = useRef();
+  useLayoutEffect(() => {
+    if (focus) {
+      (reason.current.form.querySelector('input:invalid') ?? reason.current).focus();
+    }
+  }, []);
+  return html`
+    ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
+    <label>Reason<input ref=${reason} name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
+}
 
 /**
  * Returns the filled fields of a form, and remembers the audit for the next one.

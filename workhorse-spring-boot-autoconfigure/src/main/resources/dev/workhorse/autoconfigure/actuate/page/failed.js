@@ -22,7 +22,7 @@ const Choices = (props) => html`<${RunAgain} ...${props} /> <${StartOver} ...${p
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
-  { name: 'type', cell: ({ type, errorName: errorType }) => html`<a href=${link('failed', null, { type, errorType })}>${type}</a>` },
+  { name: 'type', cell: ({ type, errorName: errorType }) => html`<a href=${link('failed', null, { ...filter, type, errorType })}>${type}</a>` },
   { name: 'latest error', kind: 'main', cell: ErrorText },
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
@@ -32,7 +32,7 @@ const groupColumns = (filter) => [
 
 const became = ({ redrivenAs, newerJob }) => {
   const next = redrivenAs.at(-1) ?? newerJob;
-  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : '–';
+  return next ? html`<${JobLink} id=${next}>${newerJob ? 'replaced' : 'started over'}<//>` : 'none yet';
 };
 
 const isOpen = ({ redrivenAs, newerJob }) => redrivenAs.length === 0 && !newerJob;
@@ -45,7 +45,7 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
   const columns = [
     { name: '', kind: 'pick', cell: (letter) => mayAct && isOpen(letter) && html`
       <input type="checkbox" aria-label=${`Select ${letter.type}, ${letter.id}`} checked=${picked.includes(letter.id)} onChange=${() => pick(letter.id)} />` },
-    { name: 'job', cell: ({ id, type, tags }) => html`<${JobLink} id=${id}>${type}<//><${Tags} tags=${tags} />` },
+    { name: 'job', cell: ({ id, type, tags }) => html`<${JobLink} id=${id}>${type} <code>${id.slice(-12)}</code><//><${Tags} tags=${tags} />` },
     { name: 'error', kind: 'main', cell: ErrorText },
     { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },
     { name: 'failed', kind: 'number', cell: ({ failedAt }) => html`<${Time} at=${failedAt} />` },

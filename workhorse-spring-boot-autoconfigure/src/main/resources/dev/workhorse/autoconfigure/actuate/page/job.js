@@ -7,10 +7,12 @@ import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Children } from './children.js';
+import { Concerns } from './concerns.js';
 import { errorLabel } from './error.js';
 import { Holds } from './holds.js';
 import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
+import { withLingering } from './lingering.js';
 import { AwaitedPrerequisites, Links, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, withSignalWait } from './signals.js';
@@ -20,11 +22,12 @@ const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks);
+export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} /></h1>
   <p class="lead">${stands(job)}</p>
+  <${Concerns} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
   <${AwaitedPrerequisites} job=${job} />
   <${ReportedProgress} value=${job.progress} />
@@ -101,7 +104,7 @@ function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, erro
       ${isOpen && html`<${RunAgain} run=${recover} /><${StartOver} run=${recover} />`}
       ${isOpen && !dismissed && html`<${Dismiss} run=${recover} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
-        text="It is due at once instead of at its time." run=${run('run-now')} />`}
+        text="Skips its delay or sleep. It still has to wait for events, signals, other jobs and queue limits." run=${run('run-now')} />`}
       ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
         text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} run=${run('cancel')} />`}
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"

@@ -9,6 +9,7 @@ import { JobRows } from './job-rows.js';
 import { JobLink, Next, State, Time } from './parts.js';
 import { HowToAct, mayAct } from './question.js';
 import { QueueSummary } from './queue.js';
+import { link } from './route.js';
 import { MAX_LIVE_SCAN, findById, timeOf, useSearch } from './search.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
@@ -37,6 +38,13 @@ function Status({ search: { status, items, scanned, next }, stop, resume }) {
     : html`Searching…${extent}${next && html`<button onClick=${stop}>Stop</button>`}`;
 }
 
+/** @param {{ filter: Criteria }} props */
+const OtherSearches = ({ filter: { q, ...filter } }) => html`
+  <p>
+    Search for it <a href=${link('jobs', null, { ...filter, errorType: q })}>as an error name</a>
+    ${' or '}<a href=${link('jobs', null, { ...filter, type: q })}>as a job type</a> instead.
+  </p>`;
+
 /** @param {{ filter: Criteria, data: Data }} props */
 function Results({ filter, data }) {
   const searching = useSearch(filter, data);
@@ -58,6 +66,7 @@ function Results({ filter, data }) {
           ${actions.map((action) => html`<${BulkButton} action=${action} filter=${scope} onDone=${() => setPicked([])} />`)}
         </div>`}
     </div>
+    ${filter.q && complete && search.status === 'done' && search.items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
     ${filter.q && search.payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
     ${search.items.length > 0 && html`<${JobRows} jobs=${search.items} picked=${picked} toggle=${actions.length > 0 && toggle} />`}
     ${search.status === 'done' && html`<${Next} view="jobs" filter=${filter} page=${search} />`}`;

@@ -1,7 +1,7 @@
 // Handlers that still run although their attempt has ended, and the button that frees their place.
 
 import { html } from './preact.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
 import { link } from './route.js';
 import { Time } from './parts.js';
 import { Act } from './question.js';
@@ -24,16 +24,32 @@ const FreePlace = ({ jobId }) => html`
       return outcome === 'released' ? 'The slot is free.' : 'The slot was already free.';
     }} />`;
 
+/** @param {LingeringHandler} handler */
+const entry = ({ jobId, queue, type, node, cause, since }) => ({
+  key: `lingering/${jobId}/${since}`,
+  level: 'warn',
+  what: html`<strong>A handler for ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
+  details: `It is still running on ${node} and occupies a slot in the queue ${queue}.`,
+  buttons: html`<${FreePlace} jobId=${jobId} />`,
+});
+
 /**
  * Returns the entries for the overview.
  * @param {LingeringHandler[]} handlers
  */
 export const lingering = (handlers) => handlers
   .filter(({ since }) => Date.now() - Date.parse(since) > GRACE_MILLIS)
-  .map(({ jobId, queue, type, node, cause, since }) => ({
-    key: `lingering/${jobId}/${since}`,
-    level: 'warn',
-    what: html`<strong>A handler for ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
-    details: `It is still running on ${node} and occupies a slot in the queue ${queue}.`,
-    buttons: html`<a class="button" href=${link('job', jobId)}>View</a><${FreePlace} jobId=${jobId} />`,
+  .map((handler) => ({
+    ...entry(handler),
+    buttons: html`<a class="button" href=${link('job', handler.jobId)}>View</a><${FreePlace} jobId=${handler.jobId} />`,
   }));
+
+/**
+ * Adds the entries for a job's own handlers, which can block other jobs even after it has ended.
+ * @param {{ id: string }} job
+ */
+export async function withLingering(job) {
+  /** @type {{ items: LingeringHandler[] }} */
+  const { items } = await get('lingering-handlers');
+  return { ...job, lingering: items.filter(({ jobId }) => jobId === job.id).map(entry) };
+}

@@ -8,14 +8,20 @@ import { Chart, Spark } from './chart.js';
 import { HowToAct } from './question.js';
 import { Table } from './parts.js';
 import { OccasionalRetries, incidents } from './retrying.js';
-import { concerns } from './concerns.js';
+import { Concerns, concerns } from './concerns.js';
 
 export const title = () => 'Overview';
 
 export async function load() {
-  const [queues, failures, handlers, activity, retrying] = await Promise.all([
-    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying')]);
-  return { queues: queues.items, failures: failures.items.map((group) => ({ ...group, capped: failures.capped })), handlers: handlers.items, activity, retrying };
+  const [queues, failures, handlers, activity, retrying, limits] = await Promise.all([
+    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits')]);
+  return {
+    queues: queues.items.map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
+    failures: failures.items.map((group) => ({ ...group, capped: failures.capped })),
+    handlers: handlers.items,
+    activity,
+    retrying,
+  };
 }
 
 export function View({ data: { queues, failures, handlers, activity, retrying } }) {
@@ -28,7 +34,7 @@ export function View({ data: { queues, failures, handlers, activity, retrying } 
       ${found.length > 0 && ' Everything else is on time.'}
       <${OccasionalRetries} ...${retrying} />
     </p>
-    ${found.length > 0 && html`<ul class="concerns">${found.map((concern) => html`<${Concern} key=${concern.key} ...${concern} />`)}</ul>`}
+    <${Concerns} items=${found} />
     ${found.length > 0 && html`<${HowToAct} />`}
     <div class="columns wide-first">
       <${JobsAMinute} activity=${activity} />
@@ -48,13 +54,6 @@ function verdict(concerned, queues) {
   }
   return queues ? 'Everything is on time' : 'There are no jobs yet';
 }
-
-const Concern = ({ level, what, details, figure, buttons }) => html`
-  <li class=${level}>
-    <div><p>${what}</p><p class="details">${details}</p></div>
-    ${figure}
-    <div class="buttons">${buttons}</div>
-  </li>`;
 
 function JobsAMinute({ activity: { from, total } }) {
   const lines = [
@@ -82,7 +81,8 @@ const Waits = ({ activity: { from, total } }) => html`
 
 function Queues({ queues, activity }) {
   const columns = [
-    { name: 'queue', cell: ({ queue, paused }) => html`<a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}` },
+    { name: 'queue', cell: ({ queue, paused, overridden }) => html`
+      <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}` },
     { name: 'running', kind: 'number', cell: ({ jobs }) => count(jobs.running) },
     { name: 'ready', kind: 'number', cell: ({ jobs }) => count(jobs.ready) },
     { name: 'scheduled', kind: 'number wide', cell: ({ jobs }) => count(jobs.scheduled) },

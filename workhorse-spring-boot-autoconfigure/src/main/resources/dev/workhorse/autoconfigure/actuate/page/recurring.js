@@ -27,7 +27,7 @@ const Actions = ({ name, pause }) => html`
 
 const columns = [
   { name: 'name', kind: 'main', cell: ({ name }) => name },
-  { name: 'when', cell: ({ cron, every, zone }) => html`<code>${cron ?? every}</code>${cron && ` ${zone}`}` },
+  { name: 'when', cell: ({ cron, every, zone }) => (cron ? html`<code>${cron}</code> ${zone}` : `every ${every.slice(2).toLowerCase()}`) },
   { name: 'next', kind: 'number', cell: ({ pause, nextTimes }) => (pause
     ? html`<span title=${`by ${pause.audit.by}: ${pause.audit.reason}`}>paused</span>` : html`<${Time} at=${nextTimes[0]} />`) },
   { name: 'last', cell: ({ lastJob }) => (lastJob

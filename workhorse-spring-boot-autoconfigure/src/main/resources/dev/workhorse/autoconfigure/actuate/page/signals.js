@@ -40,7 +40,7 @@ const Answer = ({ wait: { jobId, type, step, signal } }) => html`
 
 /** @type {{ name: string, kind?: string, cell: (wait: Wait) => unknown }[]} */
 const COLUMNS = [
-  { name: 'job', kind: 'main', cell: ({ jobId, type }) => html`<${JobLink} id=${jobId}>${type} <code>${jobId.slice(-6)}</code><//>` },
+  { name: 'job', kind: 'main', cell: ({ jobId, type }) => html`<${JobLink} id=${jobId}>${type} <code>${jobId.slice(-12)}</code><//>` },
   { name: 'signal', cell: ({ signal }) => signal },
   { name: 'step', kind: 'wide', cell: ({ step }) => step },
   { name: 'since', kind: 'wide', cell: ({ since }) => html`<${Time} at=${since} />` },
@@ -73,4 +73,7 @@ export const withSignalWait = async (job) => (job.state === 'waiting'
 
 /** @param {{ wait?: Wait }} props */
 export const SignalWait = ({ wait }) => wait && html`
-  <p>Waiting for the signal <strong>${wait.signal}</strong> until <${Time} at=${wait.until} />. <${Answer} wait=${wait} /></p>`;
+  <ul class="concerns" aria-label="Awaited signal"><li>
+    <div><p>Waiting for the signal <code>${wait.signal}</code> until <${Time} at=${wait.until} />.</p></div>
+    <div class="buttons"><${Answer} wait=${wait} /></div>
+  </li></ul>`;
