@@ -55,6 +55,9 @@ class LinksPageIntegrationTests {
 		Browser browser = page.open("job/" + group);
 		browser.awaitText("16 of 20 ended · 15 succeeded · 1 failed");
 		assertThat(browser.awaitText("and 15 more")).contains("Waiting for 4 members, including import.row");
+		assertThat(
+				browser.run("getComputedStyle(document.querySelector('progress')).getPropertyValue('--ends')").asText())
+			.contains("93.75% + 6.25%");
 		page.inspect("group");
 		browser.click("Cancel members…");
 		page.confirm("Cancel the members");

@@ -148,6 +148,9 @@ class StoresIntegrationTests {
 		browser.awaitText("Overview");
 		browser.click("Jobs");
 		assertThat(browser.awaitText("plan.globex")).doesNotContain("plan.acme");
+		browser.click("Cancel…");
+		assertThat(browser.awaitText("Cancel 2 jobs")).contains("In store globex");
+		browser.click("Go back");
 		browser.click("Stores");
 		browser.awaitText("Total of 2 stores");
 		browser.assertAccessible();

@@ -15,7 +15,7 @@ import * as recurring from './recurring.js';
 import * as signals from './signals.js';
 import * as nodes from './nodes.js';
 import * as stores from './stores.js';
-import { showsAllStores } from './store.js';
+import { showsAllStores, store } from './store.js';
 
 const views = { overview, stores, jobs, job, queue, failed, recurring, signals, keys, nodes };
 const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
@@ -88,12 +88,13 @@ function App() {
       scrollTo(0, 0);
     }
     before.current = place;
-    document.title = shown?.view ? `${shown.view.title(shown.route)} – Workhorse` : 'Workhorse';
+    document.title = [shown?.view?.title(shown.route), store, 'Workhorse'].filter(Boolean).join(' – ');
   }, [place]);
   return html`
     <a class="skip" href="#main" onClick=${(event) => { event.preventDefault(); main.current.focus(); }}>Skip to content</a>
     <${Header} view=${shown?.route.view} at=${shown?.at} failed=${failed.current} paused=${paused} setPaused=${setPaused} />
     <main id="main" tabindex="-1" ref=${main}>
+      ${!shown && store && html`<p class="hint" role="status">Waiting for store ${store} to answer…</p>`}
       ${shown?.error && html`<p class="warning" role="alert">${errorText(shown)}</p>`}
       ${shown?.data && html`<${shown.view.View} key=${place} route=${shown.route} data=${shown.data} />`}
       ${shown && !shown.view && html`<h1>Page not found</h1><p><a href="#/">Overview</a></p>`}

@@ -2,6 +2,7 @@
 
 import { html, render, useLayoutEffect, useRef } from './preact.js';
 import { refresh } from './refresh.js';
+import { StoreHint } from './store.js';
 
 /** @typedef {Event & { target: HTMLFormElement }} Submit */
 
@@ -16,7 +17,7 @@ export function openDialog(content) {
     dialog.remove();
     refresh();
   });
-  render(content(() => dialog.close()), dialog);
+  render(html`<${StoreHint} />${content(() => dialog.close())}`, dialog);
   dialog.showModal();
 }
 

@@ -61,14 +61,18 @@ export function Links({ job: { id, type, state, links } }) {
 /** @param {{ id: string, counts: Counts }} props */
 function Group({ id, counts: { total, pending, ...ended } }) {
   const states = Object.entries(ended).filter(([, count]) => count > 0).map(([state, count]) => `${number(count)} ${state}`);
+  /** @param {number} count */
+  const share = (count) => `${100 * count / (total - pending || 1)}%`;
   /** @param {object} audit */
   const cancel = async (audit) => {
     const { jobs } = await post(`links/${id}`, { action: 'cancel-members', ...audit });
     return `${many(jobs, 'member')} cancelled or asked to stop.`;
   };
   return html`
-    <${Progress} done=${total - pending} total=${total} label="Members that have ended"
-      text=${[`${number(total - pending)} of ${number(total)} ended`, ...states].join(' · ')} />
+    <div class="members" style=${{ '--succeeded': share(ended.succeeded), '--failed': share(ended.failed) }}>
+      <${Progress} done=${total - pending} total=${total} label="Members that have ended"
+        text=${[`${number(total - pending)} of ${number(total)} ended`, ...states].join(' · ')} />
+    </div>
     ${pending > 0 && html`<div class="buttons"><${Act} danger label="Cancel members…" title="Cancel the remaining members?"
       confirm="Cancel the members" text="Jobs that existed before the group continue, and the callback still runs." run=${cancel} /></div>`}`;
 }

@@ -3,6 +3,7 @@
 import { html, useLayoutEffect, useRef, useState } from './preact.js';
 import { actionsEnabled, mayAct } from './access.js';
 import { refresh } from './refresh.js';
+import { StoreHint } from './store.js';
 
 const { who } = document.body.dataset;
 
@@ -58,6 +59,7 @@ export function Question() {
     </div>
     ${action && html`
       <dialog ref=${dialog} aria-labelledby="question" onClose=${() => setAction(null)}>
+        <${StoreHint} />
         <form onSubmit=${run}>
           <h2 id="question">${action.title}</h2>
           <p>${action.text}</p>

@@ -31,7 +31,7 @@ function requireJson({ target }) {
 /** @param {{ wait: Wait }} props */
 const Answer = ({ wait: { jobId, type, step, signal } }) => html`
   <${Act} label="Answer…" title=${`Send the signal ${signal}?`} confirm="Send the signal"
-    text=${`The job ${type} continues with this payload. The first answer is final.`}
+    text=${`The job ${type} continues with this payload. The first answer that it can read is final; until then, it keeps waiting.`}
     fields=${html`<label>Payload (JSON)<input name="payload" required autofocus autocomplete="off" onInput=${requireJson} /></label>`}
     run=${async (/** @type {Record<string, string>} */ form) => {
       const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...form });

@@ -31,10 +31,11 @@ const SENTENCES = {
   'waiting-for-event': ({ reason }) => `Step ${reason} started waiting for an event`,
   'waiting-for-signal': ({ reason }) => `Step ${reason} started waiting for a signal`,
   signal: ({ by, reason }) => (by ? 'Signal sent' : `Signal ${reason} sent`),
+  'signal-discarded': ({ reason }) => `Signal discarded: ${reason ?? 'the handler cannot read it'}`,
   'child-started': ({ reason }) => `Child ${reason} started`,
 };
 
-const LEVELS = { succeeded: 'good', accepted: 'good', 'attempt-failed': 'bad', failed: 'bad', 'lease-expired': 'bad' };
+const LEVELS = { succeeded: 'good', accepted: 'good', 'attempt-failed': 'bad', failed: 'bad', 'lease-expired': 'bad', 'signal-discarded': 'bad' };
 
 const isSame = (one, other) => one?.type === other?.type && one?.message === other?.message && one?.cause === other?.cause;
 
