@@ -148,6 +148,8 @@ class JobListPageIntegrationTests {
 	void escapeStopsARunningActionAndShowsWhatIsLeft() throws Exception {
 		enqueue("survey", "surveys", 201);
 		Browser browser = page.open("jobs?type=survey");
+		browser.awaitText("All matching jobs");
+		browser.run("sessionStorage.clear()");
 		browser.click("Cancel…");
 		browser.awaitText("Cancel 201 jobs?");
 		assertThat(browser.run("document.activeElement.tagName").asText()).isEqualTo("INPUT");

@@ -26,7 +26,8 @@ export function AuditFields({ focus }) {
   const reason = useRef();
   useLayoutEffect(() => {
     if (focus) {
-      (reason.current.form.querySelector('input:invalid') ?? reason.current).focus();
+      // Only an empty field, so that a stray Enter cannot confirm the action.
+      reason.current.form.querySelector('input:invalid')?.focus();
     }
   }, []);
   return html`
