@@ -141,13 +141,6 @@ public final class JobClaimer {
 	}
 
 	/**
-	 * Whether the last claim ahead was full, so that the next can continue behind it.
-	 */
-	boolean hasCursor() {
-		return mayGoAhead() && this.limited == null && !this.resumesFrom.equals(ClaimPlace.START);
-	}
-
-	/**
 	 * Claim jobs ahead of free slots. If there are fewer, the rest, if any, has to wait
 	 * for a free slot.
 	 */

@@ -79,8 +79,6 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	/** Jobs that were claimed ahead before this time must not begin. */
 	private volatile long recalledAt = System.nanoTime();
 
-	private long slotClaimAt = System.nanoTime();
-
 	private final HandlerSpeed speed = new HandlerSpeed();
 
 	public QueueDispatcher(String queue, QueueSettings settings, Function<QueueSettings, JobClaimer> claimers,
@@ -280,15 +278,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (this.runner.isSaturated()) {
 			return WHILE_SATURATED;
 		}
-		if (isDraining()) {
-			long sentAt = System.nanoTime();
-			execute(this.claimer.ahead(free() + MOST_AHEAD), true, sentAt);
-			return Duration.ZERO;
-		}
 		int free = freeInTurn();
 		if (free > 0) {
 			long sentAt = System.nanoTime();
-			this.slotClaimAt = sentAt;
 			SlotClaim claimed = this.claimer.forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
 			int taken = execute(claimed.jobs(), false, sentAt);
@@ -310,17 +302,6 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		long sentAt = System.nanoTime();
 		execute(this.claimer.ahead(room), true, sentAt);
 		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
-	}
-
-	/**
-	 * Whether handlers are so quick that a claim for free slots would only delay the next
-	 * large one. It still comes after each {@link #WORK_AHEAD}, to find higher
-	 * priorities.
-	 */
-	private boolean isDraining() {
-		return this.claimer.hasCursor() && !this.nodeSlots.isShared() && free() > 0
-				&& this.speed.jobsWithin(WORK_AHEAD, slots(), MOST_AHEAD) == MOST_AHEAD
-				&& System.nanoTime() - this.slotClaimAt < WORK_AHEAD.toNanos();
 	}
 
 	/**
