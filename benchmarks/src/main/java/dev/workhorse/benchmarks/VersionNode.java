@@ -17,6 +17,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -98,12 +99,18 @@ public final class VersionNode {
 		};
 	}
 
-	@SuppressWarnings("deprecation") // the factory that every release has
+	@SuppressWarnings("deprecation") // the first release has no other factory
 	private HandlerDefinition countingHandler() {
-		return HandlerDefinition.of(TYPE, (Type) Payload.class, (payload, context) -> {
+		Handler<Payload> handler = (payload, context) -> {
 			this.calls.countDown();
 			return null;
-		});
+		};
+		try {
+			return HandlerDefinition.of(TYPE, Payload.class, handler);
+		}
+		catch (NoSuchMethodError ex) {
+			return HandlerDefinition.of(TYPE, (Type) Payload.class, handler);
+		}
 	}
 
 	private void enqueue(int number) {
