@@ -49,20 +49,14 @@ public final class DaysWorkNode {
 			.start();
 		System.out.println("working");
 		while (true) {
-			System.out.println("heap " + leastHeap());
+			System.out.println("heap " + liveHeap());
+			Thread.sleep(2_000);
 		}
 	}
 
-	/**
-	 * The least memory in use within two seconds: what is left after a collection.
-	 */
-	private static long leastHeap() throws InterruptedException {
-		long least = Long.MAX_VALUE;
-		for (int i = 0; i < 20; i++) {
-			least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-			Thread.sleep(100);
-		}
-		return least;
+	private static long liveHeap() {
+		System.gc();
+		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
 	}
 
 }
