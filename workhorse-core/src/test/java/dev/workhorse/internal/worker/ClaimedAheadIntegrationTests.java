@@ -95,6 +95,7 @@ class ClaimedAheadIntegrationTests {
 		UUID job = claimedAhead(node, "paused");
 		node.jobs().pause("paused", new Audit("ada", "provider is down"));
 		long beats = heartbeats();
+		assertThat(beats).isPositive();
 		assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
 		assertThat(heartbeats()).isLessThanOrEqualTo(beats + 1);
 		this.end.countDown();
@@ -137,7 +138,7 @@ class ClaimedAheadIntegrationTests {
 	}
 
 	private long heartbeats() {
-		return this.counter.sql().stream().filter((sql) -> sql.contains("alive_until")).count();
+		return this.counter.sql().stream().filter((sql) -> sql.contains("insert into workhorse.worker ")).count();
 	}
 
 	/**

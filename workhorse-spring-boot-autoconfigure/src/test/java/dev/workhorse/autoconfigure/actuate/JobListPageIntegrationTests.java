@@ -29,6 +29,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -161,6 +162,11 @@ class JobListPageIntegrationTests {
 			browser.awaitText("Keep this page open.");
 			assertThat(browser.run("dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', cancelable: true }))")
 				.asBoolean()).as("the browser closes the dialog").isFalse();
+			// A request takes further steps for half a second.
+			Polling.await("the request has used up its time")
+				.until(() -> new JdbcTemplate(page.bean(DataSource.class)).queryForObject(
+						"select count(*) > 0 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '1 second'",
+						Boolean.class));
 			blocker.rollback();
 		}
 		String shown = browser.awaitText("Stopped with");
