@@ -15,7 +15,7 @@ import dev.workhorse.runtime.Workhorse;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * What one request costs the server, and how a distant database changes the comparison.
+ * Measures the server time of single requests, and their rate over a slow network.
  */
 final class SingleRequestWorkload implements Workload {
 

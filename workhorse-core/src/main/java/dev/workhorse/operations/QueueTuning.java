@@ -51,7 +51,7 @@ public interface QueueTuning {
 		Instant at();
 
 		/**
-		 * Who made the change, and why.
+		 * Return the author and the reason of the change.
 		 * @return the audit entry
 		 */
 		Audit audit();

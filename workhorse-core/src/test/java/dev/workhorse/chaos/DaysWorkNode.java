@@ -50,6 +50,7 @@ public final class DaysWorkNode {
 		System.out.println("working");
 		while (true) {
 			System.out.println("heap " + liveHeap());
+			// paces the samples; it waits for no condition
 			Thread.sleep(2_000);
 		}
 	}

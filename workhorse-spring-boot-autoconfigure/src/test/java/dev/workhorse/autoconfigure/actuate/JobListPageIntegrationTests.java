@@ -34,8 +34,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an operator does with the job list and the queue view, through the visible
- * controls.
+ * Tests the job list and the queue view through their visible controls.
  */
 class JobListPageIntegrationTests {
 

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Fails for a statement or function that cannot run on shards. Here a shard is a second
  * table with its own row type, and the user has no right to the first.
  */
-@DisabledIf(Cluster.IS_GIVEN)
+@DisabledIf(value = Cluster.IS_GIVEN, disabledReason = "It imitates shards on plain PostgreSQL")
 class EveryStatementIntegrationTests {
 
 	private static TestDatabase database;
