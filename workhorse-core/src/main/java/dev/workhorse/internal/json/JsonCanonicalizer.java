@@ -39,7 +39,13 @@ public final class JsonCanonicalizer {
 	 * @throws InvalidRequestException if PostgreSQL cannot carry it, or it is too large
 	 */
 	public void check(String json) {
-		read(json, false);
+		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
+			skip(tokens);
+			tokens.end();
+		}
+		catch (IOException ex) {
+			throw translate(ex);
+		}
 	}
 
 	/**
@@ -49,32 +55,31 @@ public final class JsonCanonicalizer {
 	 * @throws InvalidRequestException if PostgreSQL cannot carry it, or it is too large
 	 */
 	public String canonical(String json) {
-		return read(json, true);
+		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
+			String text = CanonicalText.of(tokens, json.length());
+			tokens.end();
+			return text;
+		}
+		catch (IOException ex) {
+			throw translate(ex);
+		}
 	}
 
-	private static String skip(CheckedTokens tokens) throws IOException {
+	private static void skip(CheckedTokens tokens) throws IOException {
 		int depth = 0;
 		do {
 			JsonToken token = tokens.next();
 			depth += (token.isStructStart()) ? 1 : (token.isStructEnd()) ? -1 : 0;
 		}
 		while (depth > 0);
-		return "";
 	}
 
-	private String read(String json, boolean canonical) {
-		try (CheckedTokens tokens = new CheckedTokens(this.field, json, this.maxBytes)) {
-			String text = (canonical) ? CanonicalText.of(tokens, json.length()) : skip(tokens);
-			tokens.end();
-			return text;
-		}
-		catch (JacksonException ex) {
-			throw new InvalidRequestException(this.field, "valid JSON at most %,d levels deep".formatted(MAX_DEPTH),
+	private RuntimeException translate(IOException failure) {
+		if (failure instanceof JacksonException ex) {
+			return new InvalidRequestException(this.field, "valid JSON at most %,d levels deep".formatted(MAX_DEPTH),
 					ex.getOriginalMessage());
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return new UncheckedIOException(failure);
 	}
 
 }

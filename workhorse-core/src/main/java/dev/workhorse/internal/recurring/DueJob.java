@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.workhorse.internal.accept.Occurrences.OccurrenceRequest;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.OccurrenceText;
 import dev.workhorse.internal.sql.SqlValues;
@@ -22,14 +23,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param name its name
  * @param job what is to be run, with the planned time
- * @param occurrence the occurrence as JSON text
+ * @param occurrence the occurrence as JSON text, {@code null} if the schedule is broken
  * @param late how long it has been due
  * @param next the next planned time, {@code null} if none can be found
  * @param untilNext how long until then
  * @param outcome what becomes of the occurrence
  * @param waitingId the last job, which gives way to a new one, {@code null} for none
  */
-record DueJob(String name, JobDefinition job, String occurrence, Duration late, @Nullable Instant next,
+record DueJob(String name, JobDefinition job, @Nullable String occurrence, Duration late, @Nullable Instant next,
 		Duration untilNext, OccurrenceOutcome outcome, @Nullable UUID waitingId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(DueJob.class);
@@ -49,7 +50,7 @@ record DueJob(String name, JobDefinition job, String occurrence, Duration late, 
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			String name = row.getString("name");
 			logger.error("Recurring job '{}' is paused, because its next time cannot be found", name, ex);
-			return new DueJob(name, job, "", Duration.ZERO, null, Duration.ZERO, OccurrenceOutcome.BROKEN, null);
+			return new DueJob(name, job, null, Duration.ZERO, null, Duration.ZERO, OccurrenceOutcome.BROKEN, null);
 		}
 	}
 
@@ -96,6 +97,10 @@ record DueJob(String name, JobDefinition job, String occurrence, Duration late, 
 			}
 		}
 		return latest;
+	}
+
+	OccurrenceRequest request() {
+		return new OccurrenceRequest(this.job, Objects.requireNonNull(this.occurrence));
 	}
 
 	boolean starts() {

@@ -2,6 +2,7 @@ package dev.workhorse.internal.recurring;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -234,19 +235,21 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	@Override
 	public Page<RecurringJob> list(@Nullable String after, int most) {
 		Bounds.page(most);
-		// a page begins with the name that its predecessor ends with in vain
-		List<RecurringJob> jobs = list((after != null) ? Bounds.name("after", after) : "", most + 1, false);
+		// the cursor is the first name of the page
+		List<RecurringJob> jobs = list((after != null) ? Bounds.name("after", after) : null, most + 1, false);
 		return (jobs.size() > most) ? new Page<>(jobs.subList(0, most), jobs.get(most).name()) : new Page<>(jobs, null);
 	}
 
 	@Override
 	public List<RecurringJob> findTroubled(int most) {
-		return list("", Bounds.page(most), true);
+		return list(null, Bounds.page(most), true);
 	}
 
-	private List<RecurringJob> list(String from, int most, boolean troubled) {
+	private List<RecurringJob> list(@Nullable String from, int most, boolean troubled) {
 		return this.transaction.query(LIST_RECURRING_JOBS,
-				new MapSqlParameterSource("from", from).addValue("most", most).addValue("troubled", troubled),
+				new MapSqlParameterSource().addValue("from", from, Types.VARCHAR)
+					.addValue("most", most)
+					.addValue("troubled", troubled),
 				(row, index) -> read(row));
 	}
 

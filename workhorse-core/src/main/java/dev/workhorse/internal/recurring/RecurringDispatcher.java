@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.internal.accept.Occurrences;
-import dev.workhorse.internal.accept.Occurrences.OccurrenceRequest;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
@@ -212,8 +211,7 @@ public final class RecurringDispatcher extends Loop {
 	private Map<String, UUID> start(List<DueJob> starting) {
 		Map<String, UUID> started = new HashMap<>();
 		if (!starting.isEmpty()) {
-			List<UUID> ids = this.occurrences
-				.accept(starting.stream().map((job) -> new OccurrenceRequest(job.job(), job.occurrence())).toList());
+			List<UUID> ids = this.occurrences.accept(starting.stream().map(DueJob::request).toList());
 			for (int i = 0; i < ids.size(); i++) {
 				started.put(starting.get(i).name(), ids.get(i));
 			}

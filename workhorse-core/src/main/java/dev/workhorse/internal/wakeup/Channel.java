@@ -16,22 +16,22 @@ record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeU
 
 	@Override
 	public void onRecall() {
-		this.notifier.send(this.name, Hint.RECALL);
+		this.notifier.send(this.name, Hint.Notice.RECALL);
 	}
 
 	@Override
 	public void onEvent() {
-		this.notifier.send(this.name, Hint.EVENTS);
+		this.notifier.send(this.name, Hint.Notice.EVENTS);
 	}
 
 	@Override
 	public void onSignal() {
-		this.notifier.send(this.name, Hint.SIGNAL);
+		this.notifier.send(this.name, Hint.Notice.SIGNAL);
 	}
 
 	@Override
 	public void onChange() {
-		this.notifier.send(this.name, Hint.CHANGE);
+		this.notifier.send(this.name, Hint.Notice.CHANGE);
 	}
 
 	void receive(Hint hint) {

@@ -1,37 +1,21 @@
 package dev.workhorse.internal.wakeup;
 
-import java.util.stream.Stream;
-
 /**
- * A message from one node to the others. Its text is shared with earlier releases: the
- * name of a queue, or a blank text, which no queue can have.
+ * A message from one node to the others.
  */
 sealed interface Hint {
-
-	/** Announces events. */
-	Hint EVENTS = new Events();
-
-	/** Tests the connection that listens. */
-	Hint ECHO = new Echo();
-
-	/** Asks nodes to release the jobs that they have claimed ahead. */
-	Hint RECALL = new Recall();
-
-	/** Announces a signal. */
-	Hint SIGNAL = new Signal();
-
-	/** Ends the rest of an idle store. */
-	Hint CHANGE = new Change();
 
 	String text();
 
 	void deliverTo(WakeUps.Listener listener);
 
 	static Hint parse(String text) {
-		return Stream.of(EVENTS, CHANGE, ECHO, RECALL, SIGNAL)
-			.filter((hint) -> hint.text().equals(text))
-			.findFirst()
-			.orElseGet(() -> new Ready(text));
+		for (Notice notice : Notice.values()) {
+			if (notice.text().equals(text)) {
+				return notice;
+			}
+		}
+		return new Ready(text);
 	}
 
 	/**
@@ -54,85 +38,49 @@ sealed interface Hint {
 	}
 
 	/**
-	 * Events wait to be dispatched.
+	 * The hints that name no queue, with their texts on the wire. A node reads any text
+	 * that it does not know as a queue name. These are blank, which no queue name is, so
+	 * older releases ignore new ones.
 	 */
-	record Events() implements Hint {
+	enum Notice implements Hint {
+
+		/** Events wait to be dispatched. */
+		EVENTS(""),
+
+		/** The sender tests whether it receives notifications. */
+		ECHO(" "),
+
+		/** Nodes must release the jobs that they have claimed ahead. */
+		RECALL("  "),
+
+		/** A job has received a signal and may be waiting for it. */
+		SIGNAL("\t"),
+
+		/** An idle store has something to poll for, such as a job for later. */
+		CHANGE("\n");
+
+		private final String text;
+
+		Notice(String text) {
+			this.text = text;
+		}
 
 		@Override
 		public String text() {
-			return "";
+			return this.text;
 		}
 
 		@Override
 		public void deliverTo(WakeUps.Listener listener) {
-			listener.onEvent();
-		}
-
-	}
-
-	/**
-	 * Jobs that are claimed ahead must not begin before they are claimed again.
-	 */
-	record Recall() implements Hint {
-
-		@Override
-		public String text() {
-			return "  ";
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-			listener.onRecall();
-		}
-
-	}
-
-	/**
-	 * A job has received a signal and may be waiting for it.
-	 */
-	record Signal() implements Hint {
-
-		@Override
-		public String text() {
-			return "\t";
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-			listener.onSignal();
-		}
-
-	}
-
-	/**
-	 * The sender tests whether it receives notifications. Other nodes ignore it.
-	 */
-	record Echo() implements Hint {
-
-		@Override
-		public String text() {
-			return " ";
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-		}
-
-	}
-
-	/**
-	 * A store has changed in a way that polling finds, such as by a job for later.
-	 */
-	record Change() implements Hint {
-
-		@Override
-		public String text() {
-			return "\n";
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-			listener.onChange();
+			switch (this) {
+				case EVENTS -> listener.onEvent();
+				case RECALL -> listener.onRecall();
+				case SIGNAL -> listener.onSignal();
+				case CHANGE -> listener.onChange();
+				case ECHO -> {
+					// its arrival is all that matters
+				}
+			}
 		}
 
 	}

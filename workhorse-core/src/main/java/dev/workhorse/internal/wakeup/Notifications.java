@@ -196,7 +196,7 @@ public final class Notifications extends Loop {
 					"LISTEN succeeds, but notifications do not arrive, as behind a pooler in transaction mode");
 		}
 		this.echoed = false;
-		this.notifier.send(this.subscribed.iterator().next(), Hint.ECHO);
+		this.notifier.send(this.subscribed.iterator().next(), Hint.Notice.ECHO);
 	}
 
 	private void receive(String schema, String message) {

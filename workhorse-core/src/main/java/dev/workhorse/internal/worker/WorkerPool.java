@@ -39,6 +39,7 @@ import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.dispatch.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.SlotClaim;
+import dev.workhorse.internal.worker.dispatch.StoreDispatchers;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
@@ -143,9 +144,9 @@ public final class WorkerPool {
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
-		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(), this.dispatchers, this.eventDispatcher,
-				this.recurringDispatcher, new LeaseRecoverer(leases, this.heartbeat), wakeUps,
-				new LinkChecker(jdbc, wakeUps, listeners));
+		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
+				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, wakeUps),
+				new LeaseRecoverer(leases, this.heartbeat), new LinkChecker(jdbc, wakeUps, listeners));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held));
 	}

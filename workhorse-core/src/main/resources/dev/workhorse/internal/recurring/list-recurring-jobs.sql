@@ -22,7 +22,7 @@ cross join lateral (
       else recurring_job.unsuccessful_since
     end as unsuccessful_since
 ) as status
-where recurring_job.name >= :from
+where recurring_job.name >= coalesce(cast(:from as text), '')
   and (
     not :troubled
     or (

@@ -10,10 +10,12 @@ class HintTests {
 
 	@Test
 	void textsAreThoseOfEarlierReleases() {
-		Map.of("", Hint.EVENTS, " ", Hint.ECHO, " mail out", new Hint.Ready(" mail out")).forEach((text, hint) -> {
-			assertThat(Hint.parse(text)).isEqualTo(hint);
-			assertThat(hint.text()).isEqualTo(text);
-		});
+		Map.of("", Hint.Notice.EVENTS, " ", Hint.Notice.ECHO, "  ", Hint.Notice.RECALL, "\t", Hint.Notice.SIGNAL, "\n",
+				Hint.Notice.CHANGE, " mail out", new Hint.Ready(" mail out"))
+			.forEach((text, hint) -> {
+				assertThat(Hint.parse(text)).isEqualTo(hint);
+				assertThat(hint.text()).isEqualTo(text);
+			});
 	}
 
 }

@@ -16,7 +16,6 @@ import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.operations.LimitsJson;
 import dev.workhorse.internal.operations.RecoveredOccurrences;
-import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -45,15 +44,9 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private final Collection<String> types;
 
-	private final Map<String, QueueDispatcher> dispatchers;
-
-	private final EventDispatcher eventDispatcher;
-
-	private final RecurringDispatcher recurringDispatcher;
+	private final StoreDispatchers dispatchers;
 
 	private final LeaseRecoverer recoverer;
-
-	private final WakeUps wakeUps;
 
 	private final LinkChecker links;
 
@@ -68,18 +61,14 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private Duration idlePollInterval = Duration.ZERO;
 
-	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types,
-			Map<String, QueueDispatcher> dispatchers, EventDispatcher eventDispatcher,
-			RecurringDispatcher recurringDispatcher, LeaseRecoverer recoverer, WakeUps wakeUps, LinkChecker links) {
+	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types, StoreDispatchers dispatchers,
+			LeaseRecoverer recoverer, LinkChecker links) {
 		super("job-promoter");
 		this.jdbc = jdbc;
 		this.pollInterval = pollInterval;
 		this.types = types;
 		this.dispatchers = dispatchers;
-		this.eventDispatcher = eventDispatcher;
-		this.recurringDispatcher = recurringDispatcher;
 		this.recoverer = recoverer;
-		this.wakeUps = wakeUps;
 		this.links = links;
 	}
 
@@ -123,25 +112,24 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		boolean polls = start - this.nextPoll >= 0;
 		this.links.checkIfLikely();
 		Promoted promoted = promote(polls);
-		this.dispatchers
-			.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(promoted.overrides().path(queue))));
-		promoted.queues().forEach(this::wakeDispatcher);
-		promoted.crowdedQueues().stream().filter(this::hasHandledJob).forEach(this::wakeDispatcher);
+		this.dispatchers.overrideLimits(promoted.overrides());
+		promoted.queues().forEach(this.dispatchers::wake);
+		promoted.crowdedQueues().stream().filter(this::hasHandledJob).forEach(this.dispatchers::wake);
 		Duration nextLinkCheck = this.links.checkIfDue(promoted.nextLinkCheck());
 		if (promoted.childrenToCancel()) {
 			CancelChildren.ofEndedParents(this.jdbc);
 		}
 		if (promoted.occurrencesRecovered()) {
-			RecoveredOccurrences.release(this.jdbc).forEach(this::wakeDispatcher);
+			RecoveredOccurrences.release(this.jdbc).forEach(this.dispatchers::wake);
 		}
 		if (promoted.eventsPending()) {
-			this.eventDispatcher.onEvent();
+			this.dispatchers.events().onEvent();
 		}
 		if (promoted.nextOccurrence() != null) {
-			this.recurringDispatcher.expect(promoted.nextOccurrence());
+			this.dispatchers.recurring().expect(promoted.nextOccurrence());
 		}
 		if (polls) {
-			this.recoverer.recover(promoted.leasesExpired()).forEach(this::wakeDispatcher);
+			this.recoverer.recover(promoted.leasesExpired()).forEach(this.dispatchers::wake);
 			this.polledAt = start;
 			this.nextPoll = start + this.pollInterval.toNanos();
 		}
@@ -172,30 +160,13 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	}
 
 	private Promoted promote(boolean polls) {
-		List<String> idle = this.dispatchers.entrySet()
-			.stream()
-			.filter((dispatcher) -> polls && dispatcher.getValue().needsWakeUp())
-			.map(Map.Entry::getKey)
-			.toList();
+		List<String> idle = (polls) ? this.dispatchers.idleQueues() : List.of();
 		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("polls", polls)
 			.addValue("queues", SqlArrays.text(idle))
 			.addValue("types", SqlArrays.text(this.types))
-			.addValue("declared", SqlArrays.text(this.recurringDispatcher.declared()))
-			.addValue("unknown_zones", SqlArrays.text(this.recurringDispatcher.unknownZones()));
+			.addValue("declared", SqlArrays.text(this.dispatchers.recurring().declared()))
+			.addValue("unknown_zones", SqlArrays.text(this.dispatchers.recurring().unknownZones()));
 		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promoted.of(row));
-	}
-
-	/**
-	 * Wake the dispatchers of a queue, which perhaps only other nodes have.
-	 */
-	private void wakeDispatcher(String queue) {
-		QueueDispatcher own = this.dispatchers.get(queue);
-		if (own != null) {
-			own.onReady(queue);
-		}
-		else {
-			this.wakeUps.accepted(queue, 0);
-		}
 	}
 
 	/**

@@ -1,0 +1,47 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.internal.operations.LimitsJson;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * The dispatchers of one job store, which the promoter wakes.
+ *
+ * @param queues the dispatchers of this node's queues, by queue
+ * @param events the dispatcher of events
+ * @param recurring the dispatcher of recurring jobs
+ * @param wakeUps reaches the dispatchers of other nodes
+ */
+public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatcher events,
+		RecurringDispatcher recurring, WakeUps wakeUps) {
+
+	/**
+	 * Wake the dispatcher of a queue, on other nodes if this one has none.
+	 */
+	void wake(String queue) {
+		QueueDispatcher own = this.queues.get(queue);
+		if (own != null) {
+			own.onReady(queue);
+		}
+		else {
+			this.wakeUps.accepted(queue, 0);
+		}
+	}
+
+	List<String> idleQueues() {
+		return this.queues.entrySet()
+			.stream()
+			.filter((queue) -> queue.getValue().needsWakeUp())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	void overrideLimits(JsonNode byQueue) {
+		this.queues.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(byQueue.path(queue))));
+	}
+
+}
