@@ -124,6 +124,16 @@ public final class Bounds {
 	}
 
 	/**
+	 * Read a duration such as {@code 90d}, {@code 1h30m} or {@code P90D}.
+	 * @param field the name to use in the error message
+	 * @param text the duration, which must have a unit
+	 * @return the duration
+	 */
+	public static Duration duration(String field, String text) {
+		return DurationText.parse(field, text);
+	}
+
+	/**
 	 * Check a ttl or a window: 1 ms to 365 days in whole milliseconds.
 	 * @param field the name of the field, for the message
 	 * @param value the duration

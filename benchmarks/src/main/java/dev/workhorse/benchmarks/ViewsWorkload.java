@@ -52,7 +52,8 @@ final class ViewsWorkload implements Workload {
 		report.append("\n| whole task | ms |\n|---|---|\n");
 		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
 		long start = System.nanoTime();
-		BulkProgress counted = jobs.prepare(BulkAction.cancel(), JobSearch.of(JobFilter.all().ofType("newsletter")));
+		BulkProgress counted = jobs.prepareBulk(BulkAction.cancel(),
+				JobSearch.of(JobFilter.all().ofType("newsletter")));
 		report.append(
 				task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6));
 		report.append(task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted))));
@@ -84,7 +85,7 @@ final class ViewsWorkload implements Workload {
 	private static void cancelATenth(Jobs jobs, BulkProgress counted) {
 		BulkProgress progress = counted;
 		while (!progress.isDone() && progress.applied() < counted.total() / 10) {
-			progress = jobs.proceed(counted.id(), new Audit("benchmark", "wrong jobs"));
+			progress = jobs.proceedBulk(counted.id(), new Audit("benchmark", "wrong jobs"));
 		}
 	}
 

@@ -7,7 +7,7 @@ import dev.workhorse.Labeled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action on the jobs of a search, see {@link Jobs#prepare}.
+ * An action on the jobs of a search, see {@link Jobs#prepareBulk}.
  */
 public final class BulkAction {
 

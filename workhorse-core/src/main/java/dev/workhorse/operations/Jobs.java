@@ -123,41 +123,42 @@ public interface Jobs {
 
 	/**
 	 * Count and remember the jobs of a search that an action applies to. No job changes
-	 * until you call {@link #proceed} or {@link #complete}, on any node, within 24 hours.
+	 * until you call {@link #proceedBulk} or {@link #completeBulk}, on any node, within
+	 * 24 hours.
 	 * @param action the action
 	 * @param search the criteria
 	 * @return the count and the id of the prepared action
 	 */
-	default BulkProgress prepare(BulkAction action, JobSearch search) {
-		throw notImplemented("prepare");
+	default BulkProgress prepareBulk(BulkAction action, JobSearch search) {
+		throw notImplemented("prepareBulk");
 	}
 
 	/**
 	 * Apply a prepared action to its next jobs, at most 200, in one transaction. Each job
 	 * is handled once, even if you repeat a call that failed.
-	 * @param actionId the id from {@link #prepare}
+	 * @param actionId the id from {@link #prepareBulk}
 	 * @param audit the actor and the reason, kept in the timeline of each job
 	 * @return the progress
 	 * @throws dev.workhorse.InvalidRequestException if the action has expired or was
 	 * discarded
 	 */
-	default BulkProgress proceed(UUID actionId, Audit audit) {
-		throw notImplemented("proceed");
+	default BulkProgress proceedBulk(UUID actionId, Audit audit) {
+		throw notImplemented("proceedBulk");
 	}
 
 	/**
 	 * Apply a prepared action to all its remaining jobs. Call this outside a transaction,
 	 * so that each step commits and releases its locks.
-	 * @param actionId the id from {@link #prepare}
+	 * @param actionId the id from {@link #prepareBulk}
 	 * @param audit the actor and the reason, kept in the timeline of each job
 	 * @return the progress
 	 * @throws dev.workhorse.InvalidRequestException if the action has expired or was
 	 * discarded
 	 */
-	default BulkProgress complete(UUID actionId, Audit audit) {
+	default BulkProgress completeBulk(UUID actionId, Audit audit) {
 		BulkProgress progress;
 		do {
-			progress = proceed(actionId, audit);
+			progress = proceedBulk(actionId, audit);
 		}
 		while (!progress.isDone());
 		return progress;
@@ -165,11 +166,11 @@ public interface Jobs {
 
 	/**
 	 * Abandon a prepared action. The jobs that it has already changed stay changed.
-	 * @param actionId the id from {@link #prepare}
+	 * @param actionId the id from {@link #prepareBulk}
 	 * @return whether there was such an action
 	 */
-	default boolean discard(UUID actionId) {
-		throw notImplemented("discard");
+	default boolean discardBulk(UUID actionId) {
+		throw notImplemented("discardBulk");
 	}
 
 	/**

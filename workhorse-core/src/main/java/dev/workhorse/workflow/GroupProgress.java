@@ -1,14 +1,45 @@
 package dev.workhorse.workflow;
 
 /**
- * The members of a group, or the prerequisites of a job, counted by state.
- *
- * @param total the sum of the other counts
- * @param pending the jobs that have not ended, including those that will be retried
- * @param succeeded the jobs that succeeded
- * @param failed the dead letters
- * @param cancelled the jobs that were cancelled
- * @param removed the jobs that were purged
+ * The members of a group, or the prerequisites of a job, counted by state. Do not
+ * implement this interface: later versions may add methods.
  */
-public record GroupProgress(int total, int pending, int succeeded, int failed, int cancelled, int removed) {
+public interface GroupProgress {
+
+	/**
+	 * Count all jobs.
+	 * @return the sum of the other counts
+	 */
+	int total();
+
+	/**
+	 * Count the jobs that have not ended, including those that will be retried.
+	 * @return the number of jobs
+	 */
+	int pending();
+
+	/**
+	 * Count the jobs that succeeded.
+	 * @return the number of jobs
+	 */
+	int succeeded();
+
+	/**
+	 * Count the dead letters.
+	 * @return the number of jobs
+	 */
+	int failed();
+
+	/**
+	 * Count the jobs that were cancelled.
+	 * @return the number of jobs
+	 */
+	int cancelled();
+
+	/**
+	 * Count the jobs that were purged.
+	 * @return the number of jobs
+	 */
+	int removed();
+
 }

@@ -6,16 +6,51 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that is waiting for a signal.
- *
- * @param jobId the job
- * @param queue its queue
- * @param type its type
- * @param step the name of the step that waits
- * @param signal the name of the signal
- * @param since when the wait began
- * @param until when it times out
+ * A job that is waiting for a signal. Do not implement this interface: later versions may
+ * add methods.
  */
-public record SignalWait(UUID jobId, String queue, String type, String step, String signal, Instant since,
-		@Nullable Instant until) {
+public interface SignalWait {
+
+	/**
+	 * Return the job that waits.
+	 * @return its id
+	 */
+	UUID jobId();
+
+	/**
+	 * Return the queue of the job.
+	 * @return the queue
+	 */
+	String queue();
+
+	/**
+	 * Return the type of the job.
+	 * @return the job type
+	 */
+	String type();
+
+	/**
+	 * Return the step that waits.
+	 * @return its name
+	 */
+	String step();
+
+	/**
+	 * Return the awaited signal.
+	 * @return its name
+	 */
+	String signal();
+
+	/**
+	 * Return when the wait began.
+	 * @return the time
+	 */
+	Instant since();
+
+	/**
+	 * Return when the wait times out.
+	 * @return the time, or {@code null} if it never does
+	 */
+	@Nullable Instant until();
+
 }

@@ -96,8 +96,8 @@ final class BulkTraffic implements Traffic {
 	}
 
 	private static void apply(Jobs jobs, BulkAction action, JobFilter filter) {
-		UUID id = jobs.prepare(action, JobSearch.of(filter)).id();
-		jobs.complete(id, new Audit("chaos", id.toString()));
+		UUID id = jobs.prepareBulk(action, JobSearch.of(filter)).id();
+		jobs.completeBulk(id, new Audit("chaos", id.toString()));
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.link.GroupCounts;
 import dev.workhorse.workflow.GroupProgress;
 
 /**
@@ -44,7 +45,7 @@ final class LinkedTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(HEAD), node.handler(MEMBER), node.handler(CALLBACK, (work, job) -> {
 			GroupProgress progress = node.workhorse().get().workflows().progress(job.jobId());
-			if (!progress.equals(new GroupProgress(MEMBERS, 0, MEMBERS, 0, 0, 0))) {
+			if (!progress.equals(new GroupCounts(MEMBERS, 0, MEMBERS, 0, 0, 0))) {
 				throw new PermanentFailureException("Wrong counts: " + progress);
 			}
 			return node.run(work, job);

@@ -31,7 +31,7 @@ final class Bulk {
 
 	private static long apply(World world, BulkAction action, JobSearch search) {
 		Jobs jobs = world.api().jobs();
-		return jobs.complete(jobs.prepare(action, search).id(), World.AUDIT).applied();
+		return jobs.completeBulk(jobs.prepareBulk(action, search).id(), World.AUDIT).applied();
 	}
 
 	/** Another call comes between the count and the action. */
@@ -44,10 +44,10 @@ final class Bulk {
 			Map<Job, Integer> contents = counted.stream().collect(Collectors.toMap((job) -> job, (job) -> job.content));
 			Map<Job, Request> requests = new HashMap<>();
 			counted.forEach((job) -> requests.put(job, job.request));
-			BulkProgress count = world.api().jobs().prepare(BulkAction.cancel(), in(this.queue));
+			BulkProgress count = world.api().jobs().prepareBulk(BulkAction.cancel(), in(this.queue));
 			Violation.expect((long) counted.size(), count.total(), "count of a bulk cancel", counted);
 			world.run(this.between);
-			world.api().jobs().complete(count.id(), World.AUDIT);
+			world.api().jobs().completeBulk(count.id(), World.AUDIT);
 			counted.stream()
 				.filter((job) -> job.content == contents.get(job) && Objects.equals(job.request, requests.get(job)))
 				.forEach((job) -> Operators.cancel(world, job));

@@ -146,8 +146,8 @@ final class Retries {
 			if (!this.prepared) {
 				return jobs.retryAll(DeadLetterFilter.all(), "r" + this.request, World.AUDIT, false);
 			}
-			BulkProgress counted = jobs.prepare(BulkAction.retry(), JobSearch.all());
-			jobs.complete(counted.id(), World.AUDIT);
+			BulkProgress counted = jobs.prepareBulk(BulkAction.retry(), JobSearch.all());
+			jobs.completeBulk(counted.id(), World.AUDIT);
 			return counted.total() + counted.relatives();
 		}
 

@@ -6,7 +6,7 @@ import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.workhorse.DurationText;
+import dev.workhorse.Bounds;
 import dev.workhorse.handler.BatchHandler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
@@ -52,7 +52,7 @@ record BatchHandlerMethod(JobHandlerMethod method) implements BatchHandler<Objec
 				? HandlerDefinition.ofBatch(type, payload, annotation.batch(), new BatchHandlerMethod(method))
 				: HandlerDefinition.of(type, payload, method);
 		return (annotation.linger().isEmpty()) ? definition
-				: definition.linger(DurationText.parse("linger", annotation.linger()));
+				: definition.linger(Bounds.duration("linger", annotation.linger()));
 	}
 
 	static void checkSignature(Method method, JobHandlerSignature signature, String description) {

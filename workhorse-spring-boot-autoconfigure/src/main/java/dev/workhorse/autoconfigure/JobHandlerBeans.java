@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-import dev.workhorse.DurationText;
+import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobType;
 import dev.workhorse.PayloadType;
@@ -241,7 +241,7 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 	}
 
 	private static @Nullable Duration duration(String field, String text) {
-		return (StringUtils.hasLength(text)) ? DurationText.parse(field, text) : null;
+		return (StringUtils.hasLength(text)) ? Bounds.duration(field, text) : null;
 	}
 
 }

@@ -2,7 +2,7 @@ package dev.workhorse.autoconfigure;
 
 import java.lang.reflect.Method;
 
-import dev.workhorse.DurationText;
+import dev.workhorse.Bounds;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
@@ -47,7 +47,7 @@ final class JobHandlerRecurrences {
 	}
 
 	private Recurrence recurrence(Recurring annotation, String cron, String every) {
-		Recurrence recurrence = ((cron.isEmpty()) ? Recurrence.every(DurationText.parse("every", every))
+		Recurrence recurrence = ((cron.isEmpty()) ? Recurrence.every(Bounds.duration("every", every))
 				: Recurrence.cron(cron))
 			.overlap(annotation.overlap())
 			.catchUp(annotation.catchUp());

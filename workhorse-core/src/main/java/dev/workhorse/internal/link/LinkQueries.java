@@ -54,7 +54,7 @@ public final class LinkQueries {
 
 	public GroupProgress progress(UUID jobId) {
 		return find(COUNT_LINKS, jobId,
-				(row, index) -> new GroupProgress(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
+				(row, index) -> new GroupCounts(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
 						row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
 			.orElseThrow(() -> unknown(jobId));
 	}

@@ -220,17 +220,17 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
-	public BulkProgress prepare(BulkAction action, JobSearch search) {
+	public BulkProgress prepareBulk(BulkAction action, JobSearch search) {
 		return this.bulkSelection.prepare(action, search);
 	}
 
 	@Override
-	public BulkProgress proceed(UUID actionId, Audit audit) {
+	public BulkProgress proceedBulk(UUID actionId, Audit audit) {
 		return this.bulkSteps.proceed(actionId, audit);
 	}
 
 	@Override
-	public boolean discard(UUID actionId) {
+	public boolean discardBulk(UUID actionId) {
 		return this.bulkSelection.discard(actionId);
 	}
 

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -44,9 +45,15 @@ public final class SignalWaits {
 	}
 
 	private static SignalWait read(ResultSet row, int index) throws SQLException {
-		return new SignalWait(row.getObject("job_id", UUID.class), row.getString("queue"), row.getString("type"),
+		return new StoredWait(row.getObject("job_id", UUID.class), row.getString("queue"), row.getString("type"),
 				row.getString("step"), row.getString("signal"), SqlValues.instant(row, "since"),
 				SqlValues.instantOrNull(row, "until"));
+	}
+
+	// The endpoint returns it as JSON, so keep the component names.
+	private record StoredWait(UUID jobId, String queue, String type, String step, String signal, Instant since,
+			@Nullable Instant until) implements SignalWait {
+
 	}
 
 }

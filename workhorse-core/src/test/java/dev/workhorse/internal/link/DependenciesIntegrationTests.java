@@ -14,7 +14,6 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,7 +87,7 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 		this.jobs.purge("other", AUDIT);
 		runDue();
 		assertThat(state(dependent)).isEqualTo(JobState.FAILED);
-		assertThat(this.workflows.progress(dependent)).isEqualTo(new GroupProgress(1, 0, 0, 0, 0, 1));
+		assertThat(this.workflows.progress(dependent)).isEqualTo(new GroupCounts(1, 0, 0, 0, 0, 1));
 	}
 
 	@Test
@@ -120,7 +119,7 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 	}
 
 	private void apply(BulkAction action, UUID jobId) {
-		this.jobs.complete(this.jobs.prepare(action, JobSearch.all().among(List.of(jobId))).id(), AUDIT);
+		this.jobs.completeBulk(this.jobs.prepareBulk(action, JobSearch.all().among(List.of(jobId))).id(), AUDIT);
 	}
 
 	@Test

@@ -18,7 +18,6 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.workflow.GroupProgress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,7 +47,7 @@ class GroupsIntegrationTests extends AbstractLinkTests {
 		this.broken.addAll(List.of("flaky", "dead"));
 		UUID group = group(NOW, request("flaky", NOW.maxAttempts(2)), request("dead", NOW)).jobId();
 		runDue();
-		assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(2, 1, 0, 1, 0, 0));
+		assertThat(this.workflows.progress(group)).isEqualTo(new GroupCounts(2, 1, 0, 1, 0, 0));
 		this.broken.clear();
 		runLater();
 		assertThat(this.ran).containsExactly("flaky", "done[flaky, FAILED]");

@@ -18,7 +18,6 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
-import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -150,7 +149,7 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 					.jobId();
 			});
 			Polling.await("callback").until(() -> state(group) == JobState.SUCCEEDED);
-			assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1_100, 0, 1_100, 0, 0, 0));
+			assertThat(this.workflows.progress(group)).isEqualTo(new GroupCounts(1_100, 0, 1_100, 0, 0, 0));
 			assertThat(this.ran).hasSize(1_106).startsWith("0", "1", "2", "3", "4").endsWith("done");
 		}
 		finally {
@@ -171,7 +170,7 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		stopping.stop(Duration.ZERO);
 		runDue();
 		assertThat(this.ran).containsExactly("member", "member", "done[member]");
-		assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(1, 0, 1, 0, 0, 0));
+		assertThat(this.workflows.progress(group)).isEqualTo(new GroupCounts(1, 0, 1, 0, 0, 0));
 	}
 
 	private static void elsewhere(Runnable action) {

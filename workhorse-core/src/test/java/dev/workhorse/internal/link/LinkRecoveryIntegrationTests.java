@@ -6,7 +6,6 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.workflow.GroupProgress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -118,7 +117,7 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 		assertThat(this.ran).endsWith("done[fast, slow]");
 		applyRetention();
 		assertThat(database.count("job")).isOne();
-		assertThat(this.workflows.progress(group)).isEqualTo(new GroupProgress(2, 0, 2, 0, 0, 0));
+		assertThat(this.workflows.progress(group)).isEqualTo(new GroupCounts(2, 0, 2, 0, 0, 0));
 	}
 
 	@Test

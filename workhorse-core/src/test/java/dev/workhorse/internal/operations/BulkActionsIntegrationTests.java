@@ -41,15 +41,15 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		UUID other = this.node.queue().enqueue("call", "right");
 		InvokeOptions keyed = InvokeOptions.dedupeKey("k");
 		this.node.conductor().invoke("work", "wrong", keyed);
-		BulkProgress count = this.jobs.prepare(BulkAction.cancel(), ofType("work"));
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.cancel(), ofType("work"));
 		UUID replaced = this.node.conductor().invoke("work", "corrected", keyed);
 		UUID later = this.node.queue().enqueue("work", "later");
-		BulkProgress done = database.jobs().complete(count.id(), ADA);
+		BulkProgress done = database.jobs().completeBulk(count.id(), ADA);
 		assertThat(List.of(count.total(), done.applied(), done.skipped())).containsExactly(2L, 1L, 1L);
 		assertThat(List.of(other, replaced, later)).extracting((id) -> job(id).state()).containsOnly(JobState.READY);
 		assertThat(this.jobs.timeline(counted)).extracting((entry) -> entry.kind() + " " + entry.by())
 			.contains("cancelled ada");
-		assertThat(this.jobs.complete(count.id(), ADA)).isEqualTo(done);
+		assertThat(this.jobs.completeBulk(count.id(), ADA)).isEqualTo(done);
 	}
 
 	@Test
@@ -71,9 +71,9 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	private void stepInOrder(BulkAction action, List<UUID> order) {
-		UUID id = this.jobs.prepare(action, JobSearch.all()).id();
+		UUID id = this.jobs.prepareBulk(action, JobSearch.all()).id();
 		for (long applied : List.of(200L, 230L)) {
-			assertThat(this.jobs.proceed(id, ADA).applied()).isEqualTo(applied);
+			assertThat(this.jobs.proceedBulk(id, ADA).applied()).isEqualTo(applied);
 			assertThat(storedOrder()).as(action.kind().label()).isEqualTo(order);
 		}
 	}
@@ -93,9 +93,11 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		});
 		enqueueAndRun("sleep");
 		this.node.queue().enqueue("work", "urgent", EnqueueOptions.defaults().deadline(START.plusSeconds(30)));
-		assertThat(this.jobs.prepare(BulkAction.runNow(), JobSearch.all()).total()).isZero();
-		assertThat(this.jobs.prepare(BulkAction.rescheduleTo(START.plusSeconds(60)), JobSearch.all()).total()).isZero();
-		assertThat(this.jobs.prepare(BulkAction.rescheduleTo(START.plusSeconds(10)), JobSearch.all()).total()).isOne();
+		assertThat(this.jobs.prepareBulk(BulkAction.runNow(), JobSearch.all()).total()).isZero();
+		assertThat(this.jobs.prepareBulk(BulkAction.rescheduleTo(START.plusSeconds(60)), JobSearch.all()).total())
+			.isZero();
+		assertThat(this.jobs.prepareBulk(BulkAction.rescheduleTo(START.plusSeconds(10)), JobSearch.all()).total())
+			.isOne();
 	}
 
 	@Test
@@ -105,8 +107,8 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 			return job.awaitChild("c", String.class);
 		});
 		UUID parent = enqueueAndRun("parent");
-		assertThat(this.jobs.prepare(BulkAction.retry(), ofType("call")).relatives()).isOne();
-		BulkProgress both = this.jobs.proceed(this.jobs.prepare(BulkAction.retry(), JobSearch.all()).id(), ADA);
+		assertThat(this.jobs.prepareBulk(BulkAction.retry(), ofType("call")).relatives()).isOne();
+		BulkProgress both = this.jobs.proceedBulk(this.jobs.prepareBulk(BulkAction.retry(), JobSearch.all()).id(), ADA);
 		assertThat(List.of(both.applied(), both.relatives())).containsExactly(2L, 0L);
 		repairAndRun();
 		assertThat(job(parent).state()).isEqualTo(JobState.SUCCEEDED);
@@ -120,9 +122,9 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 			return job.awaitChild("c", String.class);
 		});
 		enqueueAndRun("parent");
-		BulkProgress count = this.jobs.prepare(BulkAction.cancel(), ofType("parent"));
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.cancel(), ofType("parent"));
 		assertThat(List.of(count.total(), count.relatives())).containsExactly(1L, 1L);
-		this.jobs.complete(count.id(), ADA);
+		this.jobs.completeBulk(count.id(), ADA);
 		assertThat(database.count("job_run")).isZero();
 	}
 
@@ -130,13 +132,14 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	void dependentKeepsWaitingAndIsCountedAsARelative() {
 		UUID first = this.node.queue().enqueue("call", "first");
 		this.node.queue().enqueue("work", "second", EnqueueOptions.defaults().after(first));
-		assertThat(this.jobs.prepare(BulkAction.runNow(), ofType("work")).total()).isZero();
-		assertThat(this.jobs.prepare(BulkAction.rescheduleTo(START.plusSeconds(1)), ofType("work")).total()).isZero();
-		assertThat(this.jobs.prepare(BulkAction.cancel(), ofType("call")).relatives()).isOne();
+		assertThat(this.jobs.prepareBulk(BulkAction.runNow(), ofType("work")).total()).isZero();
+		assertThat(this.jobs.prepareBulk(BulkAction.rescheduleTo(START.plusSeconds(1)), ofType("work")).total())
+			.isZero();
+		assertThat(this.jobs.prepareBulk(BulkAction.cancel(), ofType("call")).relatives()).isOne();
 		runDue();
-		BulkProgress retry = this.jobs.prepare(BulkAction.retry(), ofType("call"));
+		BulkProgress retry = this.jobs.prepareBulk(BulkAction.retry(), ofType("call"));
 		assertThat(retry.relatives()).isOne();
-		this.jobs.complete(retry.id(), ADA);
+		this.jobs.completeBulk(retry.id(), ADA);
 		repairAndRun();
 		assertThat(this.effects).containsExactly("first", "second");
 	}
@@ -145,9 +148,10 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	void retriesOldestFirstAndLeavesDismissedJobs() {
 		List<UUID> ids = Stream.of("a", "b", "c").map((name) -> this.node.queue().enqueue("call", name)).toList();
 		runDue();
-		UUID retry = this.jobs.prepare(BulkAction.retry(), JobSearch.all()).id();
-		this.jobs.complete(this.jobs.prepare(BulkAction.dismiss(), JobSearch.all().among(ids.subList(1, 2))).id(), ADA);
-		assertThat(this.jobs.complete(retry, ADA).skipped()).isOne();
+		UUID retry = this.jobs.prepareBulk(BulkAction.retry(), JobSearch.all()).id();
+		this.jobs.completeBulk(
+				this.jobs.prepareBulk(BulkAction.dismiss(), JobSearch.all().among(ids.subList(1, 2))).id(), ADA);
+		assertThat(this.jobs.completeBulk(retry, ADA).skipped()).isOne();
 		repairAndRun();
 		assertThat(this.effects).containsExactly("a", "c");
 	}
@@ -155,11 +159,11 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	@Test
 	void holdsNoOtherJobWhileItWaitsForOne() throws Exception {
 		List<UUID> ids = Stream.of("a", "b", "c").map((name) -> this.node.queue().enqueue("work", name)).toList();
-		UUID purge = this.jobs.prepare(BulkAction.purge(), JobSearch.all()).id();
+		UUID purge = this.jobs.prepareBulk(BulkAction.purge(), JobSearch.all()).id();
 		String lock = "select id from workhorse.job where id = ? for update nowait";
 		Future<BulkProgress> done = database.transaction().execute((status) -> {
 			database.jdbc().queryForList(lock, ids.get(1));
-			Future<BulkProgress> running = CompletableFuture.supplyAsync(() -> this.jobs.complete(purge, ADA));
+			Future<BulkProgress> running = CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(purge, ADA));
 			database.awaitLockWaiters(1);
 			assertThat(database.jdbc().queryForList(lock, ids.get(0))).isEmpty();
 			assertThat(database.jdbc().queryForList(lock, ids.get(2))).hasSize(1);
@@ -172,14 +176,14 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	@Test
 	void refusesAnExpiredCountAndAPastTime() {
 		this.node.queue().enqueue("work", "a");
-		UUID old = this.jobs.prepare(BulkAction.cancel(), JobSearch.all()).id();
+		UUID old = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
 		database.clock().advance(Duration.ofDays(1));
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.proceed(old, ADA))
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.proceedBulk(old, ADA))
 			.withMessageContaining("24 hours");
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> this.jobs.prepare(BulkAction.rescheduleTo(START), JobSearch.all()))
+			.isThrownBy(() -> this.jobs.prepareBulk(BulkAction.rescheduleTo(START), JobSearch.all()))
 			.withMessageContaining("in the future");
-		this.jobs.discard(this.jobs.prepare(BulkAction.cancel(), JobSearch.all()).id());
+		this.jobs.discardBulk(this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id());
 		assertThat(database.count("bulk_action_job")).isZero();
 	}
 

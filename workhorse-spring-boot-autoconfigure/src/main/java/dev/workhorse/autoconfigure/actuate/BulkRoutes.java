@@ -37,7 +37,7 @@ final class BulkRoutes {
 			default -> throw Refusal.of("action", "must be cancel, purge, run-now, reschedule, retry or dismiss");
 		};
 		request.refuseOthers();
-		return Progress.of(this.jobs.prepare(action, search));
+		return Progress.of(this.jobs.prepareBulk(action, search));
 	}
 
 	OperationResponseBody act(RouteRequest request) {
@@ -47,7 +47,7 @@ final class BulkRoutes {
 		request.refuseOthers();
 		return switch (action) {
 			case "proceed" -> proceed(id, audit);
-			case "discard" -> new ActionDescriptor(action, (this.jobs.discard(id)) ? "discarded" : "nothing-to-do",
+			case "discard" -> new ActionDescriptor(action, (this.jobs.discardBulk(id)) ? "discarded" : "nothing-to-do",
 					audit.by(), null, null);
 			default -> throw Refusal.of("action", "must be proceed or discard");
 		};
@@ -57,7 +57,7 @@ final class BulkRoutes {
 		long end = System.nanoTime() + WORK_PER_REQUEST.toNanos();
 		BulkProgress progress;
 		do {
-			progress = this.jobs.proceed(id, audit);
+			progress = this.jobs.proceedBulk(id, audit);
 		}
 		while (!progress.isDone() && System.nanoTime() - end < 0);
 		return Progress.of(progress);
