@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * any SQL is sent. Each check returns the value it was given.
  * <p>
  * Applications do not need the checks, only the constants. The checks are public so that
- * the packages of Workhorse can share them.
+ * Workhorse's packages can share them.
  */
 public final class Bounds {
 
@@ -60,7 +60,7 @@ public final class Bounds {
 
 	private static final int MAX_SIGNAL_NAME_BYTES = 200;
 
-	private static final String CHARACTERS = "not blank, without NUL and unpaired surrogates";
+	private static final String CHARACTERS = "not blank, without NUL or unpaired surrogates";
 
 	private static final Instant LATEST_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
@@ -202,7 +202,7 @@ public final class Bounds {
 	}
 
 	/**
-	 * Check a point in time and bring it to the precision that is stored.
+	 * Check a point in time and truncate it to the stored precision.
 	 * @param field the name of the field, for the message
 	 * @param value the time, between the years 1970 and 9999
 	 * @return the time in whole microseconds
@@ -216,7 +216,7 @@ public final class Bounds {
 	}
 
 	/**
-	 * Check tags and bring them into their canonical order.
+	 * Check and sort tags.
 	 * @param values the tags, duplicates allowed
 	 * @return the tags, sorted and without duplicates
 	 */
@@ -267,15 +267,15 @@ public final class Bounds {
 			return (value.isEmpty()) ? "empty" : "blank";
 		}
 		if (value.indexOf('\0') >= 0) {
-			return "a text with NUL at index " + value.indexOf('\0');
+			return "text with NUL at index " + value.indexOf('\0');
 		}
 		int surrogate = unpairedSurrogate(value);
-		return (surrogate >= 0) ? "a text with an unpaired surrogate at index " + surrogate : null;
+		return (surrogate >= 0) ? "text with an unpaired surrogate at index " + surrogate : null;
 	}
 
 	/**
-	 * Find a surrogate that is not half of a pair, which UTF-8 cannot carry.
-	 * @param value the text to look through
+	 * Find a surrogate that is not half of a pair, which UTF-8 cannot encode.
+	 * @param value the text to search
 	 * @return the index of the first one, or -1
 	 */
 	public static int unpairedSurrogate(String value) {

@@ -34,7 +34,7 @@ public sealed interface Debounce extends KeyUse {
 	}
 
 	/**
-	 * Keep the key apart from equal keys of other scopes.
+	 * Set the scope, which is the key's namespace.
 	 * @param scope the scope, 1 to 256 UTF-8 bytes; default {@code default}
 	 * @return a copy with the scope
 	 */

@@ -96,7 +96,7 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	}
 
 	/**
-	 * The places in the payload that differ, without their values.
+	 * The payload locations that differ, without their values.
 	 * @return at most {@value #MAX_POINTERS} JSON pointers, empty if the payloads are
 	 * equal; the empty pointer stands for the whole payload
 	 */

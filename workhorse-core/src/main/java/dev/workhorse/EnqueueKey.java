@@ -54,8 +54,8 @@ public record EnqueueKey(String scope, String value, @Nullable String owner) {
 	}
 
 	/**
-	 * The part of the key that people may see: bullets for a short one, otherwise its
-	 * first and last characters, never more than a quarter of it and at most six. Control
+	 * A preview that is safe to display: bullets for a short one, otherwise its first and
+	 * last characters, never more than a quarter of it and at most six. Control
 	 * characters are escaped.
 	 * @return the preview
 	 */

@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@link Queue} accepts and runs a job. Start with one of the static methods, which
- * decides what a key is used for, then add what differs from the defaults. A repeat may
- * name a default or leave it out: both are the same request.
+ * How {@link Queue} accepts and runs a job. Start with one of the static methods to
+ * choose how the key is used, then override defaults as needed. Setting an option to its
+ * default is the same request as omitting it.
  */
 public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions> {
 
@@ -28,8 +28,8 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	int DEFAULT_PRIORITY = JobOptions.DEFAULT_PRIORITY;
 
 	/**
-	 * Options for a job without a key, so that every request creates a job, or with the
-	 * {@link JobKey} that the payload's class marks.
+	 * The default options, which use the payload's {@link JobKey}. Without one, every
+	 * request creates a job.
 	 * @return the options
 	 */
 	static Schedulable defaults() {
@@ -37,7 +37,7 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	}
 
 	/**
-	 * Options for a job without a key, whatever the payload's class marks.
+	 * Options for a job without a key, even if the payload has a {@code @JobKey}.
 	 * @return the options
 	 */
 	static Schedulable withoutKey() {
@@ -81,7 +81,7 @@ public sealed interface EnqueueOptions extends JobOptions.Common<EnqueueOptions>
 	}
 
 	/**
-	 * The use of the key of a request.
+	 * Return how a request uses its key.
 	 * @param type the job type
 	 * @param payload the payload for the handler
 	 * @return the use that was given, or that of the payload's {@link JobKey};

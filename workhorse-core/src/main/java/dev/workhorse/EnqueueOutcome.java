@@ -14,7 +14,10 @@ public enum EnqueueOutcome implements Labeled {
 	/** A debounced request replaced the one that was waiting; same job. */
 	REPLACED,
 
-	/** A debounced request came too late or met another mode; the reason says which. */
+	/**
+	 * A debounced request came too late, or its key is held in another mode; the reason
+	 * says which.
+	 */
 	NON_REPLACEABLE,
 
 	/** A throttled repeat within the window; nothing was written. */

@@ -6,18 +6,18 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to an enqueue request.
+ * The result of an enqueue request.
  *
  * @param jobId the job that represents the request: the new one, or the one that holds
  * the key
  * @param outcome the decision on the request
- * @param reason why a debounced request was not taken, {@code null} for every outcome but
+ * @param reason why a debounced request was dropped, {@code null} for every outcome but
  * {@link EnqueueOutcome#NON_REPLACEABLE}
  */
 public record EnqueueResult(UUID jobId, EnqueueOutcome outcome, @Nullable NonReplaceableReason reason) {
 
 	/**
-	 * Create an answer without a reason.
+	 * Create a result without a reason.
 	 * @param jobId the job that represents the request
 	 * @param outcome the decision on the request
 	 */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options that a caller gave, as opposed to those that take their default. Immutable.
  * <p>
- * Applications do not need this class. It is public so that the packages of Workhorse can
+ * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
  */
 public final class GivenOptions {

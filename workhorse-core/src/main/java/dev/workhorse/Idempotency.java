@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accept a request once: until the ttl is over, a repeat with the same key answers with
- * the original job, and a different request with the same key is refused with an
+ * Accept a request once: until the ttl expires, a repeat with the same key returns the
+ * original job, and a different request with the same key is refused with an
  * {@link EnqueueIdempotencyConflictException}.
  *
  * @param key the key with its scope
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements KeyUse {
 
 	/**
-	 * Create a use of a key.
+	 * Create an idempotency key.
 	 * @param key the key with its scope
 	 * @param ttl how long a repeat is recognised, 1 ms to 365 days in whole milliseconds;
 	 * {@code null} for the configured default
@@ -37,8 +37,8 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	}
 
 	/**
-	 * Keep the key apart from equal keys of other scopes, for example
-	 * {@code github-delivery} or {@code tenant-7/orders}.
+	 * Set the scope, which is the key's namespace, for example {@code github-delivery} or
+	 * {@code tenant-7/orders}.
 	 * @param scope the scope, 1 to 256 UTF-8 bytes; default {@code default}
 	 * @return a copy with the scope
 	 */
@@ -47,8 +47,8 @@ public record Idempotency(EnqueueKey key, @Nullable Duration ttl) implements Key
 	}
 
 	/**
-	 * Keep the key apart from equal keys of others, for example of other customers. Only
-	 * a hash of the owner and the key is stored.
+	 * Set the owner, such as a customer, so that keys of different owners never collide.
+	 * Only a hash of the owner and the key is stored.
 	 * @param owner the owner of the key, 1 to 512 UTF-8 bytes; default none
 	 * @return a copy with the owner
 	 */

@@ -1,8 +1,8 @@
 package dev.workhorse;
 
 /**
- * A request breaks one of the documented bounds. Thrown before any SQL is sent, so
- * nothing has changed and the caller's transaction is untouched.
+ * A request violates a documented bound. Thrown before any SQL is sent, so nothing has
+ * changed and the caller's transaction is untouched.
  */
 public class InvalidRequestException extends IllegalArgumentException {
 

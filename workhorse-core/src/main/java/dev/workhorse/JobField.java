@@ -35,7 +35,7 @@ public enum JobField {
 	/** The delay between attempts. */
 	RETRY_POLICY("retryPolicy"),
 
-	/** The time asked for. */
+	/** The requested run time. */
 	RUN_AT("runAt"),
 
 	/** The labels. */

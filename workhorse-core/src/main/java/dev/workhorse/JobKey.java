@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks the record component, field or no-argument method that identifies a payload.
  * {@link Queue} uses it as the idempotency key, scoped to the job type, and
- * {@code Conductor} as the dedupe key. The options of a request can override or disable
- * it.
+ * {@code Conductor} as the key of {@code InvokeOptions.latest}. The options of a request
+ * can override or disable it.
  * <p>
  * Strings, integers, booleans, enums, UUIDs and {@code java.time} values are supported.
  * Several marked members form one composite key. Interface methods count only if the

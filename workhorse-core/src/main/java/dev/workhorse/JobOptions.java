@@ -68,7 +68,7 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 	}
 
 	/**
-	 * Label the job. Order and duplicates do not count.
+	 * Label the job. Order and duplicates are ignored.
 	 * @param tags at most 20, each 1 to 100 characters; default none
 	 * @return a copy with the tags
 	 */
@@ -132,7 +132,7 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 	/**
 	 * The same methods for variables that hold options of several kinds.
 	 *
-	 * @param <S> what the kinds have in common
+	 * @param <S> the common supertype
 	 */
 	public interface Common<S> {
 
@@ -152,7 +152,7 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 
 		/**
 		 * See {@link JobOptions#concurrencyKey(String)}.
-		 * @param concurrencyKey the name of what the job works on
+		 * @param concurrencyKey the key for per-key limits and order
 		 * @return a copy with the key
 		 */
 		S concurrencyKey(String concurrencyKey);
@@ -233,7 +233,7 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 
 		private O withTime(JobField field, Object value, JobField other) {
 			if (given().fields().contains(other)) {
-				throw new InvalidRequestException(field.label(), "given only without " + other.label(), "both");
+				throw new InvalidRequestException(field.label(), "omitted when you set " + other.label(), "both");
 			}
 			return with(field, value);
 		}

@@ -5,7 +5,7 @@ package dev.workhorse;
  */
 public enum KeyMode implements Labeled {
 
-	/** The key answers repeats with the original job until its ttl is over. */
+	/** Repeats return the original job until the ttl expires. */
 	IDEMPOTENCY,
 
 	/** The key gathers requests into one job until its window is over. */

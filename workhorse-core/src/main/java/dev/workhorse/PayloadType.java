@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the type and the key of jobs off their payload's class, where it is annotated
- * with {@link JobType} and {@link JobKey}.
+ * Reads the job type and key from a payload class that is annotated with {@link JobType}
+ * and {@link JobKey}.
  * <p>
- * Applications do not need this class. It is public so that the packages of Workhorse can
+ * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
  */
 public final class PayloadType {
@@ -89,7 +89,7 @@ public final class PayloadType {
 	/**
 	 * Inspect a payload class. The result is cached.
 	 * @param type the class
-	 * @return what it says
+	 * @return its job type and key definition
 	 * @throws InvalidRequestException if it cannot be used as it is annotated
 	 */
 	public static PayloadType of(Class<?> type) {
@@ -140,7 +140,7 @@ public final class PayloadType {
 	 * The key of a payload, in the scope of its job type.
 	 * @param type the job type
 	 * @param payload an instance of the class
-	 * @return the key and its ttl, {@code null} if the class marks none
+	 * @return the key and its ttl, {@code null} if the class declares none
 	 */
 	@Nullable Idempotency idempotency(String type, Object payload) {
 		String key = key(payload);
@@ -157,7 +157,7 @@ public final class PayloadType {
 	 * The key of a payload.
 	 * @param payload an instance of the class
 	 * @return the text of a single part, several as a JSON array; {@code null} if the
-	 * class marks none
+	 * class declares none
 	 * @throws InvalidRequestException if a part is {@code null}
 	 */
 	public @Nullable String key(Object payload) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * Escapes control characters in caller-supplied text, so that a key or name cannot forge
  * a log line.
  * <p>
- * Applications do not need this class. It is public so that the packages of Workhorse can
+ * Applications do not need this class. It is public so that Workhorse's packages can
  * share it.
  */
 public final class PrintableText {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * {@code DataSource}: the job exists if and only if that transaction commits. Without a
  * transaction each call commits by itself.
  * <p>
- * All methods throw {@link InvalidRequestException} before any SQL when the request
- * breaks a bound, {@link ReadOnlyTransactionException} inside a read-only transaction,
+ * All methods throw {@link InvalidRequestException} before any SQL when the request is
+ * out of bounds, {@link ReadOnlyTransactionException} inside a read-only transaction,
  * {@link EnqueueIdempotencyConflictException} when the key is held for a different
  * request, and {@link EnqueueKeyBusyException} when another transaction holds the key for
  * longer than {@code workhorse.enqueue.key-wait}. None of these breaks the caller's
@@ -24,7 +24,7 @@ public interface Queue {
 
 	/**
 	 * Enqueue the job that the payload's class names with {@link JobType}. If the class
-	 * marks a {@link JobKey}, the job is accepted once for it.
+	 * has a {@link JobKey}, the job is accepted once per key.
 	 * @param payload the payload for the handler, written as JSON
 	 * @return the id of the new or existing job
 	 */
@@ -77,7 +77,7 @@ public interface Queue {
 	 * @param type the job type, 1 to 256 UTF-8 bytes; the {@code @JobHandler} of that
 	 * name runs it
 	 * @param payload the payload for the handler, written as JSON
-	 * @return the id of the new job
+	 * @return the id of the new or existing job
 	 */
 	default UUID enqueue(String type, @Nullable Object payload) {
 		return enqueueWithResult(type, payload, EnqueueOptions.defaults()).jobId();
@@ -106,9 +106,8 @@ public interface Queue {
 	EnqueueResult enqueueWithResult(String type, @Nullable Object payload, EnqueueOptions options);
 
 	/**
-	 * Enqueue several jobs atomically, with a constant number of statements. If one
-	 * request is refused, none takes effect. Earlier work in the caller's transaction is
-	 * kept.
+	 * Enqueue several jobs atomically. If one request is refused, none takes effect.
+	 * Earlier work in the caller's transaction is kept.
 	 * <p>
 	 * The same key twice is one job: the second request is a repeat of the first, or
 	 * takes its place when debounced. One key in two modes is refused.

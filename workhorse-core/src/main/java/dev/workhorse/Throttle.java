@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /**
  * Let one request through in each window: until the window is over, an equivalent request
- * is coalesced into the job of the first, whatever has become of it, and a different one
- * is refused with an {@link EnqueueIdempotencyConflictException}. Limits acceptance, not
- * how often jobs run.
+ * is coalesced into the job of the first, regardless of that job's state, and a different
+ * one is refused with an {@link EnqueueIdempotencyConflictException}. Limits acceptance,
+ * not how often jobs run.
  *
  * @param key the key with its scope
  * @param window the length of the window
@@ -35,7 +35,7 @@ public record Throttle(EnqueueKey key, Duration window) implements KeyUse {
 	}
 
 	/**
-	 * Keep the key apart from equal keys of other scopes.
+	 * Set the scope, which is the key's namespace.
 	 * @param scope the scope, 1 to 256 UTF-8 bytes; default {@code default}
 	 * @return a copy with the scope
 	 */

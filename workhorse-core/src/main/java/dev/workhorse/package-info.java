@@ -1,5 +1,5 @@
 /**
- * The entry points an application calls to have jobs accepted, and their options.
+ * The API for enqueueing jobs, and its options.
  */
 @NullMarked
 package dev.workhorse;

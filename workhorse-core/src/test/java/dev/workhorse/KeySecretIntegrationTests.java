@@ -62,7 +62,7 @@ class KeySecretIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ ", one, 'the secret that the schema keeps, but this node has a workhorse.keys.pepper'",
+	@CsvSource({ ", one, 'the secret stored in the schema, but this node has a workhorse.keys.pepper'",
 			"one, , 'a workhorse.keys.pepper, but this node has none'",
 			"one, two, 'a different workhorse.keys.pepper than this node has'" })
 	void nodeWithAnotherSecretDoesNotStartAndSaysWhatToDo(@Nullable String one, @Nullable String other, String why) {

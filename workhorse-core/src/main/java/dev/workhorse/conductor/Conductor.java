@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Every method joins the caller's transaction when there is one on the same
  * {@code DataSource}: a rollback undoes everything, including superseding an execution.
  * Without a transaction each call commits by itself. All methods throw
- * {@link dev.workhorse.InvalidRequestException} before any SQL when the request breaks a
- * bound, {@link dev.workhorse.ReadOnlyTransactionException} inside a read-only
+ * {@link dev.workhorse.InvalidRequestException} before any SQL when the request is out of
+ * bounds, {@link dev.workhorse.ReadOnlyTransactionException} inside a read-only
  * transaction, and {@link dev.workhorse.EnqueueKeyBusyException} when another transaction
  * holds the key for longer than {@code workhorse.enqueue.key-wait}. None of these breaks
  * the caller's transaction. Instances are thread-safe.
@@ -29,8 +29,7 @@ public interface Conductor {
 
 	/**
 	 * Invoke the task that the payload's class names with {@link JobType}. If the class
-	 * marks a {@link JobKey}, this is an invoke with
-	 * {@link InvokeOptions#latest(String)}.
+	 * has a {@link JobKey}, this is an invoke with {@link InvokeOptions#latest(String)}.
 	 * @param payload the payload for the handler, written as JSON
 	 * @return the id of the execution that represents the invoke
 	 */
@@ -70,16 +69,16 @@ public interface Conductor {
 	}
 
 	/**
-	 * Invoke a task without a key, to run at once.
+	 * Invoke a task with the default options, which use the payload's {@link JobKey}.
 	 * @param task the task, 1 to 256 UTF-8 bytes; the {@code @JobHandler} of that name
 	 * runs it
 	 * @param payload the payload for the handler, written as JSON
-	 * @return the id of the new execution
+	 * @return the id of the new or existing execution
 	 */
 	default UUID invoke(String task, @Nullable Object payload) {
 		UUID job = invokeWithResult(task, payload, InvokeOptions.defaults()).jobId();
 		if (job == null) {
-			throw new IllegalStateException("Only a throttled invoke may create nothing");
+			throw new IllegalStateException("An unthrottled invoke returned no job id");
 		}
 		return job;
 	}
@@ -108,8 +107,8 @@ public interface Conductor {
 	InvokeResult invokeWithResult(String task, @Nullable Object payload, InvokeOptions options);
 
 	/**
-	 * Invoke several tasks atomically, with a constant number of statements. Requests
-	 * with the same key share one execution, which has the last payload.
+	 * Invoke several tasks atomically. Requests with the same key share one execution,
+	 * which has the last payload.
 	 * @param requests at most 1,000 invokes
 	 * @return one result for each request, in the same order
 	 */

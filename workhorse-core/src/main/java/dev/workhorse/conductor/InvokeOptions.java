@@ -12,15 +12,15 @@ import dev.workhorse.PayloadType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of an invoke, and how it is run. Start with one of the static methods, which
- * decides what happens when the key is invoked again, then add what differs from the
- * defaults. An invoke that updates a waiting execution replaces all of its options.
+ * The key of an invoke, and how it is run. Start with one of the static methods to choose
+ * what happens when the key is invoked again, then override defaults as needed. An invoke
+ * that updates a waiting execution replaces all of its options.
  */
 public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 
 	/**
-	 * Options without a key, so that every invoke creates an execution, or for the latest
-	 * invoke of the {@link dev.workhorse.JobKey} that the payload's class marks.
+	 * The default options, which use the payload's {@link dev.workhorse.JobKey} like
+	 * {@link #latest(String)}. Without one, every invoke creates an execution.
 	 * @return the options
 	 */
 	static Schedulable defaults() {
@@ -28,7 +28,7 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	}
 
 	/**
-	 * Options without a key, whatever the payload's class marks.
+	 * Options without a key, even if the payload has a {@code @JobKey}.
 	 * @return the options
 	 */
 	static Schedulable withoutKey() {
@@ -36,9 +36,9 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	}
 
 	/**
-	 * Options for work about a thing that changes, such as a sync: the last invoke of a
-	 * key always runs, and no two of its executions run at the same time. While nothing
-	 * has started, an invoke updates the execution that waits. After one has started, the
+	 * Options for work that must follow changes, such as a sync: the last invoke of a key
+	 * always runs, and no two of its executions run at the same time. While nothing has
+	 * started, an invoke updates the execution that waits. After one has started, the
 	 * next invoke creates one that waits for it to end, and later invokes update that.
 	 * <p>
 	 * An execution with a successor is not retried. If it fails or is already awaiting a

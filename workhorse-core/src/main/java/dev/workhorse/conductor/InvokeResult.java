@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to an invoke.
+ * The result of an invoke.
  *
  * @param jobId the execution that represents the invoke, {@code null} for
  * {@link InvokeOutcome#THROTTLED} only

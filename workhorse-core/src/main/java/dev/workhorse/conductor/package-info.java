@@ -1,6 +1,5 @@
 /**
- * The entry point for work of which one execution per key exists, whose last request
- * wins, and for events.
+ * Runs the latest request for each key, and emits events.
  */
 @NullMarked
 package dev.workhorse.conductor;

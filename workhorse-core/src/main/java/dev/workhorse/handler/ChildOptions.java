@@ -24,7 +24,7 @@ public final class ChildOptions extends JobOptions.Timed<ChildOptions> {
 	}
 
 	/**
-	 * Options for a child that runs at once and lives on if its parent is cancelled.
+	 * Options for a child that runs at once and continues if its parent is cancelled.
 	 * @return the options
 	 */
 	public static ChildOptions defaults() {

@@ -3,8 +3,8 @@ package dev.workhorse.handler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the jobs of one type. {@link JobHandler} methods become one; implement it directly
- * to register a handler without Spring.
+ * Runs the jobs of one type. {@link JobHandler} methods are adapted to this type;
+ * implement it directly to register a handler without Spring.
  *
  * @param <P> the type of the payload
  */

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * A handler and how its jobs are run. {@link JobHandler} methods become one; create it
- * yourself to register a handler without Spring:
+ * A handler and how its jobs are run. {@link JobHandler} methods are adapted to this
+ * type; create it yourself to register a handler without Spring:
  * {@code HandlerDefinition.of("greeting", Greeting.class, (greeting, job) -> …)}.
  * Immutable: every method returns a copy.
  */
@@ -231,7 +231,7 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Fail a job at once after some exceptions, however many attempts are left.
+	 * Fail a job immediately on the given exceptions, however many attempts are left.
 	 * @param exceptions the exceptions, replacing any set earlier; subclasses count
 	 * @return a copy with the exceptions
 	 */
@@ -252,7 +252,7 @@ public final class HandlerDefinition {
 
 	/**
 	 * Override how long this handler's finished jobs are kept.
-	 * @param retention how long they stay
+	 * @param retention how long to keep them
 	 * @return a copy with the retention
 	 */
 	public HandlerDefinition retention(HandlerRetention retention) {
@@ -297,8 +297,7 @@ public final class HandlerDefinition {
 	public HandlerDefinition recurring(String name, Recurrence recurrence) {
 		Map<String, Recurrence> all = new LinkedHashMap<>(this.recurrences);
 		if (all.put(Bounds.name("name", name), recurrence) != null) {
-			throw new InvalidRequestException("name", "another one for each recurring job",
-					"'%s' twice".formatted(name));
+			throw new InvalidRequestException("name", "unique for each recurring job", "'%s' twice".formatted(name));
 		}
 		return with((copy) -> copy.recurrences = Collections.unmodifiableMap(all));
 	}
@@ -368,7 +367,7 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * How long finished jobs stay.
+	 * How long finished jobs are kept.
 	 * @return the retention
 	 */
 	public HandlerRetention retention() {
@@ -405,7 +404,7 @@ public final class HandlerDefinition {
 	}
 
 	/**
-	 * Fail a job at once after some exceptions.
+	 * Fail a job immediately on the given exceptions.
 	 * @param noRetryFor exceptions that fail a job at once
 	 * @return a copy with the exceptions
 	 * @deprecated use {@link #noRetryFor(Class...)}

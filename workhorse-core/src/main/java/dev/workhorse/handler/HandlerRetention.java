@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * job ends, so a change affects only jobs that end later. With zero, the next cleanup
  * removes the job.
  *
- * @param succeeded how long succeeded jobs stay, or {@code null} for the configured
+ * @param succeeded how long succeeded jobs are kept, or {@code null} for the configured
  * default
- * @param failed how long dead letters stay, or {@code null} for the configured default
- * @param cancelled how long cancelled jobs stay, or {@code null} for the configured
+ * @param failed how long dead letters are kept, or {@code null} for the configured
+ * default
+ * @param cancelled how long cancelled jobs are kept, or {@code null} for the configured
  * default
  */
 public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration failed, @Nullable Duration cancelled) {
@@ -23,9 +24,9 @@ public record HandlerRetention(@Nullable Duration succeeded, @Nullable Duration 
 
 	/**
 	 * Create a retention.
-	 * @param succeeded how long succeeded jobs stay, or {@code null}
-	 * @param failed how long dead letters stay, or {@code null}
-	 * @param cancelled how long cancelled jobs stay, or {@code null}
+	 * @param succeeded how long succeeded jobs are kept, or {@code null}
+	 * @param failed how long dead letters are kept, or {@code null}
+	 * @param cancelled how long cancelled jobs are kept, or {@code null}
 	 * @throws dev.workhorse.InvalidRequestException if a time is out of bounds
 	 */
 	public HandlerRetention {

@@ -68,7 +68,7 @@ public interface JobContext {
 	/**
 	 * Whether this attempt has lost its lease to another one, for example because this
 	 * node could not reach the database for too long. Its result will be refused, so a
-	 * long handler may stop early. Known by the next heartbeat at the latest.
+	 * long handler may stop early. Updated by the next heartbeat at the latest.
 	 * @return whether the lease is lost
 	 */
 	boolean isLeaseLost();
@@ -168,7 +168,7 @@ public interface JobContext {
 	/**
 	 * Wait for a child without holding a worker.
 	 * @param <T> the type of the result
-	 * @param name the name the child was started by
+	 * @param name the name given to {@code invokeChild}
 	 * @param type the type to read its result as
 	 * @return its result
 	 * @throws ChildFailedException if it did not succeed
@@ -180,9 +180,9 @@ public interface JobContext {
 	/**
 	 * Wait for a child, with a timeout.
 	 * @param <T> the type of the result
-	 * @param name the name the child was started by
+	 * @param name the name given to {@code invokeChild}
 	 * @param type the type to read its result as
-	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @param timeout how long to wait, 1 ms to 365 days in whole milliseconds
 	 * @return its result
 	 * @throws ChildFailedException if it did not succeed
 	 * @throws WaitTimeoutException if it has not ended in time; it continues
@@ -194,7 +194,7 @@ public interface JobContext {
 	/**
 	 * Wait until all of several children have ended.
 	 * @param <T> the type of the results
-	 * @param names the names the children were started by
+	 * @param names the names given to {@code invokeChild}
 	 * @param type the type to read each result as
 	 * @return their results in the order of the names
 	 * @throws ChildFailedException if one did not succeed, naming the first of them
@@ -204,9 +204,9 @@ public interface JobContext {
 	/**
 	 * Wait for several children, with a timeout.
 	 * @param <T> the type of the results
-	 * @param names the names the children were started by
+	 * @param names the names given to {@code invokeChild}
 	 * @param type the type to read each result as
-	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @param timeout how long to wait, 1 ms to 365 days in whole milliseconds
 	 * @return their results in the order of the names
 	 * @throws ChildFailedException if one did not succeed, naming the first of them
 	 * @throws WaitTimeoutException if one has not ended in time; all continue
@@ -220,7 +220,7 @@ public interface JobContext {
 	 * event ends one wait of a job.
 	 * @param <T> the type of the payload
 	 * @param name the name of the step
-	 * @param match which event
+	 * @param match selects the event
 	 * @param type the type to read its payload as
 	 * @return the payload
 	 */
@@ -231,9 +231,9 @@ public interface JobContext {
 	 * timeout.
 	 * @param <T> the type of the payload
 	 * @param name the name of the step
-	 * @param match which event
+	 * @param match selects the event
 	 * @param type the type to read its payload as
-	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @param timeout how long to wait, 1 ms to 365 days in whole milliseconds
 	 * @return the payload
 	 * @throws WaitTimeoutException if none was emitted in time
 	 * @see #awaitEvent(String, EventMatch, Class)
@@ -248,7 +248,7 @@ public interface JobContext {
 	 * @param <T> the type of the payload
 	 * @param signal the name of the signal, 1 to 200 UTF-8 bytes
 	 * @param type the type to read its payload as
-	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @param timeout how long to wait, 1 ms to 365 days in whole milliseconds
 	 * @return the payload
 	 * @throws WaitTimeoutException if none was sent in time
 	 */
@@ -257,12 +257,12 @@ public interface JobContext {
 	}
 
 	/**
-	 * Wait for the oldest signal of a name that no other step has read.
+	 * Wait for the oldest signal with this name that no other step has read.
 	 * @param <T> the type of the payload
 	 * @param name the name of the step
 	 * @param signal the name of the signal, 1 to 200 UTF-8 bytes
 	 * @param type the type to read its payload as
-	 * @param timeout how long, 1 ms to 365 days in whole milliseconds
+	 * @param timeout how long to wait, 1 ms to 365 days in whole milliseconds
 	 * @return the payload
 	 * @throws WaitTimeoutException if none was sent in time
 	 */
@@ -314,13 +314,13 @@ public interface JobContext {
 
 	/**
 	 * The event that the job was created for.
-	 * @return the event, or {@code null} if the job was made in another way
+	 * @return the event, or {@code null} if the job was created in another way
 	 */
 	@Nullable EventMetadata event();
 
 	/**
 	 * The occurrence of a recurring job that the job was created for.
-	 * @return the occurrence, or {@code null} if the job was made in another way
+	 * @return the occurrence, or {@code null} if the job was created in another way
 	 */
 	@Nullable Occurrence occurrence();
 

@@ -9,12 +9,13 @@ import java.lang.annotation.Target;
 /**
  * Marks the method that runs the jobs of one type. The method takes the payload (any type
  * JSON can be read as, including {@code JsonNode}, {@code String}, {@code byte[]} and
- * generic types), a {@link JobContext}, and the {@link EventMetadata} of the event the
- * job was created for; each of them once or not at all, in any order. What it returns is
- * stored as the job's result; an exception fails the attempt, and the job is retried by
- * its retry policy.
+ * generic types), a {@link JobContext}, the {@code Occurrence} of a recurring job and, in
+ * a subscriber, the {@link EventMetadata}. All are optional and may come in any order.
+ * The return value is stored as the job's result; an exception fails the attempt, and the
+ * job is retried by its retry policy.
  * <p>
- * All texts may contain <code>${…}</code> placeholders and <code>#{…}</code> expressions.
+ * All string attributes may contain <code>${…}</code> placeholders and <code>#{…}</code>
+ * expressions.
  * <p>
  * Delivery is at least once: an attempt whose node died, or whose result could not be
  * stored in time, is repeated. Make the effects of a handler safe to repeat, for example
@@ -76,20 +77,20 @@ public @interface JobHandler {
 	Class<? extends Throwable>[] noRetryFor() default {};
 
 	/**
-	 * How long succeeded jobs stay, as a duration of 0 to 3,650 days, for example
+	 * How long succeeded jobs are kept, as a duration of 0 to 3,650 days, for example
 	 * {@code PT1H}. Zero removes them at the next cleanup.
 	 * @return the retention; empty means {@code workhorse.retention.succeeded}
 	 */
 	String succeededRetention() default "";
 
 	/**
-	 * How long failed jobs, the dead letters, stay, in the same form.
+	 * How long dead letters are kept, in the same form.
 	 * @return the retention; empty means {@code workhorse.retention.failed}
 	 */
 	String failedRetention() default "";
 
 	/**
-	 * How long cancelled jobs stay, in the same form.
+	 * How long cancelled jobs are kept, in the same form.
 	 * @return the retention; empty means {@code workhorse.retention.cancelled}
 	 */
 	String cancelledRetention() default "";

@@ -8,7 +8,7 @@ import dev.workhorse.WorkhorseException;
 /**
  * Thrown by a handler to fail this attempt and choose the delay before the next one
  * itself, for example because a provider said when to come back. The attempt counts:
- * after the last one the job is failed.
+ * after the last one, the job fails.
  */
 public class RetryLaterException extends WorkhorseException {
 
@@ -17,7 +17,7 @@ public class RetryLaterException extends WorkhorseException {
 
 	/**
 	 * Create the exception.
-	 * @param message why the attempt is given up
+	 * @param message why the attempt failed
 	 * @param delay the delay before the next attempt, 1 ms to 365 days
 	 */
 	public RetryLaterException(String message, Duration delay) {

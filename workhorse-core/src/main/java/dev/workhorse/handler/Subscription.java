@@ -63,7 +63,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 	}
 
 	/**
-	 * Subscribe to all events of a name, with their whole payload.
+	 * Subscribe to all events with this name, with their whole payload.
 	 * @param event the event's name
 	 * @return a subscription in the queue {@code default}
 	 */
@@ -110,9 +110,8 @@ public record Subscription(String event, String queue, Map<String, String> filte
 	}
 
 	/**
-	 * Pass on a part of the payload, which is then an object with these members alone.
-	 * @param payloadFields names of members of the payload; one that is absent there is
-	 * absent here
+	 * Pass only the given members of the payload to the handler.
+	 * @param payloadFields the top-level members; missing ones are skipped
 	 * @return a copy with the members
 	 */
 	public Subscription payloadFields(String... payloadFields) {
@@ -147,7 +146,7 @@ public record Subscription(String event, String queue, Map<String, String> filte
 			// said below, with the place
 		}
 		throw new InvalidRequestException("filter",
-				"JSON values such as 'EUR' in quotes, 1 or true, but at %s".formatted(pointer), json);
+				"JSON values such as 'EUR' in quotes, 1 or true (at %s)".formatted(pointer), json);
 	}
 
 }

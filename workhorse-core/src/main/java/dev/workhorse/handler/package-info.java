@@ -1,6 +1,5 @@
 /**
- * Everything an application needs to run jobs: handler methods and what they may ask of
- * the engine.
+ * Job handlers and the context that they run in.
  */
 @NullMarked
 package dev.workhorse.handler;

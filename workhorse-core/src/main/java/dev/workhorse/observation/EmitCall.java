@@ -36,7 +36,7 @@ public final class EmitCall {
 
 	/**
 	 * Store fields with the event and its jobs, besides those of other interceptors. Each
-	 * attempt gets them back. Only before the call proceeds.
+	 * attempt gets them back. Call this before proceeding.
 	 * @param traceContext the fields, such as {@code traceparent}
 	 */
 	public void traceContext(Map<String, String> traceContext) {
@@ -52,7 +52,7 @@ public final class EmitCall {
 	}
 
 	/**
-	 * Note what was decided.
+	 * Record the outcome.
 	 * @param decision the decision
 	 */
 	public void decision(EmitDecided decision) {

@@ -61,7 +61,7 @@ public final class EnqueueCall {
 
 	/**
 	 * Store fields with the jobs, besides those of other interceptors. Each attempt gets
-	 * them back. Only before the call proceeds.
+	 * them back. Call this before proceeding.
 	 * @param traceContext the fields, such as {@code traceparent}
 	 */
 	public void traceContext(Map<String, String> traceContext) {
@@ -77,7 +77,7 @@ public final class EnqueueCall {
 	}
 
 	/**
-	 * Note what was decided.
+	 * Record the outcome.
 	 * @param decisions one for each request, in their order
 	 */
 	public void decisions(List<EnqueueDecided> decisions) {

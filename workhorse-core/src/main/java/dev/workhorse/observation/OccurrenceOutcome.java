@@ -10,16 +10,16 @@ public enum OccurrenceOutcome implements Labeled {
 	/** A job was created for the occurrence. */
 	STARTED,
 
-	/** There is one job for it and all that were missed while no node ran. */
+	/** One job covers all occurrences that were missed while no node was running. */
 	CAUGHT_UP,
 
-	/** The job before it was running. */
+	/** The previous job was still running. */
 	SKIPPED,
 
 	/** No node was running when it was due, and catching up is disabled. */
 	MISSED,
 
-	/** The next time could not be found, so the recurring job is paused. */
+	/** The next run time could not be computed, so the recurring job is paused. */
 	BROKEN
 
 }

@@ -10,13 +10,16 @@ public enum RequestOutcome implements Labeled {
 	/** {@code Queue}: a new job was created. */
 	ACCEPTED,
 
-	/** {@code Queue}: the request is a repeat, and the original job answers. */
+	/** {@code Queue}: the request is a repeat and gets the original job. */
 	REPLAYED,
 
 	/** {@code Queue}: the request replaced the one that was waiting. */
 	REPLACED,
 
-	/** {@code Queue}: a debounced request came too late or met another mode. */
+	/**
+	 * {@code Queue}: a debounced request came too late, or its key is held in another
+	 * mode.
+	 */
 	NON_REPLACEABLE,
 
 	/** {@code Queue}: a throttled repeat within the window. */

@@ -16,8 +16,8 @@ public interface WorkhorseInterceptor {
 	/**
 	 * Wraps a call that enqueues or invokes.
 	 * @param call the intercepted call
-	 * @param proceed decides; to be called once
-	 * @param <T> what the caller gets
+	 * @param proceed performs the call; invoke it once
+	 * @param <T> the type of the result
 	 * @return what {@code proceed} returned
 	 */
 	default <T> T aroundEnqueue(EnqueueCall call, Supplier<T> proceed) {
@@ -25,10 +25,10 @@ public interface WorkhorseInterceptor {
 	}
 
 	/**
-	 * Wraps a call that emits an event. Its jobs are made later.
+	 * Wraps a call that emits an event. Its jobs are created later.
 	 * @param call the intercepted call
-	 * @param proceed decides; to be called once
-	 * @param <T> what the caller gets
+	 * @param proceed performs the call; invoke it once
+	 * @param <T> the type of the result
 	 * @return what {@code proceed} returned
 	 */
 	default <T> T aroundEmit(EmitCall call, Supplier<T> proceed) {
@@ -42,7 +42,7 @@ public interface WorkhorseInterceptor {
 	 * @param job the attempt
 	 * @param traceContext what was stored with the job
 	 * @param proceed runs the handler; to be called once
-	 * @param <T> what the worker gets
+	 * @param <T> the type of the result
 	 * @return what {@code proceed} returned
 	 * @throws Exception what {@code proceed} threw
 	 */

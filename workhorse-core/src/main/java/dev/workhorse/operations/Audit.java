@@ -7,15 +7,15 @@ import dev.workhorse.InvalidRequestException;
  * The actor and the reason of a change. Both are kept with the change, for example in the
  * {@linkplain Jobs#timeline timeline} of a job.
  *
- * @param by who, such as a user name, 1 to 256 UTF-8 bytes
- * @param reason why, 1 to 256 UTF-8 bytes
+ * @param by the actor, such as a user name, 1 to 256 UTF-8 bytes
+ * @param reason the reason, 1 to 256 UTF-8 bytes
  */
 public record Audit(String by, String reason) {
 
 	/**
 	 * Create an audit entry.
-	 * @param by who
-	 * @param reason why
+	 * @param by the actor
+	 * @param reason the reason
 	 * @throws InvalidRequestException if either is blank or too long
 	 */
 	public Audit {

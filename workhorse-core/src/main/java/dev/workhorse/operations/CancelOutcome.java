@@ -3,7 +3,7 @@ package dev.workhorse.operations;
 import dev.workhorse.Labeled;
 
 /**
- * The answer to a request to cancel a job.
+ * The result of a request to cancel a job.
  */
 public enum CancelOutcome implements Labeled {
 
@@ -13,7 +13,7 @@ public enum CancelOutcome implements Labeled {
 	/** The job is running; its handler is notified by the next heartbeat. */
 	REQUESTED,
 
-	/** The job had ended before. */
+	/** The job had already ended. */
 	ALREADY_FINISHED,
 
 	/** There is no such job, or retention has removed it. */

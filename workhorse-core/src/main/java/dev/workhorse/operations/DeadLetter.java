@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt how many attempts it had
  * @param failedAt when it failed
  * @param errorType the class of the last exception
- * @param errorMessage its message, bounded
+ * @param errorMessage its message, possibly truncated
  * @param redriveOf the dead letter that this job is a redrive of, {@code null} for none
  * @param redrivenAs the jobs that run it again, oldest first
  * @param newerJob the newer job that has taken its dedupe or debounce key, {@code null}
@@ -35,7 +35,7 @@ public record DeadLetter(UUID id, String queue, String type, List<String> tags, 
 	 * @param attempt how many attempts it had
 	 * @param failedAt when it failed
 	 * @param errorType the class of the last exception
-	 * @param errorMessage its message, bounded
+	 * @param errorMessage its message, possibly truncated
 	 * @param redriveOf the dead letter that this job is a redrive of, {@code null} for
 	 * none
 	 * @param redrivenAs the jobs that run it again, oldest first

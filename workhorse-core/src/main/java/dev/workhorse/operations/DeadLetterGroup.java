@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstAt when the first of them failed
  * @param latestAt when the latest of them failed
  * @param latestJob the latest of them
- * @param errorMessage the message of its exception, bounded
+ * @param errorMessage the message of its exception, possibly truncated
  */
 public record DeadLetterGroup(String type, @Nullable String errorType, long jobs, Instant firstAt, Instant latestAt,
 		UUID latestJob, @Nullable String errorMessage) {

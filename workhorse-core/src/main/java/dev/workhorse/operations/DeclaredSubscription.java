@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job type that subscribes, or did subscribe, to an event.
+ * A job type with a current or ended subscription to an event.
  *
  * @param event the event's name
  * @param type the job type
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param declaredAt when it was first declared as it is now
  * @param endedAt when somebody ended it, {@code null} while it continues
  * @param endedBy who ended it
- * @param endReason why
+ * @param endReason the reason for ending it
  */
 public record DeclaredSubscription(String event, String type, String queue, @Nullable String filter,
 		List<String> payloadFields, Instant declaredAt, @Nullable Instant endedAt, @Nullable String endedBy,

@@ -49,7 +49,7 @@ public interface ErrorGroup {
 	long jobs();
 
 	/**
-	 * Return how often the worst of these jobs has been tried.
+	 * Return the highest attempt count among these jobs.
 	 * @return the highest number of a failed attempt
 	 */
 	int highestAttempt();

@@ -8,13 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last hour, minute by minute, for all nodes together. A node adds its counts once a
- * minute, so what others did in the current minute is still to come.
+ * minute, so the current minute lacks the counts of other nodes.
  *
  * @param from when the first minute began
  * @param total the minutes of all queues together
  * @param queues the minutes of each queue
- * @param requests how many requests of the hour had which outcome, by the mode of their
- * key
+ * @param requests the hour's request counts by key mode and outcome
  */
 public record JobActivity(Instant from, Minutes total, Map<String, Minutes> queues,
 		Map<String, Map<String, Long>> requests) {
@@ -25,7 +24,7 @@ public record JobActivity(Instant from, Minutes total, Map<String, Minutes> queu
 	/**
 	 * One number for each minute.
 	 *
-	 * @param accepted requests that made a job
+	 * @param accepted requests that created a job
 	 * @param repeated requests that got an existing job
 	 * @param succeeded jobs that succeeded
 	 * @param failed jobs that failed permanently

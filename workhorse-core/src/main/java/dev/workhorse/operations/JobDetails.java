@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 public interface JobDetails extends JobSummary {
 
 	/**
-	 * How many attempts the job gets: the number of the request, else of the handler as
-	 * long as a node declares it, else the default.
+	 * How many attempts the job gets: the request's setting, then the handler's if a live
+	 * node declares one, then the default.
 	 * @return the number of attempts
 	 */
 	int maxAttempts();
@@ -72,7 +72,7 @@ public interface JobDetails extends JobSummary {
 
 	/**
 	 * The key that the job holds.
-	 * @return the key without the key itself, {@code null} for none
+	 * @return the key's metadata, {@code null} for none
 	 */
 	@Nullable LiveKey key();
 
@@ -141,8 +141,8 @@ public interface JobDetails extends JobSummary {
 	 * @param kind what happened: {@code attempt-failed}, {@code lease-expired} or
 	 * {@code attempt-released}
 	 * @param type the class of the exception
-	 * @param message its message, bounded
-	 * @param stack its stack trace, bounded
+	 * @param message its message, possibly truncated
+	 * @param stack its stack trace, possibly truncated
 	 */
 	record AttemptError(int attempt, Instant at, String kind, @Nullable String type, @Nullable String message,
 			@Nullable String stack) {

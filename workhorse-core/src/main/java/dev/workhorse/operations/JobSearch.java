@@ -11,7 +11,7 @@ import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects jobs for {@link Jobs#search} and {@link Jobs#prepare}. A job must meet all
+ * Selects jobs for {@link Jobs#search} and {@link Jobs#prepareBulk}. A job must meet all
  * criteria. Instances are immutable.
  */
 public final class JobSearch {
@@ -43,8 +43,9 @@ public final class JobSearch {
 	}
 
 	/**
-	 * Search the jobs of a filter. A job that is claimed ahead matches both {@code READY}
-	 * and {@code RUNNING}, because only its node knows whether it has begun.
+	 * Search the jobs that match a filter. A job that is claimed ahead matches both
+	 * {@code READY} and {@code RUNNING}, because only its node knows whether it has
+	 * begun.
 	 * @param filter the filter
 	 * @return the search
 	 */

@@ -3,7 +3,7 @@ package dev.workhorse.operations;
 import dev.workhorse.Labeled;
 
 /**
- * Where a job stands.
+ * The state of a job.
  */
 public enum JobState implements Labeled {
 
@@ -17,8 +17,8 @@ public enum JobState implements Labeled {
 	RUNNING,
 
 	/**
-	 * Suspended in a sleep or a wait for a child or event, or waiting for another job of
-	 * its key or schedule to end.
+	 * Suspended in a sleep or a wait for a child, event or signal, or waiting for its
+	 * prerequisites or another job of its key or schedule to end.
 	 */
 	WAITING,
 

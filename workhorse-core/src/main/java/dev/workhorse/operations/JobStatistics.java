@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts over the whole job store, as they were at one time.
+ * A snapshot of counts for the whole job store.
  *
  * @param takenAt when they were taken
  * @param jobs live jobs by queue and state
  * @param oldestReady the due time of the oldest ready job, by queue
  * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT} on
- * @param unhandled due jobs that no live node would take
+ * @param unhandled due jobs that no live node handles
  * @param deadLetters dead letters that are left, by queue and type
  * @param nodes live nodes that run jobs
  */
@@ -26,7 +26,7 @@ public record JobStatistics(Instant takenAt, List<QueueCount> jobs, Map<String, 
 	 * @param oldestReady the due time of the oldest ready job, by queue
 	 * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT}
 	 * on
-	 * @param unhandled due jobs that no live node would take
+	 * @param unhandled due jobs that no live node handles
 	 * @deprecated use the canonical constructor
 	 */
 	@Deprecated(since = "0.1.0")

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code done}, {@code waiting}, {@code timed-out}, or {@code abandoned} if
  * the job ended first; for a child the state of its job
  * @param at when it was done or began
- * @param until when a wait is over at the latest, {@code null} for no limit
+ * @param until when a wait times out, {@code null} for no limit
  * @param jobId the child, {@code null} for other steps
  */
 public record JobStep(String name, String kind, String state, Instant at, @Nullable Instant until,

@@ -30,7 +30,7 @@ public interface JobSummary {
 	String type();
 
 	/**
-	 * Where the job stands.
+	 * The job's state.
 	 * @return the state
 	 */
 	JobState state();

@@ -37,8 +37,7 @@ public interface Jobs {
 	 * Return the history of a job and its key. Repeated requests appear only in the
 	 * metrics.
 	 * @param jobId the job
-	 * @return the entries, oldest first; only the note that it was purged for a purged
-	 * job
+	 * @return the entries, oldest first; for a purged job, only the purge entry
 	 */
 	List<TimelineEntry> timeline(UUID jobId);
 
@@ -46,7 +45,7 @@ public interface Jobs {
 	 * List the steps of a durable handler: what it has done, the children it has started,
 	 * and what it waits for.
 	 * @param jobId the job
-	 * @return the steps in order; none for an ordinary handler
+	 * @return the first 1,000 steps in order; none for an ordinary handler
 	 */
 	default List<JobStep> steps(UUID jobId) {
 		throw notImplemented("steps");
@@ -94,7 +93,7 @@ public interface Jobs {
 	/**
 	 * Group dead letters as {@link #deadLetterGroups} does, and also by root cause.
 	 * @param filter selects the dead letters
-	 * @return the groups, the one that failed last first
+	 * @return the groups, most recent failure first
 	 */
 	default Excerpt<ErrorGroup> deadLettersByError(DeadLetterFilter filter) {
 		throw notImplemented("deadLettersByError");
@@ -102,8 +101,9 @@ public interface Jobs {
 
 	/**
 	 * List jobs, the latest first.
-	 * @param filter which ones
-	 * @param after the {@code next} of the page before, {@code null} for the first page
+	 * @param filter the selection criteria
+	 * @param after the {@code next} cursor of the previous page, {@code null} for the
+	 * first page
 	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return a page; 10,000 jobs at most are scanned
 	 */
@@ -206,8 +206,8 @@ public interface Jobs {
 	 * Return counts for metrics. All nodes share them, and the first node to find them
 	 * too old refreshes them.
 	 * @param maxAge how old they may be
-	 * @return the counts, each but that of keys up to {@link #COUNT_LIMIT}; older ones,
-	 * or none, while another node is taking them
+	 * @return the counts, capped at {@link #COUNT_LIMIT} except for keys; stale or empty
+	 * while another node refreshes them
 	 */
 	JobStatistics statistics(Duration maxAge);
 
@@ -228,8 +228,9 @@ public interface Jobs {
 
 	/**
 	 * List the held keys, latest expiry first.
-	 * @param scope only those of a scope, {@code null} for all
-	 * @param after the {@code next} of the page before, {@code null} for the first page
+	 * @param scope the scope to filter by, {@code null} for all
+	 * @param after the {@code next} cursor of the previous page, {@code null} for the
+	 * first page
 	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return a page; 10,000 keys at most are scanned
 	 */
@@ -436,7 +437,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Free the places of a job's lingering handlers, so that the jobs they hold back can
+	 * Stop counting a job's lingering handlers, so that the jobs they hold back can
 	 * start. This does not stop the handlers: <strong>those jobs run concurrently with
 	 * them</strong>, whatever the limits or the order of the queue.
 	 * @param jobId the job
@@ -454,7 +455,7 @@ public interface Jobs {
 	List<PausedQueue> pausedQueues();
 
 	/**
-	 * List who subscribes to which events.
+	 * List the event subscriptions.
 	 * @return the subscriptions, including those that were ended, sorted by event and
 	 * type
 	 */
@@ -473,15 +474,16 @@ public interface Jobs {
 	}
 
 	/**
-	 * Count the due jobs that no live node would take.
+	 * Count the due jobs that no live node handles.
 	 * @return the counts, sorted by queue and type
 	 */
 	List<UnhandledType> unhandledTypes();
 
 	/**
 	 * List the dead letters that were not dismissed, the latest first.
-	 * @param filter which ones
-	 * @param after the {@code next} of the page before, {@code null} for the first page
+	 * @param filter the selection criteria
+	 * @param after the {@code next} cursor of the previous page, {@code null} for the
+	 * first page
 	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return a page; 10,000 dead letters at most are scanned
 	 */
@@ -489,9 +491,9 @@ public interface Jobs {
 
 	/**
 	 * Group the dead letters that can be run again by type and error.
-	 * @param filter which ones
-	 * @return the groups, the one that failed last first; the latest 10,000 dead letters
-	 * are looked at
+	 * @param filter the selection criteria
+	 * @return the groups, most recent failure first; the latest 10,000 dead letters are
+	 * looked at
 	 */
 	default List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
 		throw notImplemented("deadLetterGroups");
@@ -500,7 +502,7 @@ public interface Jobs {
 	/**
 	 * Check whether there are more dead letters than {@link #deadLetterGroups} and the
 	 * statistics look at.
-	 * @param filter which ones
+	 * @param filter the selection criteria
 	 * @return whether their counts may be too low
 	 */
 	default boolean areDeadLetterCountsCapped(DeadLetterFilter filter) {
@@ -575,8 +577,8 @@ public interface Jobs {
 	 * The dead letter stays as it is and keeps an idempotency key. A dedupe or debounce
 	 * key passes to the new job.
 	 * @param jobId the dead letter
-	 * @param requestId identifies this request for at least 14 days: the same id answers
-	 * with the same new job; 1 to 512 UTF-8 bytes
+	 * @param requestId identifies this request for at least 14 days: the same id returns
+	 * the same new job; 1 to 512 UTF-8 bytes
 	 * @param audit the actor and the reason
 	 * @return the new job
 	 * @throws NotADeadLetterException if the job has not failed, or a newer job has taken
@@ -593,7 +595,7 @@ public interface Jobs {
 	 * filter, oldest first. Skips those that were dismissed, redriven or replaced by a
 	 * newer job, and children whose parent starts over. A repeat with the same request id
 	 * continues where it ended. Prefer {@link #retryAll}.
-	 * @param filter which ones
+	 * @param filter the selection criteria
 	 * @param requestId identifies this request, 1 to 256 UTF-8 bytes
 	 * @param audit the actor and the reason
 	 * @param dryRun whether to count only

@@ -27,7 +27,7 @@ public record KeyExplanation(String scope, String preview, String digest, @Nulla
 	 * @param state the state of the job
 	 * @param acceptedAt when it was accepted
 	 * @param expiresAt when its ttl or window is over
-	 * @param live whether that lies ahead
+	 * @param live whether that time is in the future
 	 */
 	public record Holder(UUID jobId, String mode, JobState state, Instant acceptedAt, Instant expiresAt, boolean live) {
 

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key that is held, without the key itself.
+ * The metadata of a held key. The raw key is not stored.
  *
- * @param scope the scope of an enqueue key, {@code null} for one of the conductor
+ * @param scope the scope of an enqueue key, {@code null} for a {@code Conductor} key
  * @param preview the bounded preview, {@code null} for a slot without a dedupe key
  * @param digest the first 12 hex characters of the stored hash
  * @param mode how it is bound

@@ -6,9 +6,9 @@ import java.time.Instant;
  * A paused queue, from which no jobs are claimed.
  *
  * @param queue the queue
- * @param pausedAt since when
+ * @param pausedAt when it was paused
  * @param by who paused it
- * @param reason why
+ * @param reason the reason
  */
 public record PausedQueue(String queue, Instant pausedAt, String by, String reason) {
 

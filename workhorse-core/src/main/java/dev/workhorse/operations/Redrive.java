@@ -3,7 +3,7 @@ package dev.workhorse.operations;
 import java.util.UUID;
 
 /**
- * The answer to a request to run a dead letter again.
+ * The result of a request to run a dead letter again.
  *
  * @param jobId the new job
  * @param created whether this request made it; otherwise an earlier one with the same

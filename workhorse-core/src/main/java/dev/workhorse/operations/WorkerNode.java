@@ -13,8 +13,8 @@ import java.util.UUID;
  * @param types the job types it handles
  * @param slots how many jobs it runs at once
  * @param startedAt when it started
- * @param aliveUntil until when it counts as alive without a further heartbeat
- * @param alive whether that time lies ahead
+ * @param aliveUntil when it counts as dead unless it sends another heartbeat
+ * @param alive whether that time is in the future
  */
 public record WorkerNode(UUID id, String name, List<String> queues, List<String> types, int slots, Instant startedAt,
 		Instant aliveUntil, boolean alive) {

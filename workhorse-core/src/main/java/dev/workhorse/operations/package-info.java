@@ -1,5 +1,5 @@
 /**
- * Looking at jobs, keys, queues and nodes.
+ * Inspects and manages jobs, keys, queues and nodes.
  */
 @NullMarked
 package dev.workhorse.operations;

@@ -25,7 +25,7 @@ public interface PayloadCodec {
 	 * written bare; they are refused afterwards with the place in the payload.
 	 * @param value the value
 	 * @return the JSON text
-	 * @throws PayloadTooDeepException if the value is nested too deep
+	 * @throws PayloadTooDeepException if the value is nested too deeply
 	 * @throws PayloadException if the value cannot be written for another reason
 	 */
 	String write(@Nullable Object value);
@@ -35,7 +35,7 @@ public interface PayloadCodec {
 	 * that Workhorse can refuse an oversized value before its JSON fills the heap.
 	 * @param value the value
 	 * @param target receives the JSON text
-	 * @throws IOException if the target takes no more
+	 * @throws IOException if the target rejects further output
 	 * @throws PayloadException if the value cannot be written
 	 */
 	default void writeTo(@Nullable Object value, Writer target) throws IOException {

@@ -1,7 +1,7 @@
 package dev.workhorse.payload;
 
 /**
- * A payload or result is nested deeper than JSON may be, possibly because it contains
+ * A payload or result is nested beyond the depth limit, possibly because it contains
  * itself.
  */
 public class PayloadTooDeepException extends PayloadException {
@@ -12,7 +12,7 @@ public class PayloadTooDeepException extends PayloadException {
 	 * @param cause the failure of the JSON library
 	 */
 	public PayloadTooDeepException(Class<?> type, Throwable cause) {
-		super("Cannot write %s as JSON: it is nested too deep or contains itself; make it flatter"
+		super("Cannot write %s as JSON: it is nested too deeply or contains itself; flatten it"
 			.formatted(type.getName()), cause);
 	}
 

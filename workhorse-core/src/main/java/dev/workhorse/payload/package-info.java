@@ -1,5 +1,5 @@
 /**
- * How payloads and results become JSON and objects again.
+ * Converts payloads and results to and from JSON.
  */
 @NullMarked
 package dev.workhorse.payload;

@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The planned run of a recurring job that a job was created for. A handler method takes
- * it as a parameter, or asks {@code JobContext.occurrence()}. Work on what happened after
- * {@link #previous()} up to {@link #planned()}, and nothing is left out when occurrences
- * were missed or skipped.
+ * it as a parameter, or asks {@code JobContext.occurrence()}. Process the span from
+ * {@link #previous()} to {@link #planned()} to leave no gap when occurrences were missed
+ * or skipped.
  *
  * @param name the name of the recurring job
  * @param planned the planned time, by the database's clock
- * @param previous the planned time of the occurrence before, {@code null} for the first
- * one; one that gave way to this one or was skipped does not count
- * @param isLate whether it makes up for a time when no node was there to run it: it had
- * been due for more than a minute when its job was made, or no live node could run it
+ * @param previous the planned time of the previous occurrence, {@code null} for the first
+ * one; replaced and skipped occurrences do not count
+ * @param isLate whether it makes up for a time when no node was running: it had been due
+ * for more than a minute when its job was created, or no live node could run it
  */
 public record Occurrence(String name, Instant planned, @Nullable Instant previous, boolean isLate) {
 

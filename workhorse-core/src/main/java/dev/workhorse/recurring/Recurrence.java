@@ -52,8 +52,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	}
 
 	/**
-	 * Run at regular intervals, counted from the epoch: an interval of 15 minutes runs at
-	 * every full quarter of an hour.
+	 * Run at regular intervals, counted from the epoch: an interval of 15 minutes runs on
+	 * each quarter hour.
 	 * @param interval 1 second to 365 days in whole seconds
 	 * @return the recurrence
 	 */
@@ -93,7 +93,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	/**
 	 * Choose whether an occurrence runs even if the previous one has not ended.
 	 * @param overlap whether they may overlap; default {@code false}
-	 * @return a copy that is cancelled with its parent
+	 * @return a changed copy
 	 * @see Recurring#overlap()
 	 */
 	public Recurrence overlap(boolean overlap) {
@@ -104,7 +104,7 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	 * Choose whether one job makes up for the occurrences that were missed while no node
 	 * ran.
 	 * @param catchUp whether to catch up; default {@code true}
-	 * @return a copy that is cancelled with its parent
+	 * @return a changed copy
 	 */
 	public Recurrence catchUp(boolean catchUp) {
 		return new Recurrence(given(), this.timetable, this.zone, this.overlap, catchUp, this.store);
@@ -131,15 +131,14 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	@Override
 	protected Recurrence with(GivenOptions given) {
 		if (given.fields().contains(JobField.DEADLINE)) {
-			throw new InvalidRequestException("deadline", "left out of a recurring job; use executionTimeout",
-					"a time that would end all later jobs");
+			throw new InvalidRequestException("deadline", "left out of a recurring job; use executionTimeout", "set");
 		}
 		return new Recurrence(given, this.timetable, this.zone, this.overlap, this.catchUp, this.store);
 	}
 
 	/**
-	 * Find out when the job runs next.
-	 * @param after the time to look from
+	 * Compute the next run time.
+	 * @param after the time to search from
 	 * @return the first planned time after it
 	 */
 	public Instant next(Instant after) {

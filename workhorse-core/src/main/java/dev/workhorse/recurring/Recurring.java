@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 /**
  * Runs a {@code @JobHandler} method on a schedule: each occurrence is one job, however
  * many nodes there are. The method takes no payload, or one that may be {@code null}, and
- * perhaps the {@link Occurrence}. All texts may contain <code>${…}</code> placeholders
- * and <code>#{…}</code> expressions.
+ * optionally the {@link Occurrence}. All string attributes may contain <code>${…}</code>
+ * placeholders and <code>#{…}</code> expressions.
  *
  * <pre class="code">
  * &#64;JobHandler("invoices.remind")
@@ -35,8 +35,8 @@ public @interface Recurring {
 
 	/**
 	 * The interval between two runs instead of a cron expression, as a duration in whole
-	 * seconds. Intervals are counted from the epoch: {@code 15m} runs at every full
-	 * quarter of an hour.
+	 * seconds. Intervals are counted from the epoch: {@code 15m} runs on each quarter
+	 * hour.
 	 * @return the interval; {@code -} switches the annotation off
 	 */
 	String every() default "";

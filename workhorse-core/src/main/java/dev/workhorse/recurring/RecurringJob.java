@@ -9,18 +9,18 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recurring job as it is now.
+ * A snapshot of a recurring job.
  *
  * @param name its name
  * @param type the type of its jobs
  * @param queue their queue
  * @param recurrence when it runs; without a zone if this JVM lacks the stored one
- * @param isDeclared whether a handler declares it; {@code false} if it was made at run
+ * @param isDeclared whether a handler declares it; {@code false} if it was created at run
  * time
  * @param nextTimes the next planned times; none while it is paused, or no live node
  * declares it
  * @param lastJob its last job, {@code null} if there was none
- * @param skipped how many occurrences were skipped because the job before them was
+ * @param skipped how many occurrences were skipped because the previous job was still
  * running
  * @param skippedAt the planned time of the last one that was skipped, {@code null} for
  * none

@@ -19,7 +19,7 @@ public interface RecurringJobs {
 	 * Create or update a recurring job. Repeating the call changes nothing.
 	 * @param name its unique name, 1 to 256 UTF-8 bytes, for example {@code report-4711}
 	 * @param type the job type
-	 * @param payload what the handler is given each time, written as JSON
+	 * @param payload the payload of each run, written as JSON
 	 * @param recurrence when it runs, and how
 	 * @throws dev.workhorse.InvalidRequestException if a handler declares a recurring job
 	 * of that name, or something is out of bounds
@@ -30,7 +30,7 @@ public interface RecurringJobs {
 	 * Create or update a recurring job whose type comes from the payload's
 	 * {@link dev.workhorse.JobType}.
 	 * @param name its unique name
-	 * @param payload what the handler is given each time
+	 * @param payload the payload of each run
 	 * @param recurrence when it runs, and how
 	 */
 	default void put(String name, Object payload, Recurrence recurrence) {
@@ -48,7 +48,7 @@ public interface RecurringJobs {
 	/**
 	 * Pause a recurring job until it is resumed. The pause survives deployments.
 	 * @param name the recurring job
-	 * @param audit who does it, and why
+	 * @param audit the actor and the reason
 	 * @return whether there is one and it was not paused
 	 */
 	boolean pause(String name, Audit audit);
@@ -64,7 +64,7 @@ public interface RecurringJobs {
 	 * Run a recurring job now, even if it is paused. The usual overlap rules apply, so
 	 * the run may be skipped.
 	 * @param name the recurring job
-	 * @param audit who does it, and why
+	 * @param audit the actor and the reason
 	 * @return whether there is one
 	 */
 	boolean runNow(String name, Audit audit);
@@ -78,7 +78,8 @@ public interface RecurringJobs {
 
 	/**
 	 * List recurring jobs by name.
-	 * @param after the {@code next} of the page before, {@code null} for the first page
+	 * @param after the {@code next} cursor of the previous page, {@code null} for the
+	 * first page
 	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return a page
 	 */

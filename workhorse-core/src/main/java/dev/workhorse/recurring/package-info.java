@@ -1,5 +1,5 @@
 /**
- * Jobs that run again and again: by an annotation on their handler, or made at run time.
+ * Recurring jobs, declared by an annotation or created at run time.
  */
 @NullMarked
 package dev.workhorse.recurring;

@@ -350,7 +350,7 @@ final class StoreRuntime {
 		if (current == null || !this.workerEnabled || this.manual || (current.isWorking() && !hangs(current))) {
 			return null;
 		}
-		return failingLoops().values().stream().findFirst().orElse("the database does not answer");
+		return failingLoops().values().stream().findFirst().orElse("the database is not responding");
 	}
 
 	Map<String, Integer> stuckHandlers() {

@@ -8,19 +8,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the worker of this node is doing.
+ * The status of this node's worker.
  *
  * @param enabled whether this node is configured to run jobs
  * @param working whether it runs and its heartbeat reaches the database
- * @param listening whether hints of other nodes arrive; otherwise it polls only
+ * @param listening whether notifications from other nodes arrive; otherwise it only polls
  * @param types the job types this node handles
  * @param slots how many jobs this node runs at once
  * @param inFlight the number of jobs claimed by this node and not yet ended, by queue
  * @param freeSlots how many more jobs this node could run at once, by queue
  * @param unreadable the latest job of each type whose payload this node could not read
  * since it was started
- * @param sincePoll how long ago this node last looked for jobs and got an answer,
- * {@code null} if it never has
+ * @param sincePoll how long ago this node last polled successfully, {@code null} if it
+ * never has
  * @param schemaVersion the version of the schema this node works with
  */
 @SuppressWarnings("InlineMeSuggester")
@@ -32,11 +32,12 @@ public record WorkerStatus(boolean enabled, boolean working, boolean listening, 
 	 * Create a status without slots and unreadable jobs.
 	 * @param enabled whether this node is configured to run jobs
 	 * @param working whether it runs and its heartbeat reaches the database
-	 * @param listening whether hints of other nodes arrive; otherwise it polls only
+	 * @param listening whether notifications from other nodes arrive; otherwise it only
+	 * polls
 	 * @param types the job types this node handles
 	 * @param inFlight the number of jobs claimed by this node and not yet ended, by queue
-	 * @param sincePoll how long ago this node last looked for jobs and got an answer,
-	 * {@code null} if it never has
+	 * @param sincePoll how long ago this node last polled successfully, {@code null} if
+	 * it never has
 	 * @param schemaVersion the version of the schema this node works with
 	 * @deprecated use the canonical constructor
 	 */

@@ -77,7 +77,7 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Begin to configure a job store.
+	 * Start configuring a job store.
 	 * @param dataSource where the jobs are kept, and whose transactions are joined
 	 * @return the builder
 	 */
@@ -131,7 +131,7 @@ public final class Workhorse {
 	}
 
 	/**
-	 * Looks at jobs.
+	 * Inspects and manages jobs.
 	 * @return the operations
 	 */
 	public Jobs jobs() {
@@ -158,8 +158,8 @@ public final class Workhorse {
 	 * Declare subscriptions, start notifying other nodes, and start the worker if it is
 	 * enabled. Calls {@link #prepareSchema()} if the schema is absent. Does nothing if
 	 * already started.
-	 * @throws dev.workhorse.WorkhorseException if this node hashes keys with another
-	 * secret than the others
+	 * @throws dev.workhorse.WorkhorseException if this node hashes keys with a different
+	 * secret from the other nodes
 	 * @throws IllegalStateException if two handlers have the same type
 	 */
 	public void start() {
@@ -216,7 +216,7 @@ public final class Workhorse {
 	}
 
 	/**
-	 * How the worker of this node is doing. Answers at once, even during a stop.
+	 * The status of this node's worker. Returns immediately, even during a stop.
 	 * @return the status
 	 */
 	public WorkerStatus workerStatus() {

@@ -128,7 +128,7 @@ public final class WorkhorseBuilder {
 	static String checkSchema(String schema) {
 		if (!IDENTIFIER.matcher(schema).matches()) {
 			throw new InvalidRequestException("schema",
-					"a lower-case identifier of letters, digits and underscores, at most 63", "'" + schema + "'");
+					"a lower-case identifier of at most 63 letters, digits and underscores", "'" + schema + "'");
 		}
 		return schema;
 	}
@@ -239,7 +239,7 @@ public final class WorkhorseBuilder {
 
 	/**
 	 * Hash keys with a secret of your own, the same on every node.
-	 * @param pepper the secret; default: one that the schema keeps
+	 * @param pepper the secret; default: a generated one, stored in the schema
 	 * @return this builder
 	 */
 	public WorkhorseBuilder pepper(@Nullable String pepper) {
@@ -252,7 +252,7 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Bound payloads and results.
+	 * Limit the size of payloads and results.
 	 * @param maxPayloadBytes bytes of JSON text, up to 16 MiB; default 1 MiB
 	 * @return this builder
 	 */
@@ -376,8 +376,8 @@ public final class WorkhorseBuilder {
 	/**
 	 * Process a queue in addition to {@code default}.
 	 * @param queue the queue
-	 * @param concurrency how many of its jobs this node runs at once, up to 10,000; 0 not
-	 * to work on it; default 10 for the queue {@code default}
+	 * @param concurrency how many of its jobs this node runs at once, up to 10,000; 0 to
+	 * ignore the queue; default 10 for the queue {@code default}
 	 * @return this builder
 	 */
 	public WorkhorseBuilder workOn(String queue, int concurrency) {
@@ -481,9 +481,9 @@ public final class WorkhorseBuilder {
 
 	/**
 	 * Set how long to keep finished jobs. A job that still holds a key is kept longer.
-	 * @param succeeded how long succeeded jobs stay; default 1 day
-	 * @param failed how long failed jobs stay; default 14 days
-	 * @param cancelled how long cancelled jobs stay; default 1 day
+	 * @param succeeded how long succeeded jobs are kept; default 1 day
+	 * @param failed how long failed jobs are kept; default 14 days
+	 * @param cancelled how long cancelled jobs are kept; default 1 day
 	 * @return this builder
 	 */
 	public WorkhorseBuilder retention(Duration succeeded, Duration failed, Duration cancelled) {
@@ -516,7 +516,7 @@ public final class WorkhorseBuilder {
 
 	/**
 	 * Choose the threads that handlers run on, for example virtual ones.
-	 * @param handlerThreads makes the threads; default: daemon platform threads
+	 * @param handlerThreads creates the threads; default: daemon platform threads
 	 * @return this builder
 	 */
 	public WorkhorseBuilder handlerThreads(ThreadFactory handlerThreads) {

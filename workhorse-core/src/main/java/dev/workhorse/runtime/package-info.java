@@ -1,6 +1,5 @@
 /**
- * Puts the parts together: one builder makes the queue, the operations and the worker of
- * one job store.
+ * Builds, starts and stops Workhorse and its job stores.
  */
 @NullMarked
 package dev.workhorse.runtime;

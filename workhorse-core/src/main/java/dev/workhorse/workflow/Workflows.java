@@ -103,7 +103,7 @@ public interface Workflows {
 	 * @param members up to 100,000 jobs that are not debounced, with 64 MiB of payloads
 	 * or a third of the heap if that is less
 	 * @return the outcome for the callback, whose id identifies the group
-	 * @throws InvalidRequestException if a request or the group breaks a bound
+	 * @throws InvalidRequestException if a request or the group is out of bounds
 	 * @throws EnqueueIdempotencyConflictException if a key is held for a different
 	 * request; its index is that of the member
 	 * @throws IllegalStateException while a node of an older version is live

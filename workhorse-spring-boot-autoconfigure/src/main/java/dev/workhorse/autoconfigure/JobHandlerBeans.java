@@ -229,7 +229,8 @@ final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Coll
 		if (!type.isEmpty() && payload.isAnnotationPresent(JobType.class) && !type.equals(ofPayload)
 				&& annotation.event().length == 0) {
 			throw new StartupException("%s is for job type '%s', but %s belongs to '%s'".formatted(handler, type,
-					payload.getName(), ofPayload), "leave the name out of @JobHandler, or take another class", null);
+					payload.getName(), ofPayload), "leave the name out of @JobHandler, or use another payload class",
+					null);
 		}
 		return (!type.isEmpty()) ? type : String.valueOf(ofPayload);
 	}

@@ -31,10 +31,10 @@ final class JobHandlerRecurrences {
 			String every = annotation.every().strip();
 			if (cron.isEmpty() == every.isEmpty()) {
 				throw new StartupException(handler + " needs exactly one of 'cron' and 'every' in @Recurring",
-						"write one of them, for example @Recurring(cron = \"0 0 6 * * *\")", null);
+						"set one of them, for example @Recurring(cron = \"0 0 6 * * *\")", null);
 			}
 			if (handler.requiresPayload()) {
-				throw new StartupException(handler + " recurs and takes a payload, but a recurring job has none",
+				throw new StartupException(handler + " requires a payload, but @Recurring provides none",
 						"leave the payload out, or annotate it with @Nullable", null);
 			}
 			if (!cron.equals(OFF) && !every.equals(OFF)) {

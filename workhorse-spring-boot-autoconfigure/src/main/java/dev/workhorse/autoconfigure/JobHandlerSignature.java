@@ -45,7 +45,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	private static final String[] ASYNC = { "org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous" };
 
-	private static final String TOO_EARLY = ", so the job would count as done before its work is";
+	private static final String TOO_EARLY = ", so the job would count as done before its work is finished";
 
 	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
 
@@ -131,7 +131,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		}
 		Type resolved = GenericTypeResolver.resolveType(declared, beanClass);
 		reject(hasVariable(ResolvableType.forType(resolved)),
-				description + " takes a payload of the open type " + declared.getTypeName(), "declare a concrete type");
+				description + " takes a payload of the unresolved generic type " + declared.getTypeName(),
+				"declare a concrete type");
 		return resolved;
 	}
 

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The application's {@code DataSource} that keeps the jobs. A bean of its own, so that
+ * The application's {@code DataSource} that stores the jobs. A bean of its own, so that
  * the choice is made, and fails, in one place.
  */
 public final class JobStoreDataSource {
@@ -24,10 +24,9 @@ public final class JobStoreDataSource {
 		}
 		catch (NoUniqueBeanDefinitionException ex) {
 			throw new StartupException(
-					"Jobs are kept in one DataSource, but there are several and none of them is the primary one: "
+					"Workhorse needs one DataSource, but there are several and none is primary: "
 							+ ex.getBeanNamesFound(),
-					"mark the one that keeps the jobs with @WorkhorseDataSource, or the application's main one "
-							+ "with @Primary",
+					"mark the one for jobs with @WorkhorseDataSource, or the application's main one " + "with @Primary",
 					ex);
 		}
 	}

@@ -50,15 +50,15 @@ final class JobStoreTransactionManager implements Supplier<PlatformTransactionMa
 		}
 		if (fitting.isEmpty()) {
 			throw new StartupException(
-					"A transactional @JobHandler needs a transaction manager for the DataSource that keeps the jobs, "
+					"A transactional @JobHandler needs a transaction manager for the job DataSource, "
 							+ "but these manage something else: " + all.keySet(),
 					"declare a JdbcTransactionManager for that DataSource, or mark the DataSource that they manage "
 							+ "with @WorkhorseDataSource",
 					null);
 		}
 		throw new StartupException(
-				"A transactional @JobHandler needs the transaction manager for the DataSource that keeps the jobs, "
-						+ "but there are several and none of them is the primary one: " + fitting.keySet(),
+				"A transactional @JobHandler needs the transaction manager for the job DataSource, "
+						+ "but there are several and none is primary: " + fitting.keySet(),
 				"mark the one that handlers should use with @Primary", null);
 	}
 

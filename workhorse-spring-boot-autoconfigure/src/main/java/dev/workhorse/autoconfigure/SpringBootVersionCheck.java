@@ -37,8 +37,8 @@ final class SpringBootVersionCheck
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
 		String problem = problem(SpringBootVersion.getVersion());
 		return (problem != null) ? new FailureAnalysis(
-				problem + " The start failed with " + NestedExceptionUtils.getMostSpecificCause(failure), ACTION,
-				failure) : null;
+				problem + " Startup failed with " + NestedExceptionUtils.getMostSpecificCause(failure), ACTION, failure)
+				: null;
 	}
 
 	static @Nullable String problem(@Nullable String version) {

@@ -26,7 +26,7 @@ final class StartupException extends IllegalStateException {
 		String message = String.valueOf(ex.getMessage());
 		int step = message.lastIndexOf("; ");
 		return (step > 0) ? new StartupException(message.substring(0, step), message.substring(step + 2), ex)
-				: new StartupException(message, "check the database that keeps the jobs", ex);
+				: new StartupException(message, "check the job database", ex);
 	}
 
 	String description() {

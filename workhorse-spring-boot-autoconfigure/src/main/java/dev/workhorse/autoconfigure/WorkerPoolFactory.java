@@ -81,7 +81,7 @@ final class WorkerPoolFactory {
 			return (config.getJdbcUrl() != null) ? config : null;
 		}
 		catch (RuntimeException ex) {
-			logger.debug("Not a DataSource to derive from", ex);
+			logger.debug("Could not read the DataSource settings", ex);
 			return null;
 		}
 	}

@@ -40,7 +40,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /**
  * Auto-configuration for durable jobs in the application's PostgreSQL: a {@link Queue}
- * and a {@link Conductor} that accept them, {@link Jobs} to look at them, and a worker
+ * and a {@link Conductor} that accept them, {@link Jobs} to inspect them, and a worker
  * that runs the {@code @JobHandler} methods of all beans while the application is up.
  * <p>
  * An application that brings a {@link Workhorse} of its own also prepares its schema; it

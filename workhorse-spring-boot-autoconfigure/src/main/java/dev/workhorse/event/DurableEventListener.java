@@ -18,10 +18,10 @@ import org.springframework.core.annotation.AliasFor;
  * job for each listener of the event, in the transaction of the publisher; any node of
  * the application runs it, with retries, at least once.
  * <p>
- * The method takes the event, and a {@code JobContext} if it wants one. The event is
- * stored as JSON and read as the type of the parameter; it must not be an
- * {@code ApplicationEvent}. If its class marks a {@link JobKey}, a listener gets one job
- * for each key, and later events with that key are ignored for as long as it is held.
+ * The method takes the event, and optionally a {@code JobContext}. The event is stored as
+ * JSON and read as the type of the parameter; it must not be an {@code ApplicationEvent}.
+ * If its class has a {@link JobKey}, a listener gets one job for each key, and later
+ * events with that key are ignored for as long as it is held.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
@@ -73,7 +73,7 @@ public @interface DurableEventListener {
 	Class<? extends Throwable>[] noRetryFor() default {};
 
 	/**
-	 * Whether what the method writes commits together with the success of its job, see
+	 * Whether the method's writes commit together with the success of its job, see
 	 * {@link JobHandler#transactional()}.
 	 * @return whether the method is transactional
 	 */

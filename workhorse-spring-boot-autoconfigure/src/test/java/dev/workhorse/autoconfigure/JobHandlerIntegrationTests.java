@@ -223,7 +223,7 @@ class JobHandlerIntegrationTests {
 		assertFails(TwoPayloads.class, "TwoPayloads.handle(String, String)", "more than one payload");
 		assertFails(TwoContexts.class, "takes the JobContext twice");
 		assertFails(Static.class, "is static");
-		assertFails(OpenType.class, "takes a payload of the open type java.util.List<T>");
+		assertFails(OpenType.class, "takes a payload of the unresolved generic type java.util.List<T>");
 		assertFails(Asynchronous.class, "returns java.util.concurrent.CompletableFuture", "wait for the work");
 	}
 

@@ -178,7 +178,7 @@ class RecurringHandlerIntegrationTests {
 
 	}
 
-	@Says("takes a payload, but a recurring job has none")
+	@Says("requires a payload, but @Recurring provides none")
 	static class WithPayload {
 
 		@JobHandler("bad")

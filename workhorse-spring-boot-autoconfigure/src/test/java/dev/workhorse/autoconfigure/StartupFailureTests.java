@@ -42,7 +42,7 @@ class StartupFailureTests {
 	@Test
 	void unreachableDatabaseIsExplained(CapturedOutput output) {
 		assertStartFails(Application.class);
-		assertThat(explanation(output)).contains("Cannot connect to the database that keeps the jobs")
+		assertThat(explanation(output)).contains("Cannot connect to the job database")
 			.contains(
 					"Check that PostgreSQL is running and that spring.datasource.url, username and password are right.");
 	}
@@ -96,7 +96,7 @@ class StartupFailureTests {
 	@Test
 	void severalDataSourcesAreExplained(CapturedOutput output) {
 		assertStartFails(TwoDataSources.class, "workhorse.schema.mode=none");
-		assertThat(explanation(output)).contains("Jobs are kept in one DataSource, but there are several")
+		assertThat(explanation(output)).contains("Workhorse needs one DataSource, but there are several")
 			.contains("Mark the one that keeps the jobs with @WorkhorseDataSource");
 	}
 

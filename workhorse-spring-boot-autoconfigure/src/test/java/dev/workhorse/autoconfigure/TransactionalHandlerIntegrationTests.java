@@ -79,7 +79,7 @@ class TransactionalHandlerIntegrationTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(StartupException.class)
-				.hasMessageContaining("there are several and none of them is the primary one: [own, second]")
+				.hasMessageContaining("there are several and none is primary: [own, second]")
 				.hasMessageContaining("@Primary"));
 	}
 

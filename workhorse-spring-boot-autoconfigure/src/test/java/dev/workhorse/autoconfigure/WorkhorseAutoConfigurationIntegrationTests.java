@@ -110,7 +110,7 @@ class WorkhorseAutoConfigurationIntegrationTests {
 			.withBean("two", DataSource.class, () -> database.newDataSource((config) -> {
 			}))
 			.run((context) -> assertThat(context).getFailure()
-				.hasStackTraceContaining("[one, two]; mark the one that keeps the jobs with @WorkhorseDataSource"));
+				.hasStackTraceContaining("[one, two]; mark the one for jobs with @WorkhorseDataSource"));
 	}
 
 	@Test

@@ -42,8 +42,8 @@ public @interface AutoConfigureWorkhorse {
 	boolean strict() default false;
 
 	/**
-	 * Whether slices replace the application's database by an embedded one, as
-	 * {@code spring.test.database.replace} says it.
+	 * Whether slices replace the application's database with an embedded one; see
+	 * {@code spring.test.database.replace}.
 	 * @return by default {@code none}, as jobs need PostgreSQL
 	 */
 	@PropertyMapping("spring.test.database.replace")

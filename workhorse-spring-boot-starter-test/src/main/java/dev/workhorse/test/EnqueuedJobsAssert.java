@@ -134,7 +134,7 @@ public final class EnqueuedJobsAssert extends AbstractAssert<EnqueuedJobsAssert,
 
 	/**
 	 * Verify the number of matching jobs.
-	 * @param number how many
+	 * @param number the expected number of jobs
 	 * @return this assertion
 	 */
 	public EnqueuedJobsAssert times(int number) {

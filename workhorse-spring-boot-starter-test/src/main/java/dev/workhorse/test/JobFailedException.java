@@ -4,12 +4,13 @@ import dev.workhorse.operations.JobDetails;
 
 /**
  * Thrown to a test when the handler of a job has failed; the cause is what the handler
- * threw. The attempt counts, and the job is retried when the clock gets there.
+ * threw. The attempt counts, and the job is retried when the clock reaches its next
+ * attempt.
  */
 public final class JobFailedException extends RuntimeException {
 
 	JobFailedException(JobDetails job, Throwable cause) {
-		super("Attempt %d of %d at '%s' with payload %s failed; if that is expected, catch this exception or call ignoringFailures() first"
+		super("Attempt %d of %d of job '%s' with payload %s failed; if that is expected, catch this exception or call ignoringFailures() first"
 			.formatted(job.attempt(), job.maxAttempts(), job.type(), job.payload()), cause);
 	}
 

@@ -69,7 +69,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	/**
 	 * Run the jobs that are due, and those that they enqueue, until none is due.
 	 * @return how many times a handler was called
-	 * @throws JobFailedException if a handler fails; the jobs behind it have not run
+	 * @throws JobFailedException if a handler fails; the remaining jobs have not run
 	 */
 	public int runDue() {
 		return advance(Duration.ZERO);
@@ -90,12 +90,12 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * Move the clock on, and run every job at the time when it is due: delayed and
+	 * Advance the clock, and run every job at the time when it is due: delayed and
 	 * debounced ones, retries, and those that sleep or wait. {@code Instant.now()} in the
 	 * application does not move.
-	 * @param duration how far
+	 * @param duration how far to advance
 	 * @return how many times a handler was called
-	 * @throws JobFailedException if a handler fails; the clock then stands at that time
+	 * @throws JobFailedException if a handler fails; the clock stops at that time
 	 */
 	public int advance(Duration duration) {
 		return this.stores.inCurrentOrEach(this.workhorse, () -> advanceStore(duration))
@@ -142,7 +142,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 					.stream()
 					.map(RecurringJob::name)
 					.toList();
-				throw new IllegalArgumentException("There is no recurring job '%s', only %s".formatted(name, names));
+				throw new IllegalArgumentException(
+						"There is no recurring job '%s'; use one of %s".formatted(name, names));
 			}
 			return this.runs.runUntil(now(), this::check);
 		});
@@ -150,7 +151,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 
 	/**
 	 * Call the handler of a payload whose class has a {@link dev.workhorse.JobType}. The
-	 * payload goes through JSON as that of a job does, but no job is left behind.
+	 * payload is converted to JSON and back, but no job is left behind.
 	 * @param payload the payload
 	 * @throws JobFailedException if the handler fails
 	 */
@@ -159,8 +160,8 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * Call the handler of a job type. The payload goes through JSON as that of a job
-	 * does, but no job is left behind.
+	 * Call the handler of a job type. The payload is converted to JSON and back, but no
+	 * job is left behind.
 	 * @param type the job type
 	 * @param payload the payload
 	 * @throws JobFailedException if the handler fails
@@ -192,7 +193,7 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	/**
 	 * Wait for worker threads to finish all jobs that are due.
 	 * @param patience the maximum time to wait
-	 * @throws AssertionError if some are left then
+	 * @throws AssertionError if jobs remain after that time
 	 */
 	public void awaitDone(Duration patience) {
 		if (!this.stores.hasWorkers()) {

@@ -12,8 +12,8 @@ import dev.workhorse.payload.PayloadCodec;
 import org.assertj.core.api.AbstractAssert;
 
 /**
- * Asserts what was enqueued, invoked or made of events in a test, whether it has run or
- * not. Begin with {@code assertThat(jobs)}, where {@code jobs} is the {@link JobTester}.
+ * Assertions on the jobs of a test, whether or not they have run. Begin with
+ * {@code assertThat(jobs)}, where {@code jobs} is the {@link JobTester}.
  */
 public final class JobsAssert extends AbstractAssert<JobsAssert, JobTester> {
 

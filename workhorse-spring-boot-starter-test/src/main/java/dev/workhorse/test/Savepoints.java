@@ -64,7 +64,7 @@ final class Savepoints {
 		}
 		catch (SQLException ex) {
 			this.differences.accept(
-					"Deferred constraints are not checked for jobs, because the data of the test already violates one; correct it: "
+					"Deferred constraints are not checked for jobs, because the test data already violates one; correct it: "
 							+ ex.getMessage());
 			return false;
 		}
@@ -137,7 +137,7 @@ final class Savepoints {
 			}
 			else if (Savepoints.this.open.peek() != this) {
 				Savepoints.this.differences.accept(
-						"A job writes in two transactions in turn, which one connection cannot imitate; remove @Transactional from this test");
+						"A job alternates between two transactions, which one connection cannot imitate; remove @Transactional from this test");
 			}
 		}
 

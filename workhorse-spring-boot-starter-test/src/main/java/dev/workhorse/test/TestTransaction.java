@@ -50,7 +50,7 @@ final class TestTransaction {
 		if (manager == null) {
 			throw new IllegalStateException(
 					"Jobs cannot run in the transaction of this test, because there are several "
-							+ "transaction managers; mark the one of the test with @Primary");
+							+ "transaction managers; mark the one that the test uses with @Primary");
 		}
 		new TransactionTemplate(manager).executeWithoutResult(TransactionStatus::flush);
 		// reported afterwards, where no handler can catch them

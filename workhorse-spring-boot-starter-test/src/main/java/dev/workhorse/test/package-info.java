@@ -1,6 +1,6 @@
 /**
  * Testing applications with durable jobs: {@link dev.workhorse.test.JobTester} runs them,
- * and {@link dev.workhorse.test.JobsAssert} says what was enqueued.
+ * and {@link dev.workhorse.test.JobsAssert} verifies what was enqueued.
  */
 @NullMarked
 package dev.workhorse.test;

@@ -97,7 +97,7 @@ class JobTesterIntegrationTests {
 		assertThat(this.jdbc.queryForList("select text from note", String.class))
 			.containsExactly("tidied up for note.tidy");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.jobs.runNext("nobody"))
-			.withMessageContaining("'nobody', only [")
+			.withMessageContaining("'nobody'; use one of [")
 			.withMessageContaining("note.tidy");
 		this.recurringJobs.pause("note.tidy", new Audit("test", "left behind"));
 	}

@@ -113,7 +113,7 @@ class RolledBackTestIntegrationTests {
 	void handlerThatFailsFailsTheTest() {
 		this.queue.enqueue("note.fail", "this");
 		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.jobs::runDue)
-			.withMessageStartingWith("Attempt 1 of 25 at 'note.fail' with payload \"this\" failed")
+			.withMessageStartingWith("Attempt 1 of 25 of job 'note.fail' with payload \"this\" failed")
 			.havingCause()
 			.isInstanceOf(IllegalArgumentException.class)
 			.withMessage("cannot note this");

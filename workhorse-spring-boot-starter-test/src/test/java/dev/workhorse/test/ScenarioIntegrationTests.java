@@ -183,7 +183,7 @@ class ScenarioIntegrationTests {
 		void violationByTheTestIsNotBlamedOnAJob(@Autowired ScenarioHandlers handlers) {
 			handlers.dangle();
 			assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> this.jobs.run("note", "x"))
-				.withMessageContaining("the data of the test already violates");
+				.withMessageContaining("the test data already violates");
 		}
 
 		@Test

@@ -85,7 +85,7 @@ final class CheckedTokens implements AutoCloseable {
 			throw invalid("one JSON value", "followed by more text");
 		}
 		if (this.unpairedSurrogate) {
-			throw invalid("JSON without unpaired surrogates", "text with a pair of which one half is escaped");
+			throw invalid("JSON without unpaired surrogates", "text with a half-escaped surrogate pair");
 		}
 	}
 

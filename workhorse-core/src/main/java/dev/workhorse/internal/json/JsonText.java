@@ -29,7 +29,7 @@ public final class JsonText {
 			return mapper.readTree(json);
 		}
 		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("The database keeps valid JSON only", ex);
+			throw new IllegalStateException("Could not parse stored JSON", ex);
 		}
 	}
 

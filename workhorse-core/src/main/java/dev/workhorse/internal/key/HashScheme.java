@@ -39,7 +39,7 @@ interface HashScheme {
 			return mac;
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has HMAC-SHA-256", ex);
+			throw new IllegalStateException("HMAC-SHA-256 is not available", ex);
 		}
 	}
 
@@ -65,7 +65,7 @@ interface HashScheme {
 			return MessageDigest.getInstance("SHA-256").digest(text);
 		}
 		catch (GeneralSecurityException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
+			throw new IllegalStateException("SHA-256 is not available", ex);
 		}
 	}
 

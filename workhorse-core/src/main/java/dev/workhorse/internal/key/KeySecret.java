@@ -98,7 +98,7 @@ public final class KeySecret {
 		if (!Arrays.equals(stored.checkValue(), checkValue)) {
 			forget();
 			throw new KeySecretException(
-					"The key secret in schema '%s' was replaced, as by a restore, and the request was not accepted; send it again"
+					"The key secret in schema '%s' was replaced, possibly by a restore, and the request was not accepted; send it again"
 						.formatted(jdbc.schema()));
 		}
 	}
@@ -165,7 +165,7 @@ public final class KeySecret {
 			return "a workhorse.keys.pepper, but this node has none";
 		}
 		return (Arrays.equals(stored.checkValue(), stored.scheme(null).hash(CHECKED_TEXT)))
-				? "the secret that the schema keeps, but this node has a workhorse.keys.pepper"
+				? "the secret stored in the schema, but this node has a workhorse.keys.pepper"
 				: "a different workhorse.keys.pepper than this node has";
 	}
 

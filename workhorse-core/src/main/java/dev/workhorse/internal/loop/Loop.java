@@ -320,7 +320,7 @@ public abstract class Loop {
 		try {
 			Duration wait = this.waits.apply(round());
 			if (isFailing()) {
-				this.logger.info("{} works again", title());
+				this.logger.info("{} has recovered", title());
 				this.persistentFailure = null;
 				this.backOff = Duration.ZERO;
 			}

@@ -57,7 +57,7 @@ public final class TraceContext {
 			});
 		}
 		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("The database keeps valid JSON only", ex);
+			throw new IllegalStateException("Could not parse stored JSON", ex);
 		}
 	}
 

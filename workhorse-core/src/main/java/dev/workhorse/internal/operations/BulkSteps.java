@@ -68,7 +68,7 @@ final class BulkSteps {
 				.stream()
 				.findFirst()
 				.orElseThrow(() -> new InvalidRequestException("id",
-						"that of a bulk action that was prepared in the last 24 hours and not discarded",
+						"the id of a bulk action that was prepared in the last 24 hours and not discarded",
 						actionId.toString()));
 			if (action.isDone()) {
 				return Optional.of(action);

@@ -132,7 +132,7 @@ final class JobCounts {
 	private @Nullable Stored current(Duration maxAge) {
 		Stored stored = this.transaction.execute((session) -> find(session, maxAge));
 		if (stored == null || !stored.fresh()) {
-			stored = this.transaction.write("take statistics", (session) -> take(session, maxAge));
+			stored = this.transaction.write("refresh statistics", (session) -> take(session, maxAge));
 		}
 		return stored;
 	}

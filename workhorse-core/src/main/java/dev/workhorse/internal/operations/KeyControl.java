@@ -145,7 +145,7 @@ final class KeyControl {
 	 */
 	List<LiveKey> find(@Nullable String scope, String digest) {
 		if (!DIGEST.matcher(digest).matches()) {
-			throw new InvalidRequestException("digest", "12 to 64 hex characters in lower case", "something else");
+			throw new InvalidRequestException("digest", "12 to 64 lower-case hex characters", "something else");
 		}
 		return this.transaction.query(FIND_KEY_HOLDERS,
 				new MapSqlParameterSource("digest", digest).addValue("scope", scope, Types.VARCHAR),

@@ -62,7 +62,7 @@ public final class LimitsJson {
 			return (json != null) ? mapper.readTree(json) : mapper.missingNode();
 		}
 		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("The database keeps valid JSON only", ex);
+			throw new IllegalStateException("Could not parse stored JSON", ex);
 		}
 	}
 

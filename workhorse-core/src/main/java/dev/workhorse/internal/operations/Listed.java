@@ -61,7 +61,7 @@ record Listed<T>(T item, boolean passes, int place, String next) {
 				YEARS.checkValidValue(at.getYear(), ChronoField.YEAR);
 			}
 			catch (IllegalArgumentException | DateTimeException ex) {
-				throw new InvalidRequestException("after", "the 'next' of a page of the same list", "something else");
+				throw new InvalidRequestException("after", "the 'next' cursor from the same list", "something else");
 			}
 		}
 		return new MapSqlParameterSource("most", Bounds.page(most)).addValue("looked", LOOKED)

@@ -126,7 +126,7 @@ final class Redrives {
 				throw new NotADeadLetterException(jobId);
 			}
 		}
-		throw new CannotAcquireLockException("Dead letter %s changed hands; try again".formatted(jobId));
+		throw new CannotAcquireLockException("Dead letter %s was modified concurrently; try again".formatted(jobId));
 	}
 
 	/**

@@ -49,7 +49,7 @@ record DueJob(String name, JobDefinition job, @Nullable String occurrence, Durat
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			String name = row.getString("name");
-			logger.error("Recurring job '{}' is paused, because its next time cannot be found", name, ex);
+			logger.error("Recurring job '{}' is paused, because its next run time cannot be computed", name, ex);
 			return new DueJob(name, job, null, Duration.ZERO, null, Duration.ZERO, OccurrenceOutcome.BROKEN, null);
 		}
 	}

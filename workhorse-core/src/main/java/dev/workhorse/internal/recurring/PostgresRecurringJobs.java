@@ -176,7 +176,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		boolean stored = this.transaction.write("put a recurring job",
 				(session) -> store(session.jdbc(), List.of(definition), null, false) == 1);
 		if (!stored) {
-			throw new InvalidRequestException("name", "another one than those that handlers declare", "'" + name + "'");
+			throw new InvalidRequestException("name", "different from the names that handlers declare",
+					"'" + name + "'");
 		}
 		wakePromoter();
 	}

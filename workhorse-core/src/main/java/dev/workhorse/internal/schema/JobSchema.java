@@ -122,7 +122,7 @@ public final class JobSchema {
 			return true;
 		}
 		catch (DataAccessException ex) {
-			DatabaseFailure.log(logger, "The version of the schema cannot be checked yet", ex);
+			DatabaseFailure.log(logger, "Could not check the schema version yet", ex);
 			return false;
 		}
 	}
@@ -229,7 +229,7 @@ public final class JobSchema {
 			}
 		}
 		catch (SQLException ex) {
-			throw new SchemaException(("Cannot connect to the database that keeps the jobs: %s; check that "
+			throw new SchemaException(("Cannot connect to the job database: %s; check that "
 					+ "PostgreSQL is running and that spring.datasource.url, username and password are right")
 				.formatted(ex.getMessage()), ex);
 		}

@@ -140,7 +140,7 @@ public final class JobScanner {
 			return (after != null) ? UUID.fromString(after) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidRequestException("after", "the 'next' of a step of the same search", "something else");
+			throw new InvalidRequestException("after", "the 'next' cursor from the same search", "something else");
 		}
 	}
 

@@ -27,7 +27,7 @@ public final class DatabaseFailure {
 	public static void log(Logger logger, String what, Throwable error) {
 		if (isOutage(error)) {
 			logger.warn("{}: {}", what, cause(error));
-			logger.debug("The failure", error);
+			logger.debug("Database failure", error);
 		}
 		else {
 			logger.warn(what, error);

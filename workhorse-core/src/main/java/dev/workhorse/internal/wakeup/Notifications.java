@@ -193,7 +193,7 @@ public final class Notifications extends Loop {
 	private void askForEcho() throws SQLException {
 		if (!this.echoed) {
 			throw new SQLException(
-					"LISTEN succeeds, but notifications do not arrive, as behind a pooler in transaction mode");
+					"LISTEN succeeds, but notifications do not arrive, possibly because of a pooler in transaction mode");
 		}
 		this.echoed = false;
 		this.notifier.send(this.subscribed.iterator().next(), Hint.Notice.ECHO);

@@ -11,7 +11,7 @@ with entry as (
   from workhorse.job
   where job.id = :id
   union all
-  select 1, job.replaced_at, 'replaced', null, null, job.replacements || ' times, the last now'
+  select 1, job.replaced_at, 'replaced', null, null, job.replacements || ' in total'
   from workhorse.job
   where job.id = :id
     and job.replaced_at is not null

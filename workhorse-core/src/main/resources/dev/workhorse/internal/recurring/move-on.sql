@@ -60,7 +60,7 @@ set next_at = case when recurring_job.paused is null then moved.next_at end,
     paused = case
       when recurring_job.paused is null and moved.next_at is null
       then jsonb_build_object(
-        'by', 'workhorse', 'reason', 'its next time cannot be found, see the log', 'at', moved.at
+        'by', 'workhorse', 'reason', 'its next run time cannot be computed; see the log', 'at', moved.at
       )
       else recurring_job.paused
     end,

@@ -51,7 +51,7 @@ class ExhaustedAttemptsIntegrationTests {
 		assertThat(failed.errors().get(1)).returns(2, JobDetails.AttemptError::attempt)
 			.returns("attempts-exhausted", JobDetails.AttemptError::type)
 			.returns(
-					"Attempt 2 was the last of 2: it lost its lease before its end was stored, because its node died or"
+					"Attempt 2 was the last of 2: it lost its lease before its result was stored, because its node died or"
 							+ " could not reach the database",
 					JobDetails.AttemptError::message);
 		assertThat(runs).hasValue(0);
@@ -69,7 +69,7 @@ class ExhaustedAttemptsIntegrationTests {
 		JobDetails failed = this.nodes.await(job, JobState.FAILED);
 		assertThat(failed.attempt()).isEqualTo(5);
 		assertThat(failed.errors().get(1).message())
-			.isEqualTo("Attempt 5 was the last of 3: fewer attempts are allowed than when it began");
+			.isEqualTo("Attempt 5 was the last of 3: maxAttempts was lowered after it began");
 	}
 
 	private static void loseLeaseOf(UUID job, int attempt) {

@@ -191,7 +191,7 @@ class PoisonIntegrationTests {
 		assertThat(ends).filteredOn("succeeded"::equals).hasSize(19);
 		JobDetails failed = this.nodes.job(Objects.requireNonNull(poison));
 		assertThat(failed.state()).isEqualTo(JobState.FAILED);
-		assertThat(failed.errors().get(0).message()).startsWith("The end of the attempt cannot be stored");
+		assertThat(failed.errors().get(0).message()).startsWith("The result of the attempt cannot be stored");
 	}
 
 	@SuppressWarnings("serial")

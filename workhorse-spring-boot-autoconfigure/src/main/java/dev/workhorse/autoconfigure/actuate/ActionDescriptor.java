@@ -11,7 +11,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param action the action
  * @param outcome the outcome
- * @param by who is noted to have done it
+ * @param by the recorded actor
  * @param jobId the retried job, the new job of a redrive, or the newer job that prevents
  * either
  * @param jobs how many jobs a retry or a bulk action affected

@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import dev.workhorse.operations.Jobs;
 
 /**
- * A number that is not counted any further than a limit.
+ * A count that may be capped.
  *
  * @param count the number, at most {@link Jobs#COUNT_LIMIT}
  * @param capped whether counting stopped there, so that there may be more

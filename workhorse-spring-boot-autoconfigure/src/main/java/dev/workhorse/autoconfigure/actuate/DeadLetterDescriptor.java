@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedAt when it failed
  * @param errorType the class of the last exception
  * @param errorMessage its message
- * @param redriveOf the dead letter it was itself to run again
+ * @param redriveOf the dead letter that this job is a redrive of
  * @param redrivenAs the jobs that run it again, oldest first
  * @param newerJob the newer job that has taken its key, so that it cannot be run again
  */
@@ -36,7 +36,7 @@ public record DeadLetterDescriptor(UUID id, String queue, String type, List<Stri
 	 * @param failedAt when it failed
 	 * @param errorType the class of the last exception
 	 * @param errorMessage its message
-	 * @param redriveOf the dead letter it was itself to run again
+	 * @param redriveOf the dead letter that this job is a redrive of
 	 * @param redrivenAs the jobs that run it again, oldest first
 	 * @deprecated use the canonical constructor
 	 */

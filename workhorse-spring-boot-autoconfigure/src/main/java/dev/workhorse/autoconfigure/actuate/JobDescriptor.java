@@ -20,7 +20,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param id the job
  * @param queue the queue
  * @param type the job type
- * @param state where it stands
+ * @param state the state
  * @param priority the priority
  * @param attempt how many attempts have started
  * @param maxAttempts how many attempts it gets
@@ -32,10 +32,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param redriveOf the dead letter it runs again
  * @param redrivenAs the jobs that run it again, oldest first
  * @param newerJob the newer job that has taken its place
- * @param parentId the job whose child it is
+ * @param parentId the parent job
  * @param payload the payload
  * @param result the result
- * @param progress the latest progress its handler has told
+ * @param progress the latest progress that its handler reported
  * @param key the key it holds
  * @param steps the steps of its durable handler
  * @param errors the errors of its attempts, oldest first
@@ -54,7 +54,7 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 	 * @param id the job
 	 * @param queue the queue
 	 * @param type the job type
-	 * @param state where it stands
+	 * @param state the state
 	 * @param priority the priority
 	 * @param attempt how many attempts have started
 	 * @param maxAttempts how many attempts it gets
@@ -115,13 +115,13 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 	}
 
 	/**
-	 * One thing that happened to the job or its key.
+	 * An entry in the history of the job or its key.
 	 *
-	 * @param at when
-	 * @param kind what
+	 * @param at when it happened
+	 * @param kind the kind of entry
 	 * @param attempt the attempt it belongs to
 	 * @param by who did it
-	 * @param reason why, or the message of an error
+	 * @param reason the reason, or the message of an error
 	 */
 	public record EntryDescriptor(Instant at, String kind, @Nullable Integer attempt, @Nullable String by,
 			@Nullable Object reason) {

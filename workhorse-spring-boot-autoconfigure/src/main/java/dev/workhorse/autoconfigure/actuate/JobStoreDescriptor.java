@@ -17,17 +17,17 @@ import dev.workhorse.runtime.WorkerStatus;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * The job store as it is now.
+ * A snapshot of the job store.
  *
  * @param queues live jobs by queue and state
  * @param paused the paused queues
- * @param unhandled due jobs that no living node would take, of {@link Jobs#COUNT_LIMIT}
- * due jobs looked at
+ * @param unhandled due jobs that no live node handles, among the first
+ * {@link Jobs#COUNT_LIMIT} due jobs
  * @param finished stored finished jobs by state
- * @param thisNode the worker of the node that answers
+ * @param thisNode the worker of the responding node
  * @param nodes all nodes that run jobs
- * @param keys held keys, the hundred that hold longest
- * @param sinceStartOfThisNode what the node that answers has counted since it started
+ * @param keys the 100 held keys that expire last
+ * @param sinceStartOfThisNode what the responding node has counted since it started
  */
 public record JobStoreDescriptor(Map<String, Map<String, CountDescriptor>> queues, List<PausedQueue> paused,
 		List<UnhandledType> unhandled, Map<String, CountDescriptor> finished, ThisNodeDescriptor thisNode,
@@ -35,11 +35,12 @@ public record JobStoreDescriptor(Map<String, Map<String, CountDescriptor>> queue
 		CountsDescriptor sinceStartOfThisNode) implements OperationResponseBody {
 
 	/**
-	 * The worker of the node that answers.
+	 * The worker of the responding node.
 	 *
 	 * @param workerEnabled whether the node is configured to run jobs
 	 * @param working whether it runs and its heartbeat reaches the database
-	 * @param wakeUp {@code listening} to hints of other nodes, or {@code polling} only
+	 * @param wakeUp {@code listening} for notifications from other nodes, or
+	 * {@code polling} only
 	 * @param types the job types it handles
 	 * @param inFlight jobs claimed and not yet ended, by queue
 	 */
@@ -71,7 +72,7 @@ public record JobStoreDescriptor(Map<String, Map<String, CountDescriptor>> queue
 	 * @param decisions decisions on enqueue requests by mode of the key and outcome
 	 * @param invokes decisions on invokes by mode of the key and outcome
 	 * @param events decisions on events by outcome
-	 * @param attempts ended attempts by their end
+	 * @param attempts ended attempts by outcome
 	 */
 	public record CountsDescriptor(Map<String, Map<String, Long>> decisions, Map<String, Map<String, Long>> invokes,
 			Map<String, Long> events, Map<String, Long> attempts) {

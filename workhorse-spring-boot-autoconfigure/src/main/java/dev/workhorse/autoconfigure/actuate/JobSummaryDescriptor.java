@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the job
  * @param queue the queue
  * @param type the job type
- * @param state where it stands
+ * @param state the state
  * @param priority the priority
  * @param attempt how many attempts have started
  * @param tags the tags, sorted

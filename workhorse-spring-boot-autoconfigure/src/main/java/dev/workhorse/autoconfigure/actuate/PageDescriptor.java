@@ -11,9 +11,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * A page of a list.
  *
- * @param items what was found
+ * @param items the items
  * @param next what to pass as {@code after} for the next page; absent on the last one
- * @param <T> what is listed
+ * @param <T> the type of the items
  */
 public record PageDescriptor<T>(List<T> items, @Nullable String next) implements OperationResponseBody {
 

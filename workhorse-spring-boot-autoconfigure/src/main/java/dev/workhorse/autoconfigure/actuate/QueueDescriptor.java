@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * A queue as it is now.
+ * A snapshot of a queue.
  *
  * @param queue the queue
  * @param jobs live jobs by state
- * @param readySince since when the longest waiting due job is due; absent if none is
+ * @param readySince the due time of the oldest ready job; absent if there is none
  * @param paused who paused it, when and why; absent if it is not paused
- * @param unhandled due jobs that no living node would take
- * @param nodes the names of the living nodes that work on it
+ * @param unhandled due jobs that no live node handles
+ * @param nodes the names of the live nodes that work on it
  */
 @SuppressWarnings("InlineMeSuggester")
 public record QueueDescriptor(String queue, Map<String, CountDescriptor> jobs, @Nullable Instant readySince,
@@ -30,8 +30,8 @@ public record QueueDescriptor(String queue, Map<String, CountDescriptor> jobs, @
 	 * @param queue the queue
 	 * @param jobs live jobs by state
 	 * @param paused who paused it, when and why; absent if it is not paused
-	 * @param unhandled due jobs that no living node would take
-	 * @param nodes the names of the living nodes that work on it
+	 * @param unhandled due jobs that no live node handles
+	 * @param nodes the names of the live nodes that work on it
 	 * @deprecated use the canonical constructor
 	 */
 	@Deprecated(since = "0.1.0")

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * A recurring job as it is now.
+ * A snapshot of a recurring job.
  *
  * @param name its name
  * @param type the type of its jobs
@@ -19,12 +19,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param cron when it runs, absent if it runs at intervals
  * @param every the interval, absent if it has a cron expression
  * @param zone the time zone of the cron expression
- * @param overlap whether a run may begin although the one before has not ended
+ * @param overlap whether a run may begin before the previous one has ended
  * @param catchUp whether missed runs are made up for
  * @param declared whether a handler declares it
  * @param nextTimes the next planned times
  * @param lastJob its last job, absent if there was none
- * @param skipped how many runs were skipped because the one before was going on
+ * @param skipped how many runs were skipped because the previous one was in progress
  * @param skippedAt when the last one of these was planned
  * @param unsuccessfulSince the first planned time since the last success, absent if the
  * last run succeeded

@@ -55,7 +55,7 @@ final class Values {
 			return sanitized(path, mapper.readValue(json, Object.class), 0);
 		}
 		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("The database keeps valid JSON only", ex);
+			throw new IllegalStateException("Could not parse stored JSON", ex);
 		}
 	}
 

@@ -72,8 +72,8 @@ public final class WorkhorseEndpoint {
 	}
 
 	/**
-	 * Look at the job store.
-	 * @return what is in it now
+	 * Describe the job store.
+	 * @return its current state
 	 */
 	@ReadOperation
 	public JobStoreDescriptor jobStore() {
@@ -84,20 +84,20 @@ public final class WorkhorseEndpoint {
 	}
 
 	/**
-	 * List jobs, dead letters, keys, queues or nodes, or look at the last hour.
+	 * List jobs, dead letters, keys, queues or nodes, or the last hour's activity.
 	 * @param collection one of "jobs", "dead-letters", "dead-letter-groups", "keys",
 	 * "queues", "lingering-handlers", "nodes" and "activity"
-	 * @param queue only jobs and dead letters of a queue
-	 * @param type only jobs and dead letters of a type
-	 * @param state only jobs in a state
-	 * @param tag only jobs with a tag
-	 * @param errorType only dead letters whose last exception was of a class
+	 * @param queue the queue to filter by
+	 * @param type the job type to filter by
+	 * @param state the state to filter by
+	 * @param tag the tag to filter by
+	 * @param errorType the exception class to filter dead letters by
 	 * @param from only jobs accepted, and dead letters that failed, at this time or later
 	 * @param until only jobs accepted, and dead letters that failed, before this time
-	 * @param scope only keys of a scope
-	 * @param digest only the key with a digest
-	 * @param after the {@code next} of the page before
-	 * @param size the length of the page, 1 to 1,000; 100 by default
+	 * @param scope the scope to filter keys by
+	 * @param digest the digest to filter keys by
+	 * @param after the {@code next} cursor of the previous page
+	 * @param size the page size, 1 to 1,000; 100 by default
 	 * @return the page, or {@code null} if there is no such collection
 	 */
 	@ReadOperation
@@ -153,12 +153,12 @@ public final class WorkhorseEndpoint {
 	}
 
 	/**
-	 * Look at a job, a queue or the keys of a scope.
+	 * Describe a job, a queue or the keys of a scope.
 	 * @param collection one of "jobs", "dead-letters", "keys" and "queues"
 	 * @param name the id of the job, the queue or the scope
-	 * @param after for keys, the {@code next} of the page before
-	 * @param size for keys, the length of the page
-	 * @return what is there, or {@code null} for nothing
+	 * @param after for keys, the {@code next} cursor of the previous page
+	 * @param size for keys, the page size
+	 * @return the item, or {@code null} if it does not exist
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody show(@Selector String collection, @Selector String name,
@@ -188,12 +188,12 @@ public final class WorkhorseEndpoint {
 	 * @param action what to do: {@code cancel}, {@code run-now}, {@code release-key},
 	 * {@code retry}, {@code dismiss} or {@code redrive} for a job, {@code pause},
 	 * {@code resume} or {@code purge} for a queue, {@code release-key} for a scope
-	 * @param by who does it
-	 * @param reason why
+	 * @param by the actor
+	 * @param reason the reason
 	 * @param requestId identifies a retry or a redrive, which is then safe to repeat
 	 * @param interrupt whether the handler of a cancelled job is interrupted
 	 * @param digest the digest of the key to release
-	 * @return what became of it, or {@code null} if there is no such thing
+	 * @return the outcome, or {@code null} if the target does not exist
 	 */
 	@WriteOperation
 	public @Nullable ActionDescriptor act(@Selector String collection, @Selector String name, String action,
@@ -215,19 +215,20 @@ public final class WorkhorseEndpoint {
 	}
 
 	/**
-	 * Retry, redrive or dismiss all dead letters of a filter, see {@code Jobs.retryAll}.
+	 * Retry, redrive or dismiss all dead letters that match a filter, see
+	 * {@code Jobs.retryAll}.
 	 * @param collection "dead-letters"
 	 * @param action {@code retry}, {@code redrive} or {@code dismiss}
-	 * @param queue only those of a queue
-	 * @param type only those of a type
-	 * @param errorType only those whose last exception was of a class
+	 * @param queue the queue to filter by
+	 * @param type the job type to filter by
+	 * @param errorType the exception class to filter by
 	 * @param from only those that failed at this time or later
 	 * @param until only those that failed before this time
 	 * @param dryRun whether to count them only
-	 * @param by who does it
-	 * @param reason why
+	 * @param by the actor
+	 * @param reason the reason
 	 * @param requestId identifies the request, which is then safe to repeat
-	 * @return what became of it, or {@code null} if there is no such collection
+	 * @return the outcome, or {@code null} if there is no such collection
 	 */
 	@WriteOperation
 	public @Nullable ActionDescriptor actOnAll(@Selector String collection, String action, @Nullable String queue,
@@ -253,7 +254,7 @@ public final class WorkhorseEndpoint {
 	 * @param key its idempotency key; by default the step
 	 * @param step the step that must be waiting for it, if any
 	 * @param by who sends it
-	 * @param reason why
+	 * @param reason the reason
 	 * @return the outcome
 	 */
 	@WriteOperation
@@ -301,7 +302,7 @@ public final class WorkhorseEndpoint {
 	/**
 	 * Which part of which list is meant.
 	 *
-	 * @param collection what is listed
+	 * @param collection the collection to list
 	 * @param queue the queue
 	 * @param type the job type
 	 * @param state the state

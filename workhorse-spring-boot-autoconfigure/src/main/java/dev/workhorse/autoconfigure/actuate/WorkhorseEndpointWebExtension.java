@@ -20,8 +20,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} that knows who asks: values are
- * shown to those who may see them, and actions are noted under the name of the principal.
+ * {@link EndpointWebExtension @EndpointWebExtension} that shows values only to authorized
+ * callers, and records the principal as the actor of each action.
  */
 @EndpointWebExtension(endpoint = WorkhorseEndpoint.class)
 @SuppressWarnings("InlineMeSuggester")
@@ -47,8 +47,9 @@ public final class WorkhorseEndpointWebExtension {
 	}
 
 	/**
-	 * Show the page, where a program gets the JSON of {@link WorkhorseEndpoint}.
-	 * @param securityContext who asks
+	 * Render the page for browsers. Other clients get the JSON of
+	 * {@link WorkhorseEndpoint}.
+	 * @param securityContext the caller
 	 * @return the page as HTML
 	 */
 	@ReadOperation(produces = "text/html;charset=UTF-8")
@@ -58,19 +59,19 @@ public final class WorkhorseEndpointWebExtension {
 
 	/**
 	 * List jobs, dead letters, keys, queues or nodes, see {@link WorkhorseEndpoint}.
-	 * @param securityContext who asks
-	 * @param collection what is listed
-	 * @param queue only jobs and dead letters of a queue
-	 * @param type only jobs and dead letters of a type
-	 * @param state only jobs in a state
-	 * @param tag only jobs with a tag
-	 * @param errorType only dead letters whose last exception was of a class
+	 * @param securityContext the caller
+	 * @param collection the collection to list
+	 * @param queue the queue to filter by
+	 * @param type the job type to filter by
+	 * @param state the state to filter by
+	 * @param tag the tag to filter by
+	 * @param errorType the exception class to filter dead letters by
 	 * @param from only jobs accepted, and dead letters that failed, at this time or later
 	 * @param until only jobs accepted, and dead letters that failed, before this time
-	 * @param scope only keys of a scope
-	 * @param digest only the key with a digest
-	 * @param after the {@code next} of the page before
-	 * @param size the length of the page
+	 * @param scope the scope to filter keys by
+	 * @param digest the digest to filter keys by
+	 * @param after the {@code next} cursor of the previous page
+	 * @param size the page size
 	 * @return the page, or {@code null} if there is no such collection
 	 */
 	@ReadOperation
@@ -107,13 +108,13 @@ public final class WorkhorseEndpointWebExtension {
 	}
 
 	/**
-	 * Look at a job, a queue or the keys of a scope, see {@link WorkhorseEndpoint}.
-	 * @param securityContext who asks
-	 * @param collection what it belongs to
+	 * Describe a job, a queue or the keys of a scope, see {@link WorkhorseEndpoint}.
+	 * @param securityContext the caller
+	 * @param collection the collection
 	 * @param name the id of the job, the queue or the scope
-	 * @param after for keys, the {@code next} of the page before
-	 * @param size for keys, the length of the page
-	 * @return what is there, or {@code null} for nothing
+	 * @param after for keys, the {@code next} cursor of the previous page
+	 * @param size for keys, the page size
+	 * @return the item, or {@code null} if it does not exist
 	 */
 	@ReadOperation
 	public @Nullable OperationResponseBody show(SecurityContext securityContext, @Selector String collection,
@@ -123,16 +124,16 @@ public final class WorkhorseEndpointWebExtension {
 
 	/**
 	 * Act on a job, a queue or a key, see {@link WorkhorseEndpoint}.
-	 * @param securityContext who does it
-	 * @param collection what it belongs to
+	 * @param securityContext the caller
+	 * @param collection the collection
 	 * @param name the id of the job, the queue or the scope of the key
 	 * @param action what to do
-	 * @param by who does it, if the request has no principal
-	 * @param reason why
+	 * @param by the actor, if the request has no principal
+	 * @param reason the reason
 	 * @param requestId identifies a retry or a redrive
 	 * @param interrupt whether the handler of a cancelled job is interrupted
 	 * @param digest the digest of the key to release
-	 * @return what became of it
+	 * @return the outcome
 	 */
 	@WriteOperation
 	public WebEndpointResponse<@Nullable ActionDescriptor> act(SecurityContext securityContext,
@@ -143,21 +144,21 @@ public final class WorkhorseEndpointWebExtension {
 	}
 
 	/**
-	 * Retry, redrive or dismiss all dead letters of a filter, see
+	 * Retry, redrive or dismiss all dead letters that match a filter, see
 	 * {@link WorkhorseEndpoint}.
-	 * @param securityContext who does it
+	 * @param securityContext the caller
 	 * @param collection "dead-letters"
 	 * @param action {@code retry}, {@code redrive} or {@code dismiss}
-	 * @param queue only those of a queue
-	 * @param type only those of a type
-	 * @param errorType only those whose last exception was of a class
+	 * @param queue the queue to filter by
+	 * @param type the job type to filter by
+	 * @param errorType the exception class to filter by
 	 * @param from only those that failed at this time or later
 	 * @param until only those that failed before this time
 	 * @param dryRun whether to count them only
-	 * @param by who does it, if the request has no principal
-	 * @param reason why
+	 * @param by the actor, if the request has no principal
+	 * @param reason the reason
 	 * @param requestId identifies the request
-	 * @return what became of it
+	 * @return the outcome
 	 */
 	@WriteOperation
 	public WebEndpointResponse<@Nullable ActionDescriptor> actOnAll(SecurityContext securityContext,
@@ -181,7 +182,7 @@ public final class WorkhorseEndpointWebExtension {
 	 * @param key its idempotency key; by default the step
 	 * @param step the step that must be waiting for it, if any
 	 * @param by who sends it
-	 * @param reason why
+	 * @param reason the reason
 	 * @return the outcome
 	 */
 	@WriteOperation

@@ -6,8 +6,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration that keeps the secret of keys out of the {@code env} and
- * {@code configprops} endpoints where these show values.
+ * Auto-configuration that masks the key pepper in the {@code env} and {@code configprops}
+ * endpoints.
  */
 @AutoConfiguration
 @ConditionalOnClass(SanitizingFunction.class)

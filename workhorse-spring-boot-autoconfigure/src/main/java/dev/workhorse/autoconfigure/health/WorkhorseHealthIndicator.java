@@ -119,7 +119,7 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 	private static String describe(RecurringJob job) {
 		return (job.unsuccessfulSince() != null)
 				? "%s has not succeeded since %s".formatted(job.name(), job.unsuccessfulSince())
-				: "%s is late, it was due at %s".formatted(job.name(), job.nextTimes().get(0));
+				: "%s is late; it was due at %s".formatted(job.name(), job.nextTimes().get(0));
 	}
 
 }

@@ -98,7 +98,7 @@ final class WorkhorseMetrics implements WorkhorseListener {
 		String type = this.types.tag(decided.type());
 		count("workhorse.occurrences", "Runs of recurring jobs that were due", 1, "outcome", decided.outcome().label(),
 				"queue", this.queues.tag(decided.queue()), "type", type);
-		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was made", "queue",
+		timer("workhorse.occurrences.late", "How long recurring jobs had been due when their job was created", "queue",
 				this.queues.tag(decided.queue()), "type", type)
 			.record(decided.late());
 	}

@@ -20,10 +20,10 @@ enum Problem implements Labeled {
 			"Send one key of 1 to 512 printable ASCII characters in double quotes, for example a UUID."),
 
 	REUSED(HttpStatus.UNPROCESSABLE_CONTENT, "Idempotency-Key was used for another request",
-			"Send this request with a new key, or repeat the first request of this key unchanged."),
+			"Send this request with a new key, or repeat the original request unchanged."),
 
 	BUSY(HttpStatus.CONFLICT, "Idempotency-Key belongs to a request that is being processed",
-			"Repeat this request unchanged, with the same key, after the seconds in Retry-After.");
+			"Repeat this request unchanged, with the same key, after the delay in Retry-After.");
 
 	private final HttpStatus status;
 

@@ -78,15 +78,14 @@ class IdempotencyIntegrationTests {
 			assertThat(post(context, "/orders", this.key, "coffee", null)).hasStatus(422)
 				.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
 				.bodyJson()
-				.isStrictlyEqualTo(
-						"""
-								{
-								  "type": "urn:problem-type:idempotency-key-reused",
-								  "title": "Idempotency-Key was used for another request",
-								  "status": 422,
-								  "detail": "Send this request with a new key, or repeat the first request of this key unchanged.",
-								  "instance": "/orders"
-								}""");
+				.isStrictlyEqualTo("""
+						{
+						  "type": "urn:problem-type:idempotency-key-reused",
+						  "title": "Idempotency-Key was used for another request",
+						  "status": 422,
+						  "detail": "Send this request with a new key, or repeat the original request unchanged.",
+						  "instance": "/orders"
+						}""");
 		});
 	}
 

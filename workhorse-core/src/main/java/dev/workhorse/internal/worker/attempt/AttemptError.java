@@ -78,7 +78,7 @@ final class AttemptError {
 	 */
 	static String unstorable(DataAccessException ex) {
 		Throwable root = ex.getMostSpecificCause();
-		return json(root.getClass().getName(), "The end of the attempt cannot be stored: " + message(root), null);
+		return json(root.getClass().getName(), "The result of the attempt cannot be stored: " + message(root), null);
 	}
 
 	/**
@@ -131,7 +131,7 @@ final class AttemptError {
 			}
 		}
 		catch (Throwable ex) {
-			stack.append("\n(no more: ").append(ex.getClass().getName()).append(')');
+			stack.append("\n(stack trace truncated by ").append(ex.getClass().getName()).append(')');
 		}
 		return stack.toString();
 	}

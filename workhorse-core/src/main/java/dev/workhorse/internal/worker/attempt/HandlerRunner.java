@@ -73,13 +73,13 @@ public final class HandlerRunner {
 		int started = attempt.attempt() - 1;
 		if (attempt.job().crashes() >= ClaimedJob.MAX_CRASHES) {
 			return notRun(attempt, "node-died",
-					("The node died %d times while it had this job, which may be the cause, "
-							+ "for example by taking all memory")
+					("The node died %d times while it had this job; check whether the job crashes it, for "
+							+ "example by exhausting memory")
 						.formatted(attempt.job().crashes()));
 		}
 		if (started >= attempt.maxAttempts()) {
-			String reason = (started > attempt.maxAttempts()) ? "fewer attempts are allowed than when it began"
-					: "it lost its lease before its end was stored, because its node died or could not reach the "
+			String reason = (started > attempt.maxAttempts()) ? "maxAttempts was lowered after it began"
+					: "it lost its lease before its result was stored, because its node died or could not reach the "
 							+ "database";
 			return notRun(attempt, "attempts-exhausted",
 					"Attempt %d was the last of %d: %s".formatted(started, attempt.maxAttempts(), reason));

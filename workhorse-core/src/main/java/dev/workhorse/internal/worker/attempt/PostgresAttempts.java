@@ -169,7 +169,7 @@ public final class PostgresAttempts {
 		}
 		if (ending == null) {
 			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
-					+ "within its transaction; let an execution that reinvokes its own dedupe key not be transactional");
+					+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
 		}
 		return result.recordedAs(ending);
 	}

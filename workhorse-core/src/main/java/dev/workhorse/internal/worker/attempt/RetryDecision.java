@@ -34,7 +34,7 @@ final class RetryDecision {
 		}
 		Duration delay = delay(error, attempt);
 		if (attempt.isOverdueIn(delay)) {
-			log(Level.WARN, "Failed permanently, the deadline is before the next attempt", error, attempt);
+			log(Level.WARN, "Failed permanently, because the next attempt would miss the deadline", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
 		log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);

@@ -105,7 +105,7 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 
 	@Override
 	public String toString() {
-		return this.concurrency + this.ofQueue.describe("on all nodes") + this.ofKey.describe("of a key")
+		return this.concurrency + this.ofQueue.describe("on all nodes") + this.ofKey.describe("per key")
 				+ ((this.ordered) ? " in order" : "");
 	}
 
