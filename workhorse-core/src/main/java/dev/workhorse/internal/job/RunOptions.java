@@ -35,6 +35,9 @@ public final class RunOptions {
 	private static final Set<JobField> COLUMNS = EnumSet.of(JobField.QUEUE, JobField.PRIORITY, JobField.CONCURRENCY_KEY,
 			JobField.RUN_AT, JobField.TAGS);
 
+	/** The jobs of a claim nearly always have the same options. */
+	private static volatile @Nullable RunOptions lastParsed;
+
 	private final JsonNode options;
 
 	private final String json;
@@ -99,7 +102,12 @@ public final class RunOptions {
 	 * @return the options
 	 */
 	public static RunOptions parse(String json) {
-		return new RunOptions(JsonText.read(json), json);
+		RunOptions parsed = lastParsed;
+		if (parsed == null || !parsed.json.equals(json)) {
+			parsed = new RunOptions(JsonText.read(json), json);
+			lastParsed = parsed;
+		}
+		return parsed;
 	}
 
 	/**
@@ -138,10 +146,9 @@ public final class RunOptions {
 
 	/**
 	 * The delay between attempts.
-	 * @return the policy in its text form
 	 */
-	public String retryPolicy() {
-		return Objects.requireNonNullElse(value(JobField.RETRY_POLICY), "");
+	public RetryPolicy retryPolicy() {
+		return RetryPolicy.parse(Objects.requireNonNull(value(JobField.RETRY_POLICY), "The job has no retry policy"));
 	}
 
 	/**

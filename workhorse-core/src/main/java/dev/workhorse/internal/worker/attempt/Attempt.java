@@ -428,7 +428,7 @@ public final class Attempt extends StepContext {
 	RetryPolicy retryPolicy() {
 		RetryPolicy own = this.definition.retryPolicy();
 		return (own != null && !this.job.options().isGiven(JobField.RETRY_POLICY)) ? own
-				: RetryPolicy.parse(this.job.options().retryPolicy());
+				: this.job.options().retryPolicy();
 	}
 
 	@Override

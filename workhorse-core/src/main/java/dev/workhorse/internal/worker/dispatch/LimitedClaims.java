@@ -35,7 +35,7 @@ final class LimitedClaims {
 
 	private final QueueSettings settings;
 
-	private Turn turn = Turn.behind("");
+	private Turn turn = Turn.FIRST;
 
 	private boolean resumes;
 

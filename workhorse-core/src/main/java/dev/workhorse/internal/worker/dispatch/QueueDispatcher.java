@@ -2,13 +2,8 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import dev.workhorse.PrintableText;
@@ -35,9 +30,6 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	/** How much work may wait in memory behind the running handlers. */
 	private static final Duration WORK_AHEAD = Duration.ofMillis(50);
 
-	/** How long a job that is claimed ahead may wait for a slot before it is released. */
-	private static final Duration MAX_WAIT_AHEAD = Duration.ofMillis(500);
-
 	private static final Duration WHILE_SATURATED = Duration.ofMillis(5);
 
 	/** How long a free slot may wait for others, so that one claim serves them all. */
@@ -62,22 +54,13 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final QueueSlots nodeSlots;
 
-	/** Also runs the tasks of other job stores. */
-	private final ThreadPoolExecutor executor;
-
-	/** The threads that run its tasks; guarded by itself. */
-	private final Set<Thread> busy = new HashSet<>();
-
-	private final AtomicInteger inFlight = new AtomicInteger();
+	private final DispatchedJobs dispatched;
 
 	/**
 	 * Whether a job that ends makes room for one that may be waiting. After a claim that
 	 * found fewer jobs than it asked for, wake-ups and polling tell of new ones.
 	 */
 	private volatile boolean moreToClaim;
-
-	/** Jobs that were claimed ahead before this time must not begin. */
-	private volatile long recalledAt = System.nanoTime();
 
 	private final HandlerSpeed speed = new HandlerSpeed();
 
@@ -91,7 +74,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.claimer = claimers.apply(settings);
 		this.runner = runner;
 		this.nodeSlots = nodeSlots;
-		this.executor = nodeSlots.executor();
+		this.dispatched = new DispatchedJobs(this, runner, nodeSlots, this.speed);
 	}
 
 	@Override
@@ -115,7 +98,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	public void onRecall() {
-		this.recalledAt = System.nanoTime();
+		this.dispatched.recall();
 		wake();
 	}
 
@@ -148,30 +131,21 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 * Interrupt the handlers that still run, and forget jobs that wait for a thread.
 	 */
 	public void interrupt() {
-		for (Runnable waiting : this.executor.getQueue()) {
-			if (waiting instanceof Task task && equals(task.dispatcher()) && this.executor.remove(task)) {
-				releaseSlot();
-			}
-		}
-		synchronized (this.busy) {
-			this.busy.forEach(Thread::interrupt);
-		}
+		this.dispatched.interrupt();
 	}
 
 	/**
 	 * How many handler threads run its jobs.
 	 */
 	public int busyThreads() {
-		synchronized (this.busy) {
-			return this.busy.size();
-		}
+		return this.dispatched.busyThreads();
 	}
 
 	/**
 	 * How many jobs are claimed whose handlers have not returned.
 	 */
 	public int inFlight() {
-		return this.inFlight.get();
+		return this.dispatched.inFlight();
 	}
 
 	/**
@@ -202,7 +176,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			this.settings = next;
 			logger.info("Queue {} now runs with limits {} (configured: {})", PrintableText.of(this.queue), next,
 					this.configured);
-			this.recalledAt = System.nanoTime();
+			this.dispatched.recall();
 			this.nodeSlots.resize();
 		}
 	}
@@ -217,34 +191,11 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		applyOverride();
-		releaseStale();
+		this.dispatched.releaseStale();
 		this.claimer.lateStarts().store(this.queue);
 		Duration untilNext = claimInTurn();
-		if (inFlight() > 0 && this.nodeSlots.free() < 0 && this.executor.getQueue().peek() instanceof Task oldest) {
-			wake(oldest.untilStale());
-		}
+		this.dispatched.untilStale().ifPresent(this::wake);
 		return untilNext;
-	}
-
-	/**
-	 * Release jobs that were claimed ahead of handlers which have turned slow, so that
-	 * other nodes, priorities and operators reach them again.
-	 */
-	private void releaseStale() {
-		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
-			if (this.executor.remove(oldest)) {
-				oldest.release();
-				oldest.dispatcher().releaseSlot();
-				oldest.dispatcher().wake();
-				oldest.dispatcher().speed.record(oldest.attempt.sinceClaim().toNanos() * slots());
-			}
-		}
-	}
-
-	private int releaseSlot() {
-		int left = this.inFlight.decrementAndGet();
-		this.nodeSlots.release();
-		return left;
 	}
 
 	private Duration claimInTurn() {
@@ -312,60 +263,25 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (jobs.isEmpty()) {
 			return 0;
 		}
-		List<Task> single = new ArrayList<>(jobs.size());
+		List<Attempt> single = new ArrayList<>(jobs.size());
 		List<Attempt> forBatches = new ArrayList<>();
 		for (Attempt attempt : this.runner.accept(this.queue, jobs)) {
 			if (attempt.definition().batching() != null) {
 				forBatches.add(attempt);
 			}
 			else {
-				single.add(new Task(attempt, null, ahead, sentAt));
+				single.add(attempt);
 			}
 		}
-		execute(single);
+		this.dispatched.add(single, ahead, sentAt);
 		List<Batch> batches = this.claimer.batches().form(forBatches, forBatches.size(), this.runner);
-		execute(batches.stream().map((batch) -> new Task(batch.attempts().get(0), batch, false, sentAt)).toList());
+		this.dispatched.addBatches(batches, sentAt);
 		return single.size() + batches.size();
 	}
 
-	private void execute(List<Task> tasks) {
-		this.inFlight.addAndGet(tasks.size());
-		this.nodeSlots.take(tasks.size());
-		tasks.forEach(this::execute);
-	}
-
-	private void execute(Task task) {
-		try {
-			this.executor.execute(task);
-		}
-		catch (RejectedExecutionException | OutOfMemoryError ex) {
-			// stopped, or no thread to be had: the stop or the next heartbeat gives it
-			// back
-			releaseSlot();
-		}
-	}
-
-	private void run(Attempt attempt, @Nullable Batch batch) {
-		long start = System.nanoTime();
-		boolean ran = false;
-		try {
-			synchronized (this.busy) {
-				this.busy.add(Thread.currentThread());
-			}
-			ran = (batch != null) ? this.runner.batches().run(batch.attempts(), batch.budget())
-					: this.runner.run(attempt);
-		}
-		finally {
-			synchronized (this.busy) {
-				this.busy.remove(Thread.currentThread());
-			}
-			if (ran) {
-				this.speed.record(System.nanoTime() - start);
-			}
-			int left = releaseSlot();
-			if (this.moreToClaim) {
-				wake((left > 0 && gathers()) ? GATHERING : Duration.ZERO);
-			}
+	void onSlotFreed(int stillInFlight) {
+		if (this.moreToClaim) {
+			wake((stillInFlight > 0 && gathers()) ? GATHERING : Duration.ZERO);
 		}
 	}
 
@@ -378,70 +294,19 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	/**
-	 * An attempt that waits for a handler thread.
+	 * Let starts count for a rate from when their handlers are called.
 	 */
-	private final class Task implements Runnable {
-
-		private final Attempt attempt;
-
-		/** The batch that begins with the attempt, if any. */
-		private final @Nullable Batch batch;
-
-		private final boolean ahead;
-
-		/** When its claim was sent. */
-		private final long sentAt;
-
-		private final long queuedAt = System.nanoTime();
-
-		Task(Attempt attempt, @Nullable Batch batch, boolean ahead, long sentAt) {
-			this.attempt = attempt;
-			this.batch = batch;
-			this.ahead = ahead;
-			this.sentAt = sentAt;
+	void watchStarts(List<Attempt> attempts, long sentAt) {
+		if (this.claimer.countsStarts() && attempts.get(0).job().limited() != null) {
+			attempts.forEach((attempt) -> attempt.onHandlerCall(() -> checkStart(attempt, sentAt)));
 		}
+	}
 
-		QueueDispatcher dispatcher() {
-			return QueueDispatcher.this;
+	private void checkStart(Attempt started, long sentAt) {
+		Duration sinceClaim = Duration.ofNanos(System.nanoTime() - sentAt);
+		if (this.claimer.lateStarts().onHandlerCall(Objects.requireNonNull(started.job().limited()), sinceClaim)) {
+			wake();
 		}
-
-		private List<Attempt> attempts() {
-			return (this.batch != null) ? this.batch.attempts() : List.of(this.attempt);
-		}
-
-		void release() {
-			attempts().forEach(Attempt::release);
-		}
-
-		Duration untilStale() {
-			return MAX_WAIT_AHEAD.minusNanos(System.nanoTime() - this.queuedAt);
-		}
-
-		boolean isStale() {
-			// another store may have taken the slot during a slow claim
-			boolean mayWait = this.ahead || QueueDispatcher.this.nodeSlots.isShared();
-			return mayWait && (untilStale().isNegative() || this.sentAt - QueueDispatcher.this.recalledAt < 0);
-		}
-
-		@Override
-		public void run() {
-			if (isStale() || (this.ahead && QueueDispatcher.this.runner.isResultBufferFull())) {
-				release();
-			}
-			if (QueueDispatcher.this.claimer.countsStarts() && this.attempt.job().limited() != null) {
-				attempts().forEach((each) -> each.onHandlerCall(() -> checkStart(each)));
-			}
-			QueueDispatcher.this.run(this.attempt, this.batch);
-		}
-
-		private void checkStart(Attempt started) {
-			if (QueueDispatcher.this.claimer.lateStarts()
-				.onHandlerCall(Objects.requireNonNull(started.job().limited()),
-						Duration.ofNanos(System.nanoTime() - this.sentAt))) {
-				wake();
-			}
-		}
-
 	}
 
 }

@@ -11,13 +11,18 @@ package dev.workhorse.internal.worker.dispatch;
  */
 record Turn(String firstKey, int rank, int round, String key) {
 
+	/** Sorts before every concurrency key, since none is empty. */
+	private static final String BEFORE_ALL_KEYS = "";
+
+	static final Turn FIRST = behind(BEFORE_ALL_KEYS);
+
 	/**
 	 * Visits no key, so a claim tries only the keys that it is given, at all priorities.
 	 */
-	static final Turn NONE = new Turn("", Short.MAX_VALUE, 2, "");
+	static final Turn NONE = new Turn(BEFORE_ALL_KEYS, Short.MAX_VALUE, 2, BEFORE_ALL_KEYS);
 
 	static Turn behind(String firstKey) {
-		return new Turn(firstKey, Short.MIN_VALUE, 2, "");
+		return new Turn(firstKey, Short.MIN_VALUE, 2, BEFORE_ALL_KEYS);
 	}
 
 }

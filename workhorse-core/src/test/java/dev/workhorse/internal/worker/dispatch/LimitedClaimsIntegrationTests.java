@@ -188,7 +188,7 @@ class LimitedClaimsIntegrationTests {
 
 	private LimitedClaim claim(QueueSettings settings, @Nullable Collection<String> ahead, int most) {
 		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimPlace.START),
-				settings, Turn.behind(""), List.of());
+				settings, Turn.FIRST, List.of());
 	}
 
 	private static List<UUID> ids(LimitedClaim claim) {

@@ -1,0 +1,209 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptRunner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs that a dispatcher has handed to the handler threads, until their handlers
+ * return or they are released.
+ */
+final class DispatchedJobs {
+
+	/** How long a job that is claimed ahead may wait for a slot before it is released. */
+	private static final Duration MAX_WAIT_AHEAD = Duration.ofMillis(500);
+
+	private final QueueDispatcher dispatcher;
+
+	private final AttemptRunner runner;
+
+	private final QueueSlots nodeSlots;
+
+	/** Also runs the tasks of other job stores. */
+	private final ThreadPoolExecutor executor;
+
+	private final HandlerSpeed speed;
+
+	/** The threads that run its tasks; guarded by itself. */
+	private final Set<Thread> busy = new HashSet<>();
+
+	private final AtomicInteger inFlight = new AtomicInteger();
+
+	/** Jobs that were claimed ahead before this time must not begin. */
+	private volatile long recalledAt = System.nanoTime();
+
+	DispatchedJobs(QueueDispatcher dispatcher, AttemptRunner runner, QueueSlots nodeSlots, HandlerSpeed speed) {
+		this.dispatcher = dispatcher;
+		this.runner = runner;
+		this.nodeSlots = nodeSlots;
+		this.executor = nodeSlots.executor();
+		this.speed = speed;
+	}
+
+	void add(List<Attempt> attempts, boolean ahead, long sentAt) {
+		execute(attempts.stream().map((attempt) -> new Task(attempt, null, ahead, sentAt)).toList());
+	}
+
+	void addBatches(List<Batch> batches, long sentAt) {
+		execute(batches.stream().map((batch) -> new Task(batch.attempts().get(0), batch, false, sentAt)).toList());
+	}
+
+	private void execute(List<Task> tasks) {
+		this.inFlight.addAndGet(tasks.size());
+		this.nodeSlots.take(tasks.size());
+		for (Task task : tasks) {
+			try {
+				this.executor.execute(task);
+			}
+			catch (RejectedExecutionException | OutOfMemoryError ex) {
+				// stopped, or out of threads: the stop or the next heartbeat releases it
+				releaseSlot();
+			}
+		}
+	}
+
+	int inFlight() {
+		return this.inFlight.get();
+	}
+
+	int busyThreads() {
+		synchronized (this.busy) {
+			return this.busy.size();
+		}
+	}
+
+	void recall() {
+		this.recalledAt = System.nanoTime();
+	}
+
+	void interrupt() {
+		for (Runnable waiting : this.executor.getQueue()) {
+			if (waiting instanceof Task task && equals(task.owner()) && this.executor.remove(task)) {
+				releaseSlot();
+			}
+		}
+		synchronized (this.busy) {
+			this.busy.forEach(Thread::interrupt);
+		}
+	}
+
+	/**
+	 * How long until {@link #releaseStale} may have work; empty if no job waits.
+	 */
+	Optional<Duration> untilStale() {
+		if (inFlight() > 0 && this.nodeSlots.free() < 0 && this.executor.getQueue().peek() instanceof Task oldest) {
+			return Optional.of(oldest.untilStale());
+		}
+		return Optional.empty();
+	}
+
+	/**
+	 * Release jobs that were claimed ahead of handlers which have turned slow, so that
+	 * other nodes, priorities and operators reach them again.
+	 */
+	void releaseStale() {
+		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
+			if (this.executor.remove(oldest)) {
+				DispatchedJobs owner = oldest.owner();
+				oldest.release();
+				owner.releaseSlot();
+				owner.dispatcher.wake();
+				owner.speed.record(oldest.attempt.sinceClaim().toNanos() * this.dispatcher.slots());
+			}
+		}
+	}
+
+	private int releaseSlot() {
+		int left = this.inFlight.decrementAndGet();
+		this.nodeSlots.release();
+		return left;
+	}
+
+	private void run(Task task) {
+		if (task.isStale() || (task.ahead && this.runner.isResultBufferFull())) {
+			task.release();
+		}
+		this.dispatcher.watchStarts(task.attempts(), task.sentAt);
+		long start = System.nanoTime();
+		boolean ran = false;
+		try {
+			synchronized (this.busy) {
+				this.busy.add(Thread.currentThread());
+			}
+			ran = (task.batch != null) ? this.runner.batches().run(task.batch.attempts(), task.batch.budget())
+					: this.runner.run(task.attempt);
+		}
+		finally {
+			synchronized (this.busy) {
+				this.busy.remove(Thread.currentThread());
+			}
+			if (ran) {
+				this.speed.record(System.nanoTime() - start);
+			}
+			this.dispatcher.onSlotFreed(releaseSlot());
+		}
+	}
+
+	/**
+	 * An attempt that waits for a handler thread.
+	 */
+	private final class Task implements Runnable {
+
+		private final Attempt attempt;
+
+		/** The batch that begins with the attempt, if any. */
+		private final @Nullable Batch batch;
+
+		private final boolean ahead;
+
+		/** When its claim was sent. */
+		private final long sentAt;
+
+		private final long queuedAt = System.nanoTime();
+
+		Task(Attempt attempt, @Nullable Batch batch, boolean ahead, long sentAt) {
+			this.attempt = attempt;
+			this.batch = batch;
+			this.ahead = ahead;
+			this.sentAt = sentAt;
+		}
+
+		DispatchedJobs owner() {
+			return DispatchedJobs.this;
+		}
+
+		List<Attempt> attempts() {
+			return (this.batch != null) ? this.batch.attempts() : List.of(this.attempt);
+		}
+
+		void release() {
+			attempts().forEach(Attempt::release);
+		}
+
+		Duration untilStale() {
+			return MAX_WAIT_AHEAD.minusNanos(System.nanoTime() - this.queuedAt);
+		}
+
+		boolean isStale() {
+			// another store may have taken the slot during a slow claim
+			boolean mayWait = this.ahead || owner().nodeSlots.isShared();
+			return mayWait && (untilStale().isNegative() || this.sentAt - owner().recalledAt < 0);
+		}
+
+		@Override
+		public void run() {
+			owner().run(this);
+		}
+
+	}
+
+}
