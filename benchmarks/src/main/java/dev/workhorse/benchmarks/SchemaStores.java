@@ -2,22 +2,24 @@ package dev.workhorse.benchmarks;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.SchemaSql;
+import dev.workhorse.testsupport.TenantScope;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Job stores with a schema each in the benchmark's database.
- *
- * @param all the stores
  */
-record SchemaStores(List<JobStore> all) implements JobStores {
+final class SchemaStores extends TenantScope implements JobStores {
 
-	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
+	private final List<JobStore> all;
+
+	SchemaStores(List<JobStore> all) {
+		this.all = all;
+	}
 
 	static SchemaStores create(JdbcTemplate jdbc, int count) {
 		List<JobStore> stores = new ArrayList<>();
@@ -34,20 +36,8 @@ record SchemaStores(List<JobStore> all) implements JobStores {
 	}
 
 	@Override
-	public String current() {
-		return tenant.get();
-	}
-
-	@Override
-	public <T> T callIn(String store, Callable<T> work) throws Exception {
-		String previous = tenant.get();
-		tenant.set(store);
-		try {
-			return work.call();
-		}
-		finally {
-			tenant.set(previous);
-		}
+	public List<JobStore> all() {
+		return this.all;
 	}
 
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -23,6 +22,7 @@ import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TenantScope;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -117,7 +117,7 @@ class BatchClaimsIntegrationTests {
 
 	@Test
 	void batchRunsAsTheTenantOfItsStore() throws Exception {
-		OneTenant tenant = new OneTenant(new ThreadLocal<>());
+		OneTenant tenant = new OneTenant();
 		UUID job = enqueue(0, 1).get(0);
 		Workhorse node = start(
 				HandlerDefinition.ofBatch("batch", Integer.class, 4, (items) -> items.get(0).succeed(tenant.current())),
@@ -142,27 +142,11 @@ class BatchClaimsIntegrationTests {
 			.untilAsserted(() -> assertThat(this.calls.stream().flatMap(List::stream)).hasSize(count));
 	}
 
-	private record OneTenant(ThreadLocal<String> name) implements JobStores {
+	private static final class OneTenant extends TenantScope implements JobStores {
 
 		@Override
 		public List<JobStore> all() {
 			return List.of(JobStore.named("shop"));
-		}
-
-		@Override
-		public String current() {
-			return this.name.get();
-		}
-
-		@Override
-		public <T> T callIn(String store, Callable<T> work) throws Exception {
-			this.name.set(store);
-			try {
-				return work.call();
-			}
-			finally {
-				this.name.remove();
-			}
 		}
 
 	}

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
@@ -21,6 +20,7 @@ import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.TenantScope;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -30,11 +30,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * An application with two tenants, whose job stores lie beside their tables. Each
  * purchase commits with a job, which writes an invoice.
  */
-final class Shop implements JobStores, AutoCloseable {
+final class Shop extends TenantScope implements JobStores, AutoCloseable {
 
 	static final List<String> TENANTS = List.of("north", "south");
-
-	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
 
 	final JdbcTemplate jdbc;
 
@@ -119,23 +117,6 @@ final class Shop implements JobStores, AutoCloseable {
 	@Override
 	public List<JobStore> all() {
 		return TENANTS.stream().map((name) -> JobStore.named(name).inSharedSchema(name)).toList();
-	}
-
-	@Override
-	public String current() {
-		return tenant.get();
-	}
-
-	@Override
-	public <T> T callIn(String store, Callable<T> work) throws Exception {
-		String previous = tenant.get();
-		tenant.set(store);
-		try {
-			return work.call();
-		}
-		finally {
-			tenant.set(previous);
-		}
 	}
 
 	@Override
