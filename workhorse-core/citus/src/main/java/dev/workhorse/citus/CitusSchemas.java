@@ -26,4 +26,17 @@ public final class CitusSchemas {
 		new CitusSupport().distribute(coordinator, schema);
 	}
 
+	/**
+	 * Upgrade a distributed job store and its functions to this release, in one
+	 * transaction. If the schema's version changes, this locks its job tables, so stop
+	 * the store's nodes first. Repeating the call changes nothing.
+	 * @param coordinator connects to the coordinator as the owner of the schema
+	 * @param schema the name of the schema
+	 * @throws dev.workhorse.WorkhorseException if the schema has no distributed job
+	 * store, or the upgrade fails
+	 */
+	public static void upgrade(DataSource coordinator, String schema) {
+		new CitusSupport().upgrade(coordinator, schema);
+	}
+
 }

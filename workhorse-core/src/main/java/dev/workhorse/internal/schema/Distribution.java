@@ -60,6 +60,43 @@ public final class Distribution {
 		}
 	}
 
+	/**
+	 * Refuse an outdated store if it is distributed. Its upgrade blocks other nodes, so
+	 * no node begins it unasked.
+	 */
+	static void refuseOutdated(JdbcTemplate jdbc, String schema, int found) {
+		if (isDistributed(jdbc, schema)) {
+			throw outdated(schema, found);
+		}
+	}
+
+	private static SchemaException outdated(String schema, int found) {
+		// Citus rejects the statements that rewrite the rows of version 0
+		String remedy = (found == 0) ? "restore a dump of it into a local schema, upgrade that, then distribute it"
+				: "stop its nodes, then call CitusSchemas.upgrade(dataSource, \"%s\")".formatted(schema);
+		return new SchemaException("Distributed schema '%s' is at version %d, but version %d is needed; %s"
+			.formatted(schema, found, JobSchema.VERSION, remedy), null);
+	}
+
+	/**
+	 * Upgrade a distributed store within the caller's transaction, using the same SQL
+	 * that creates one.
+	 */
+	public static void upgrade(JdbcTemplate jdbc, String schema, int version) {
+		Integer found = JobSchema.version(jdbc, schema, true);
+		if (found == null || !isDistributed(jdbc, schema)) {
+			throw new SchemaException(("Schema '%s' has no distributed job store; check its name, "
+					+ "or set workhorse.schema.mode=migrate to upgrade a local one")
+				.formatted(schema), null);
+		}
+		if (found == 0) {
+			throw outdated(schema, found);
+		}
+		if (found < version) {
+			jdbc.execute(SchemaScripts.upgradeInOneTransaction(schema, found, version));
+		}
+	}
+
 	private static boolean exists(JdbcTemplate jdbc, String catalog) {
 		return JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", catalog);
 	}

@@ -101,9 +101,16 @@ public final class JobSchema {
 	 * absent, too old or too new for this version of Workhorse
 	 */
 	public void validate() {
+		validateVersion();
+		citus().ifPresent((module) -> module.validate(this.dataSource, this.name));
+	}
+
+	/**
+	 * Like {@link #validate()}, but ignores the functions that Citus needs.
+	 */
+	public void validateVersion() {
 		checkServer();
 		checkVersion(version());
-		citus().ifPresent((module) -> module.validate(this.dataSource, this.name));
 	}
 
 	/**
@@ -151,6 +158,7 @@ public final class JobSchema {
 				.formatted(this.name, VERSION, sqlCommand()), null);
 		}
 		if (found < VERSION) {
+			Distribution.refuseOutdated(new JdbcTemplate(this.dataSource), this.name, found);
 			String preparation = (found == 0) ? "stop all nodes of the old release, then " : "";
 			throw new SchemaException(("Schema '%s' is at version %d, but version %d is needed; "
 					+ "%sset workhorse.schema.mode=migrate, or apply the SQL that \"%s --from=%2$d\" prints")

@@ -134,6 +134,9 @@ final class SchemaMigrator {
 
 	private void advance(Connection connection, JdbcTemplate jdbc) throws SQLException, LiquibaseException {
 		Integer found = JobSchema.version(jdbc, this.schema, this.shared);
+		if (found != null && found < this.version) {
+			Distribution.refuseOutdated(jdbc, this.schema, found);
+		}
 		if (found == null && this.shared) {
 			// without Liquibase, whose tables in this schema are the application's
 			createSchema(jdbc);
@@ -146,13 +149,6 @@ final class SchemaMigrator {
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
 			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
-		}
-		else if (found < this.version && Distribution.isDistributed(jdbc, this.schema)) {
-			throw new SchemaException(
-					("Schema '%s' is distributed by Citus and cannot be upgraded from version %d there; "
-							+ "restore a dump of it into a local schema, upgrade that, then distribute it")
-						.formatted(this.schema, found),
-					null);
 		}
 		else if (found == 0) {
 			logger.info("Upgrading schema '{}' from version 0 to {}, which locks its tables", this.schema,

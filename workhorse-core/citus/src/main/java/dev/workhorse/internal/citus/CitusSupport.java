@@ -52,15 +52,31 @@ public final class CitusSupport implements DistributedSchemas {
 		Installation.allowChanges(transaction);
 	}
 
-	public void distribute(DataSource coordinator, String schema) {
+	private static void checkName(String schema) {
 		if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
 			throw new InvalidRequestException("schema", "a lower-case identifier of at most 63 characters",
 					"'" + schema + "'");
 		}
+	}
+
+	public void upgrade(DataSource coordinator, String schema) {
+		checkName(schema);
+		SchemaJdbc jdbc = new SchemaJdbc(new OwnConnections(coordinator), schema);
+		change(jdbc, () -> {
+			Installation.lock(jdbc.template(), schema);
+			Installation.allowChanges(jdbc.template());
+			Distribution.upgrade(jdbc.template(), schema, JobSchema.VERSION);
+			return Installation.apply(jdbc.template(), schema);
+		});
+		probe(jdbc);
+	}
+
+	public void distribute(DataSource coordinator, String schema) {
+		checkName(schema);
 		DataSource dataSource = new OwnConnections(coordinator);
 		SchemaJdbc jdbc = new SchemaJdbc(dataSource, schema);
+		new JobSchema(dataSource, schema, true).validateVersion();
 		if (!Distribution.isDistributed(jdbc.template(), schema)) {
-			new JobSchema(dataSource, schema, true).validate();
 			change(jdbc, () -> {
 				Installation.allowChanges(jdbc.template());
 				return jdbc.template().queryForList("select citus_schema_distribute(to_regnamespace(?))", schema);

@@ -84,11 +84,15 @@ final class Installation {
 	 * Make the pending changes, one node at a time, and return their number.
 	 */
 	static int apply(JdbcTemplate jdbc, String schema) {
-		jdbc.queryForList("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workhorse functions of " + schema);
+		lock(jdbc, schema);
 		allowChanges(jdbc);
 		List<String> changes = pending(jdbc, schema);
 		changes.forEach(jdbc::execute);
 		return changes.size();
+	}
+
+	static void lock(JdbcTemplate jdbc, String schema) {
+		jdbc.queryForList("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workhorse functions of " + schema);
 	}
 
 	static List<String> pending(JdbcTemplate jdbc, String schema) {

@@ -1,0 +1,171 @@
+package dev.workhorse.internal.citus;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import dev.workhorse.citus.CitusSchemas;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.schema.Distribution;
+import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.schema.SchemaException;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.SchemaMode;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Upgrades the dumps of releases in a distributed schema. Without a cluster, each table
+ * is its own shard.
+ */
+class UpgradeIntegrationTests {
+
+	private final Cluster cluster = Cluster.isGiven() ? new Cluster() : null;
+
+	private final TestDatabase database = (this.cluster != null) ? this.cluster.database : emptyDatabase();
+
+	private final JdbcTemplate jdbc = connect(this.database);
+
+	@AfterEach
+	void drop() throws Exception {
+		((this.cluster != null) ? this.cluster : this.database).close();
+	}
+
+	@Test
+	void oldStoreIsRefusedUntilItIsUpgraded() throws IOException {
+		restoreDistributed("b849297");
+		for (SchemaMode mode : SchemaMode.values()) {
+			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
+				.withMessageContaining("CitusSchemas.upgrade");
+		}
+		assertThatExceptionOfType(SchemaException.class)
+			.isThrownBy(() -> CitusSchemas.distribute(this.database.dataSource(), "workhorse"))
+			.withMessageContaining("CitusSchemas.upgrade");
+		upgrade();
+		upgrade();
+		assertJobRuns("ready");
+	}
+
+	@Test
+	void upgradeRefusesALocalStoreAndVersion0() throws IOException {
+		assertThatExceptionOfType(SchemaException.class).isThrownBy(this::upgrade)
+			.withMessageContaining("no distributed job store");
+		restoreDistributed("1bc9a5b");
+		assertThatExceptionOfType(SchemaException.class).isThrownBy(this::upgrade)
+			.withMessageContaining("restore a dump");
+	}
+
+	@Test
+	@EnabledIf(Cluster.IS_GIVEN)
+	void upgradeGivesTheSameRowsAsWithoutCitusAndTheStoreStillMoves() throws IOException {
+		restoreDistributed("b849297");
+		upgrade();
+		this.cluster.addSecondDataNode();
+		this.cluster.move("workhorse", "auto");
+		try (TestDatabase local = emptyDatabase()) {
+			restore(connect(local), "b849297");
+			Workhorse.builder(local.dataSource()).build().prepareSchema();
+			assertThat(rows(this.jdbc)).containsKey("job").isEqualTo(rows(connect(local)));
+		}
+		assertJobRuns("ready");
+	}
+
+	@Test
+	@EnabledIf(Cluster.IS_GIVEN)
+	void storeWithGeneratedFunctionsTakesTheExampleOfTheNextVersion() throws IOException {
+		restoreDistributed("b849297");
+		upgrade();
+		assertJobRuns("ready");
+		SchemaJdbc store = new SchemaJdbc(this.database.dataSource(), "workhorse");
+		store.inTransaction(() -> {
+			Installation.allowChanges(store.template());
+			Distribution.upgrade(store.template(), "workhorse", JobSchema.VERSION + 1);
+			return Installation.apply(store.template(), "workhorse");
+		});
+		assertThat(this.jdbc.queryForObject("select workhorse.schema_version()", Integer.class))
+			.isEqualTo(JobSchema.VERSION + 1);
+		assertJobRuns("scoped");
+	}
+
+	private void upgrade() {
+		CitusSchemas.upgrade(this.database.dataSource(), "workhorse");
+	}
+
+	private Workhorse start(SchemaMode mode) {
+		Workhorse node = Workhorse.builder(this.database.dataSource())
+			.schemaMode(mode)
+			.manual()
+			.handler(HandlerDefinition.of("echo", Map.class, (payload, job) -> payload))
+			.build();
+		node.prepareSchema();
+		node.start();
+		return node;
+	}
+
+	private void assertJobRuns(String request) {
+		UUID job = this.jdbc.queryForObject("select id from answer where request = ?", UUID.class, request);
+		// due, whatever the clock of this machine shows
+		this.jdbc.update("update workhorse.job_run set run_at = '2020-01-01' where job_id = ?", job);
+		Workhorse node = start(SchemaMode.VALIDATE);
+		try {
+			assertThat(node.run(job)).isPresent();
+			assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(JobState.SUCCEEDED);
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+	}
+
+	private void restoreDistributed(String release) throws IOException {
+		restore(this.jdbc, release);
+		if (this.cluster != null) {
+			this.jdbc.execute("select citus_schema_distribute('workhorse')");
+		}
+		else {
+			StandInCatalog.create(this.jdbc, "");
+		}
+	}
+
+	private static void restore(JdbcTemplate jdbc, String release) throws IOException {
+		for (String file : List.of("schema.sql", "data.sql")) {
+			jdbc.execute(new ClassPathResource("released/" + release + "/" + file)
+				.getContentAsString(StandardCharsets.UTF_8));
+		}
+	}
+
+	private static Map<String, List<String>> rows(JdbcTemplate jdbc) {
+		Map<String, List<String>> rows = new TreeMap<>();
+		for (String table : jdbc.queryForList("select tablename from pg_tables where schemaname = 'workhorse' "
+				+ "and tablename not like 'databasechangelog%'", String.class)) {
+			rows.put(table, jdbc.queryForList(
+					"select cast(to_jsonb(t) as text) from workhorse." + table + " as t order by 1", String.class));
+		}
+		return rows;
+	}
+
+	// A dump changes the settings of its session, so it must not use the pool.
+	private static JdbcTemplate connect(TestDatabase database) {
+		return new JdbcTemplate(new DriverManagerDataSource(database.jdbcUrl()));
+	}
+
+	private static TestDatabase emptyDatabase() {
+		return TestDatabase.create("empty", (dataSource) -> {
+		});
+	}
+
+}
