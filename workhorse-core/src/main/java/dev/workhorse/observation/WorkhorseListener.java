@@ -15,6 +15,16 @@ import org.jspecify.annotations.Nullable;
 public interface WorkhorseListener {
 
 	/**
+	 * Choose the listener for one of several job stores. Called when a node adds the
+	 * store; it must not throw.
+	 * @param store the name of the store
+	 * @return the listener that receives the store's notifications; by default this one
+	 */
+	default WorkhorseListener forStore(String store) {
+		return this;
+	}
+
+	/**
 	 * This node begins to run jobs.
 	 * @param queues the queues it works on
 	 * @param types the job types it has handlers for

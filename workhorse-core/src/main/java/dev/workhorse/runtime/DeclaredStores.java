@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -183,6 +184,14 @@ final class DeclaredStores implements Stores {
 		this.registry.stop(grace);
 	}
 
+	Optional<String> currentName() {
+		return Optional.ofNullable(this.declaration.current());
+	}
+
+	StoreRuntime named(String name) {
+		return find(name).runtime;
+	}
+
 	List<StoreStatus> statuses() {
 		return this.registry.all().stream().map(ServedStore::status).toList();
 	}
@@ -209,8 +218,8 @@ final class DeclaredStores implements Stores {
 			.min(Comparator.naturalOrder())
 			.orElse(null);
 		return new WorkerStatus(this.settings.workerEnabled, working,
-				working && all.stream().allMatch(WorkerStatus::listening), types, this.settings.worker.slots(),
-				inFlight, freeSlots, unreadable, sincePoll, JobSchema.VERSION);
+				working && all.stream().filter(WorkerStatus::working).allMatch(WorkerStatus::listening), types,
+				this.settings.worker.slots(), inFlight, freeSlots, unreadable, sincePoll, JobSchema.VERSION);
 	}
 
 	@Override

@@ -28,11 +28,19 @@ final class ServedStore {
 	/** How long a request waits for the store's migration. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
+	/** A longer start counts as failing, because its database may hang. */
+	private static final Duration MAX_START = Duration.ofMinutes(1);
+
 	final JobStore declaration;
 
 	final StoreDatabase database;
 
 	final StoreRuntime runtime;
+
+	/** Why its declaration is refused. A corrected one gets a new instance. */
+	final @Nullable String conflict;
+
+	private final long addedAt = System.nanoTime();
 
 	private final CountDownLatch tried = new CountDownLatch(1);
 
@@ -48,8 +56,9 @@ final class ServedStore {
 
 	private volatile @Nullable RuntimeException failure;
 
-	ServedStore(JobStore declaration, StoreDatabase database, StoreSettings settings,
+	ServedStore(JobStore declaration, StoreDatabase database, StoreSettings settings, @Nullable String conflict,
 			Consumer<ServedStore> checkLocation) {
+		this.conflict = conflict;
 		this.declaration = declaration;
 		this.database = database;
 		this.runtime = new StoreRuntime(settings, database, declaration);
@@ -89,6 +98,9 @@ final class ServedStore {
 	}
 
 	private void prepare() {
+		if (this.conflict != null) {
+			throw new JobStoreException(this.conflict, null);
+		}
 		try {
 			if (!this.opening.tryLock(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
 				throw new JobStoreException("Its schema is still being prepared; try again later", null);
@@ -163,9 +175,17 @@ final class ServedStore {
 	}
 
 	StoreStatus status() {
+		boolean starting = !this.started;
+		return new StoreStatus(name(), starting, (starting) ? startProblem() : this.runtime.problem(),
+				this.runtime.idleFor());
+	}
+
+	private @Nullable String startProblem() {
 		RuntimeException failed = this.failure;
-		String notStarted = (failed != null) ? describe(failed) : "not started yet";
-		return new StoreStatus(name(), (this.started) ? this.runtime.problem() : notStarted, this.runtime.idleFor());
+		if (failed != null) {
+			return describe(failed);
+		}
+		return (System.nanoTime() - this.addedAt > MAX_START.toNanos()) ? "still starting after a minute" : null;
 	}
 
 }

@@ -2,14 +2,11 @@ package dev.workhorse.runtime;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,13 +18,18 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.transaction.DatabaseId;
 import dev.workhorse.internal.worker.NodeWorker;
+import dev.workhorse.runtime.StoreListing.Location;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the stores of this node in line with the application's list. Only a manual node
  * accesses a database under its lock.
  */
 final class StoreRegistry {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	/** How long the handlers of a removed store may still run. */
 	private static final Duration REMOVAL_GRACE = Duration.ofSeconds(20);
@@ -46,6 +48,8 @@ final class StoreRegistry {
 	private final Map<Location<DatabaseId>, ServedStore> locations = new ConcurrentHashMap<>();
 
 	private final AtomicLong listings = new AtomicLong();
+
+	private Set<String> reportedConflicts = Set.of();
 
 	private long appliedListing;
 
@@ -73,34 +77,7 @@ final class StoreRegistry {
 
 	void refresh(JobStores declaration) {
 		long listing = this.listings.incrementAndGet();
-		apply(listing, byName(declaration.all()));
-	}
-
-	private Map<String, JobStore> byName(Collection<JobStore> declared) {
-		Map<String, JobStore> named = new LinkedHashMap<>();
-		Map<Location<DataSource>, JobStore> located = new HashMap<>();
-		for (JobStore store : declared) {
-			if (named.put(store.name(), store) != null) {
-				throw new JobStoreException("Two job stores are named '%s'; list each store once".formatted(store),
-						null);
-			}
-			JobStore other = located.put(new Location<>(dataSource(store), this.settings.schemaOf(store)), store);
-			if (other != null) {
-				throw sameLocation(other, store);
-			}
-		}
-		return named;
-	}
-
-	private DataSource dataSource(JobStore store) {
-		return Objects.requireNonNullElse(store.dataSource(), this.settings.dataSource);
-	}
-
-	private JobStoreException sameLocation(JobStore first, JobStore second) {
-		return new JobStoreException(
-				"Job stores '%s' and '%s' are both in schema '%s' of one database; give each its own schema or database"
-					.formatted(first, second, this.settings.schemaOf(first)),
-				null);
+		apply(listing, StoreListing.of(declaration.all(), this.settings));
 	}
 
 	// Two DataSources may lead to one database.
@@ -110,28 +87,43 @@ final class StoreRegistry {
 		ServedStore owner = this.locations.merge(location, store,
 				(earlier, later) -> (earlier.equals(find(earlier.name()))) ? earlier : later);
 		if (!owner.equals(store)) {
-			throw sameLocation(owner.declaration, store.declaration);
+			throw new JobStoreException(
+					StoreListing.sameLocation(owner.declaration, store.declaration, location.schema()), null);
 		}
 	}
 
-	private synchronized void apply(long listing, Map<String, JobStore> declared) {
+	private synchronized void apply(long listing, StoreListing declared) {
 		if (listing < this.appliedListing || this.stopping) {
 			return;
 		}
 		this.appliedListing = listing;
 		for (ServedStore store : all()) {
-			if (!store.declaration.equals(declared.get(store.name()))) {
+			// a store that was added before a conflict arose keeps running
+			boolean conflictChanged = store.conflict != null
+					&& !store.conflict.equals(declared.conflicts().get(store.name()));
+			if (conflictChanged || !declared.stores().contains(store.declaration)) {
 				close(store, REMOVAL_GRACE);
 				this.stores.remove(store.name());
 			}
 		}
-		declared.values().stream().filter((store) -> find(store.name()) == null).forEach(this::add);
+		for (JobStore store : declared.stores()) {
+			if (find(store.name()) == null) {
+				add(store, declared.conflicts().get(store.name()));
+			}
+		}
+		warnOfNewConflicts(Set.copyOf(declared.conflicts().values()));
 	}
 
-	private void add(JobStore declared) {
-		StoreDatabase database = this.databases.computeIfAbsent(dataSource(declared), (source) -> (this.stopped)
-				? StoreDatabase.withoutWorker(source) : StoreDatabase.ofDeclaredStores(this.settings, source));
-		ServedStore store = new ServedStore(declared, database, this.settings, this::checkLocation);
+	private void warnOfNewConflicts(Set<String> current) {
+		current.stream().filter((conflict) -> !this.reportedConflicts.contains(conflict)).forEach(logger::warn);
+		this.reportedConflicts = current;
+	}
+
+	private void add(JobStore declared, @Nullable String conflict) {
+		StoreDatabase database = this.databases.computeIfAbsent(this.settings.dataSourceOf(declared),
+				(source) -> (this.stopped) ? StoreDatabase.withoutWorker(source)
+						: StoreDatabase.ofDeclaredStores(this.settings, source));
+		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this::checkLocation);
 		this.stores.put(store.name(), store);
 		if (this.node != null) {
 			start(store, this.node);
@@ -201,9 +193,6 @@ final class StoreRegistry {
 
 	void awaitClosed() {
 		List.copyOf(this.stops).forEach(CompletableFuture::join);
-	}
-
-	private record Location<D>(D database, String schema) {
 	}
 
 }

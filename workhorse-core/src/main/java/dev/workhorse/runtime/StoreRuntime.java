@@ -149,7 +149,7 @@ final class StoreRuntime {
 		OwnConnections workerConnections = database.workerConnections;
 		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
 		this.activity = new PostgresActivity(workerJdbc, transaction);
-		List<WorkhorseListener> told = new ArrayList<>(configuration.listeners);
+		List<WorkhorseListener> told = new ArrayList<>(configuration.listenersOf(declared));
 		told.add(this.activity);
 		this.awaited = new AwaitedJobs(workerJdbc);
 		told.add(this.awaited);

@@ -94,6 +94,20 @@ final class StoreSettings {
 		this.transactionManager = builder.transactionManager;
 	}
 
+	DataSource dataSourceOf(JobStore store) {
+		return Objects.requireNonNullElse(store.dataSource(), this.dataSource);
+	}
+
+	List<WorkhorseListener> listenersOf(@Nullable JobStore store) {
+		if (store == null) {
+			return this.listeners;
+		}
+		// a mocked listener returns null
+		return this.listeners.stream()
+			.map((listener) -> Objects.requireNonNullElse(listener.forStore(store.name()), listener))
+			.toList();
+	}
+
 	String schemaOf(@Nullable JobStore store) {
 		return (store != null) ? Objects.requireNonNullElse(store.schema(), this.schema) : this.schema;
 	}

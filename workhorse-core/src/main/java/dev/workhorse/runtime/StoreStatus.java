@@ -12,12 +12,15 @@ public final class StoreStatus {
 
 	private final String name;
 
+	private final boolean starting;
+
 	private final @Nullable String problem;
 
 	private final Duration idleFor;
 
-	StoreStatus(String name, @Nullable String problem, Duration idleFor) {
+	StoreStatus(String name, boolean starting, @Nullable String problem, Duration idleFor) {
 		this.name = name;
+		this.starting = starting;
 		this.problem = problem;
 		this.idleFor = idleFor;
 	}
@@ -31,8 +34,17 @@ public final class StoreStatus {
 	}
 
 	/**
+	 * Return whether this node has yet to migrate or start the store. That is a
+	 * {@link #problem()} only after a failure, or after a minute.
+	 * @return whether the store has not started
+	 */
+	public boolean isStarting() {
+		return this.starting;
+	}
+
+	/**
 	 * Explain why this node cannot serve the store. It keeps retrying.
-	 * @return the reason, or {@code null} if the store works
+	 * @return the reason, or {@code null} if the store works or is just starting
 	 */
 	public @Nullable String problem() {
 		return this.problem;
@@ -48,7 +60,7 @@ public final class StoreStatus {
 
 	@Override
 	public String toString() {
-		return this.name + ": " + Objects.requireNonNullElse(this.problem, "working");
+		return this.name + ": " + Objects.requireNonNullElse(this.problem, (this.starting) ? "starting" : "working");
 	}
 
 }

@@ -224,6 +224,24 @@ public final class Workhorse {
 	}
 
 	/**
+	 * Return the status of this node's worker in one of the declared {@link JobStores}.
+	 * @param store the name of the store
+	 * @return the status, without the jobs of other stores
+	 * @throws dev.workhorse.JobStoreException if there is no such store
+	 */
+	public WorkerStatus workerStatus(String store) {
+		return declaredStores().named(store).workerStatus(this.handlers.keySet());
+	}
+
+	/**
+	 * Name the store that calls on this thread use.
+	 * @return the name; empty without a tenant or without {@link JobStores}
+	 */
+	public Optional<String> currentStore() {
+		return (this.stores instanceof DeclaredStores declared) ? declared.currentName() : Optional.empty();
+	}
+
+	/**
 	 * Find the background loops of this node that have been failing for several seconds,
 	 * such as {@code maintenance} or {@code result-recorder}. They keep retrying.
 	 * @return the last error of each by its name; empty if all of them work

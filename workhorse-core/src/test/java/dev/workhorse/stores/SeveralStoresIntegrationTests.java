@@ -179,12 +179,57 @@ class SeveralStoresIntegrationTests {
 	void twoStoresInOnePlaceAreRefused() {
 		Workhorse node = start(this.tenants.builder().manual());
 		this.tenants.stores.put("twin", JobStore.named("twin").inDatabase(second.dataSource()));
-		assertThatExceptionOfType(JobStoreException.class).isThrownBy(node::refreshStores)
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "twin"))
 			.withMessageContaining("both in schema");
 		this.tenants.stores.put("twin",
 				JobStore.named("twin").inDatabase(new DelegatingDataSource(second.dataSource())));
+		node.refreshStores();
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> enqueue(node, "twin"))
 			.withMessageContaining("both in schema");
+	}
+
+	@Test
+	void duplicateDeclarationsBlockNoOtherChange() {
+		JobStore added = this.tenants.stores.remove("c");
+		Workhorse node = start(this.tenants.builder().handler(this.handler));
+		this.tenants.stores.put("same name", JobStore.named("a").inSchema("elsewhere"));
+		this.tenants.stores.put("twin", JobStore.named("twin").inDatabase(first.dataSource()));
+		this.tenants.stores.put("c", added);
+		this.tenants.stores.put("exact repeat", added);
+		this.tenants.stores.remove("b");
+		node.refreshStores();
+		assertThat(node.stores()).extracting(StoreStatus::name).containsExactly("a", "c", "twin");
+		assertThat(node.stores().get(2).problem()).contains("both in schema");
+		assertThat(first.jobs().find(enqueue(node, "a"))).isPresent();
+		enqueue(node, "c");
+		awaitRuns("job in a", "job in c");
+	}
+
+	@Test
+	void newNodeServesNeitherSideOfAConflictUntilItIsResolved() {
+		this.tenants.stores.put("twin", JobStore.named("twin").inDatabase(second.dataSource()));
+		this.tenants.stores.put("same name", JobStore.named("c").inSchema("elsewhere"));
+		Workhorse node = start(this.tenants.builder().manual());
+		assertThat(node.stores()).filteredOn((store) -> store.problem() != null)
+			.extracting(StoreStatus::name)
+			.containsExactly("b", "c", "twin");
+		this.tenants.stores.keySet().removeAll(List.of("twin", "same name"));
+		node.refreshStores();
+		assertThat(node.stores()).map(StoreStatus::toString).containsExactly("a: working", "b: working", "c: working");
+	}
+
+	@Test
+	void storeThatIsStartingHasNoProblem() throws Exception {
+		JobStore added = this.tenants.stores.remove("b");
+		Workhorse node = start(this.tenants.builder());
+		try (Connection blocker = second.database().newConnection(); Statement statement = blocker.createStatement()) {
+			statement.execute("begin; lock table workhorse.key_secret");
+			this.tenants.stores.put("b", added);
+			assertThat(node.workerStatus("b").working()).isFalse();
+			assertThat(node.stores().get(1).isStarting()).isTrue();
+			assertThat(node.stores().get(1).problem()).isNull();
+		}
+		Polling.await("the start").until(() -> !node.stores().get(1).isStarting());
 	}
 
 	@Test

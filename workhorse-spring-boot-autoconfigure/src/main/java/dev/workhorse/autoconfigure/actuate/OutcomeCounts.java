@@ -20,6 +20,13 @@ final class OutcomeCounts implements WorkhorseListener {
 
 	private final Map<String, LongAdder> attempts = new ConcurrentHashMap<>();
 
+	private final Map<String, OutcomeCounts> stores = new ConcurrentHashMap<>();
+
+	@Override
+	public OutcomeCounts forStore(String store) {
+		return this.stores.computeIfAbsent(store, (name) -> new OutcomeCounts());
+	}
+
 	@Override
 	public void onEnqueue(EnqueueDecided decided) {
 		increment(this.decisions, decided);

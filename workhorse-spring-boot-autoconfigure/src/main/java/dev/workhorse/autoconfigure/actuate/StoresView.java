@@ -57,8 +57,9 @@ final class StoresView {
 		List<Map<String, Object>> items = new ArrayList<>();
 		for (StoreStatus store : this.workhorse.stores()) {
 			Map<String, CountDescriptor> jobs = answers.get(store.name());
-			items.add((jobs != null) ? Map.of("name", store.name(), "jobs", jobs) : Map.of("name", store.name(),
-					"problem", Objects.requireNonNullElse(store.problem(), "not counted yet")));
+			items.add((jobs != null) ? Map.of("name", store.name(), "jobs", jobs)
+					: Map.of("name", store.name(), "problem", Objects.requireNonNullElse(store.problem(),
+							(store.isStarting()) ? "starting" : "not counted yet")));
 		}
 		return new Extended(new PageDescriptor<>(items, null)).with("totals", totals);
 	}

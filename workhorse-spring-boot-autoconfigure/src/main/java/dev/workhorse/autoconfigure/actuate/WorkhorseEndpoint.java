@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -12,6 +13,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +79,13 @@ public final class WorkhorseEndpoint {
 	 */
 	@ReadOperation
 	public JobStoreDescriptor jobStore() {
+		Optional<String> store = this.workhorse.currentStore();
+		WorkerStatus worker = store.map(this.workhorse::workerStatus).orElseGet(this.workhorse::workerStatus);
+		OutcomeCounts outcomes = store.map(this.counts::forStore).orElse(this.counts);
 		return new JobStoreDescriptor(this.view.counts(), this.jobs.pausedQueues(), this.jobs.unhandledTypes(),
-				this.view.finished(), JobStoreDescriptor.ThisNodeDescriptor.of(this.workhorse.workerStatus()),
-				this.jobs.workers(), this.jobs.liveKeys(KEYS_SHOWN), new JobStoreDescriptor.CountsDescriptor(
-						this.counts.decisions(), this.counts.invokes(), this.counts.events(), this.counts.attempts()));
+				this.view.finished(), JobStoreDescriptor.ThisNodeDescriptor.of(worker), this.jobs.workers(),
+				this.jobs.liveKeys(KEYS_SHOWN), new JobStoreDescriptor.CountsDescriptor(outcomes.decisions(),
+						outcomes.invokes(), outcomes.events(), outcomes.attempts()));
 	}
 
 	/**

@@ -61,7 +61,10 @@ public final class StoreSurvey<T> {
 	 * @return the answers
 	 */
 	public synchronized Map<String, T> answers() {
-		List<StoreStatus> stores = this.workhorse.stores().stream().filter((store) -> store.problem() == null).toList();
+		List<StoreStatus> stores = this.workhorse.stores()
+			.stream()
+			.filter((store) -> !store.isStarting() && store.problem() == null)
+			.toList();
 		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).toList());
 		Map<String, T> answers = new TreeMap<>();
 		List<Asked<T>> asked = new ArrayList<>();

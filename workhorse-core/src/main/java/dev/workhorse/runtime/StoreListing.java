@@ -1,0 +1,54 @@
+package dev.workhorse.runtime;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+import javax.sql.DataSource;
+
+/**
+ * One answer of {@link JobStores#all()}.
+ *
+ * @param stores the distinct declarations
+ * @param conflicts why a store must not start, by its name. Both sides of a conflict are
+ * listed, because choosing one could run a tenant's jobs as another.
+ */
+record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
+
+	static StoreListing of(Collection<JobStore> declared, StoreSettings settings) {
+		Set<JobStore> stores = new LinkedHashSet<>(declared);
+		Set<String> names = new LinkedHashSet<>();
+		Map<Location<DataSource>, JobStore> located = new HashMap<>();
+		Map<String, String> conflicts = new HashMap<>();
+		for (JobStore store : stores) {
+			String schema = settings.schemaOf(store);
+			JobStore other = located.putIfAbsent(new Location<>(settings.dataSourceOf(store), schema), store);
+			if (other != null) {
+				conflicts.put(other.name(), sameLocation(other, store, schema));
+				conflicts.put(store.name(), sameLocation(other, store, schema));
+			}
+			if (!names.add(store.name())) {
+				conflicts.put(store.name(), "Two job stores are named '%s'; list each store once".formatted(store));
+			}
+		}
+		return new StoreListing(stores, conflicts);
+	}
+
+	static String sameLocation(JobStore first, JobStore second, String schema) {
+		return "Job stores '%s' and '%s' are both in schema '%s' of one database; give each its own schema or database"
+			.formatted(first, second, schema);
+	}
+
+	/**
+	 * Where a store keeps its jobs.
+	 *
+	 * @param <D> what identifies a database
+	 * @param database the database
+	 * @param schema the schema
+	 */
+	record Location<D>(D database, String schema) {
+	}
+
+}
