@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
+import dev.workhorse.autoconfigure.logging.WorkhorseLoggingAutoConfiguration;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.MDC;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -54,7 +56,8 @@ class BatchHandlerMethodIntegrationTests {
 					errors.reject("is empty");
 				}
 			}))
-			.withPropertyValues("workhorse.context.mdc=import")
+			.withConfiguration(AutoConfigurations.of(WorkhorseLoggingAutoConfiguration.class))
+			.withPropertyValues("workhorse.context.mdc=import", "workhorse.attempt-log.level=info")
 			.run((context) -> {
 				Workhorse node = context.getBean(Workhorse.class);
 				MDC.put("import", "seven");

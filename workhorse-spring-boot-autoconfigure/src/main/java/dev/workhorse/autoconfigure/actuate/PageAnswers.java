@@ -11,8 +11,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.JobStoreException;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
 
@@ -40,7 +43,10 @@ final class PageAnswers {
 
 	private final Jobs jobs;
 
-	PageAnswers(Jobs jobs) {
+	private final Workhorse workhorse;
+
+	PageAnswers(Jobs jobs, Workhorse workhorse) {
+		this.workhorse = workhorse;
 		this.jobs = jobs;
 	}
 
@@ -48,11 +54,27 @@ final class PageAnswers {
 	 * Hash a key that somebody has typed in. It comes in the body of a {@code POST}, so
 	 * that it is in no address and no log. The endpoint has no such operation, since one
 	 * with a body would need write access.
+	 * @param store the job store, if the application declares any
 	 * @param body a JSON object with the {@code scope}, or the job type, and the
 	 * {@code key}
 	 * @return a JSON object with the {@code digest}, or with an {@code error}
 	 */
-	byte[] digest(byte[] body) {
+	byte[] digest(@Nullable String store, byte[] body) {
+		if (!this.workhorse.hasStores()) {
+			return digest(body);
+		}
+		if (store == null) {
+			return json(Map.of("error", "'store' must name one of the job stores that /stores lists"));
+		}
+		try {
+			return this.workhorse.inStore(store, () -> digest(body));
+		}
+		catch (JobStoreException ex) {
+			return json(Map.of("error", String.valueOf(ex.getMessage())));
+		}
+	}
+
+	private byte[] digest(byte[] body) {
 		try {
 			JsonNode request = mapper.readTree(body);
 			String scope = request.path("scope").asText();
@@ -69,9 +91,10 @@ final class PageAnswers {
 		}
 	}
 
-	byte[] digestOfHeader(String header) {
+	byte[] digestOfHeader(@Nullable String store, String header) {
 		try {
-			return digest(StringUtils.uriDecode(header, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+			return digest(store,
+					StringUtils.uriDecode(header, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
 		}
 		catch (IllegalArgumentException ex) {
 			return json(Map.of("error", LOOKUP_HEADER + " must be URL-encoded JSON"));

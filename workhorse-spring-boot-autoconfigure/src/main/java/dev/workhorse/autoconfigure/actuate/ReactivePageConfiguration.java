@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -54,13 +55,13 @@ final class ReactivePageConfiguration {
 
 	@Bean
 	SimpleUrlHandlerMapping workhorsePageMapping(PathMappedEndpoints endpoints, ResourceWebHandler workhorsePageFiles,
-			Jobs jobs) {
+			Jobs jobs, Workhorse workhorse) {
 		return new SimpleUrlHandlerMapping(
 				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
 						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
 						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
 						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
-						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs))),
+						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse))),
 				WorkhorsePage.MAPPING_ORDER);
 	}
 
@@ -79,12 +80,13 @@ final class ReactivePageConfiguration {
 
 	private static WebHandler digest(PageAnswers answers) {
 		return (exchange) -> {
+			String store = exchange.getRequest().getQueryParams().getFirst("store");
 			String header = exchange.getRequest().getHeaders().getFirst(PageAnswers.LOOKUP_HEADER);
 			return DataBufferUtils.join(exchange.getRequest().getBody())
 				.map(ReactiveBodyFilter::bytes)
 				.defaultIfEmpty(new byte[0])
 				.publishOn(Schedulers.boundedElastic())
-				.map((body) -> (header != null) ? answers.digestOfHeader(header) : answers.digest(body))
+				.map((body) -> (header != null) ? answers.digestOfHeader(store, header) : answers.digest(store, body))
 				.flatMap((json) -> write(exchange.getResponse(), json));
 		};
 	}

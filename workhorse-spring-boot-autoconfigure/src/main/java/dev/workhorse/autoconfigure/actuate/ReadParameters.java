@@ -18,7 +18,8 @@ final class ReadParameters {
 			Map.entry("dead-letters", DEAD_LETTERS), Map.entry("dead-letter-groups", DEAD_LETTERS),
 			Map.entry("dead-letter-causes", DEAD_LETTERS), Map.entry("keys", List.of("scope", "digest")),
 			Map.entry("recurring-jobs", List.of()), Map.entry("queues", List.of()), Map.entry("nodes", List.of()),
-			Map.entry("signal-waits", List.of()), Map.entry("activity", List.of()), Map.entry("retrying", List.of()));
+			Map.entry("signal-waits", List.of()), Map.entry("activity", List.of()), Map.entry("retrying", List.of()),
+			Map.entry("lingering-handlers", List.of()));
 
 	/** The path, paging, Spring Security's token and the customary cache buster. */
 	private static final Set<String> NOT_FILTERS = Set.of("collection", "after", "size", "access_token", "_csrf", "_");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -48,13 +49,13 @@ final class ServletPageConfiguration {
 
 	@Bean
 	SimpleUrlHandlerMapping workhorsePageMapping(PathMappedEndpoints endpoints,
-			ResourceHttpRequestHandler workhorsePageFiles, Jobs jobs) {
+			ResourceHttpRequestHandler workhorsePageFiles, Jobs jobs, Workhorse workhorse) {
 		return new SimpleUrlHandlerMapping(
 				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
 						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
 						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
 						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
-						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs))),
+						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse))),
 				WorkhorsePage.MAPPING_ORDER);
 	}
 
@@ -73,9 +74,10 @@ final class ServletPageConfiguration {
 
 	private static HttpRequestHandler digest(PageAnswers answers) {
 		return (request, response) -> {
+			String store = request.getParameter("store");
 			String header = request.getHeader(PageAnswers.LOOKUP_HEADER);
-			write(response, (header != null) ? answers.digestOfHeader(header)
-					: answers.digest(request.getInputStream().readAllBytes()));
+			write(response, (header != null) ? answers.digestOfHeader(store, header)
+					: answers.digest(store, request.getInputStream().readAllBytes()));
 		};
 	}
 

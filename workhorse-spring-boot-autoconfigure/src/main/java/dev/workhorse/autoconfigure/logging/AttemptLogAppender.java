@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.logging;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +67,16 @@ final class AttemptLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 		finally {
 			this.attempts.remove(key, job);
 		}
+	}
+
+	/**
+	 * Capture nothing, because a line cannot be attributed to one job of a batch. Without
+	 * this override, Workhorse would warn that the interceptor misses batches.
+	 */
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		return proceed.call();
 	}
 
 	@Override

@@ -179,11 +179,13 @@ final class WorkhorseMetrics implements WorkhorseListener {
 
 	@Override
 	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
+		String queueTag = this.queues.tag(queue);
+		String typeTag = this.types.tag(type);
 		counter("workhorse.dependents", "Dependent jobs and callbacks whose wait ended", "outcome", outcome.label(),
-				"queue", queue, "type", type)
+				"queue", queueTag, "type", typeTag)
 			.increment();
 		if (outcome == DependentOutcome.FAILED) {
-			deadLetters(queue, type).increment();
+			deadLetters(queueTag, typeTag).increment();
 		}
 	}
 

@@ -75,6 +75,7 @@ class EndpointInputIntegrationTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			/jobs?status=failed | | 'status' is not a filter of this list; use queue, type, state
 			/dead-letters?tag=a | | 'tag' is not a filter
+			/lingering-handlers?queue=a | | 'queue' is not a filter
 			/keys/s?digest=a | | 'digest' is not a filter
 			/jobs?until=20991231 | | 'until' must be a date
 			/jobs?from=1797508800 | | 'from' must be a date

@@ -125,6 +125,20 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void pageLooksUpAKeyInTheSelectedStore() throws Exception {
+		for (String store : List.of("acme", "globex")) {
+			String digest = workhorse.inStore(store, () -> workhorse.jobs().explain("orders", "4711")).digest();
+			assertThat(lookUpKey("?store=" + store)).contains(digest);
+		}
+		assertThat(lookUpKey("")).contains("must name one of the job stores");
+	}
+
+	private static String lookUpKey(String query) throws Exception {
+		return send(request("workhorse/page/digest" + query)
+			.POST(HttpRequest.BodyPublishers.ofString("{\"scope\":\"orders\",\"key\":\"4711\"}")));
+	}
+
+	@Test
 	void healthTotalsAndGaugesCoverAllStores() {
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		Polling.await("the counts").ignoreException(MeterNotFoundException.class).untilAsserted(() -> {

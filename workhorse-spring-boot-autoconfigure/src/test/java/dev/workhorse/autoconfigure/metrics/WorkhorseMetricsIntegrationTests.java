@@ -12,6 +12,7 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
 import dev.workhorse.observation.WorkhorseListener.EmitDecided;
@@ -191,6 +192,17 @@ class WorkhorseMetricsIntegrationTests {
 		assertThat(overdue.value()).isEqualTo(1);
 		assertThat(registry.get("workhorse.handler.late").tags("queue", "mail", "type", "send").timer().count())
 			.isOne();
+	}
+
+	@Test
+	void dependentsShareMetersBeyondTheTagLimit() {
+		SimpleMeterRegistry registry = new SimpleMeterRegistry();
+		WorkhorseMetrics metrics = new WorkhorseMetrics(registry);
+		for (int i = 0; i < 250; i++) {
+			metrics.onDependentDecided(UUID.randomUUID(), "queue-" + i, "type-" + i, DependentOutcome.FAILED);
+		}
+		assertThat(registry.get("workhorse.dependents").counters()).hasSize(201);
+		assertThat(registry.get("workhorse.dead.letters").counters()).hasSize(201);
 	}
 
 	@Test
