@@ -97,7 +97,7 @@ class StartupFailureTests {
 	void severalDataSourcesAreExplained(CapturedOutput output) {
 		assertStartFails(TwoDataSources.class, "workhorse.schema.mode=none");
 		assertThat(explanation(output)).contains("Workhorse needs one DataSource, but there are several")
-			.contains("Mark the one that keeps the jobs with @WorkhorseDataSource");
+			.contains("Mark the one for jobs with @WorkhorseDataSource");
 	}
 
 	@Test
