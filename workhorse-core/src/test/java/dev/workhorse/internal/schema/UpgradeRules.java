@@ -24,7 +24,8 @@ final class UpgradeRules {
 			+ "add column (if not exists )?[a-z_]+ [a-z\\[\\]]+( not null)?( default ('[^']*'|\\d+|true|false))?"
 			+ "|alter column [a-z_]+ (set default [^,]+|drop default|drop not null)"
 			+ "|add constraint [a-z_]+ (check|foreign key) .* not valid" + "|validate constraint [a-z_]+"
-			+ "|drop constraint [a-z_]+|set \\(.*\\))|create trigger .*");
+			+ "|drop constraint [a-z_]+|set \\(.*\\))|create trigger .*" + "|alter index " + NAME
+			+ " set \\(deduplicate_items = \\w+\\)");
 
 	private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("--[^\\n]*|(?:'[^']*')+|(\\$[a-z]*\\$).*?\\1",
 			Pattern.DOTALL);

@@ -1,0 +1,6 @@
+--liquibase formatted sql
+
+-- Jobs without a concurrency key have equal entries here. Merging them fills a page with so many that its repeated
+-- clean-ups make up a sixth of a claim.
+--changeset workhorse:2-job-run-running-idx-duplicates
+alter index ${schema}.job_run_running_idx set (deduplicate_items = off);
