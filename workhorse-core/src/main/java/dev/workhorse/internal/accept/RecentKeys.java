@@ -18,12 +18,20 @@ final class RecentKeys {
 
 	private final AtomicReferenceArray<Seen> keys = new AtomicReferenceArray<>(PLACES);
 
+	/** Whether the last held key that this process had not seen had a waiting job. */
+	private volatile boolean unseenWasWaiting = true;
+
 	void note(JobRequest request, Decision decision) {
 		RequestKey key = request.key();
-		if (key != null) {
-			boolean waiting = decision.outcome() == RequestOutcome.REPLACED || find(key) == null;
-			this.keys.lazySet(place(key), new Seen(key.digest(), waiting));
+		if (key == null) {
+			return;
 		}
+		boolean replaced = decision.outcome() == RequestOutcome.REPLACED;
+		boolean unseen = find(key) == null;
+		if (unseen && (replaced || decision.supersededId() != null)) {
+			this.unseenWasWaiting = replaced;
+		}
+		this.keys.lazySet(place(key), new Seen(key.digest(), replaced || unseen));
 	}
 
 	boolean isLikelyHeld(JobRequest request) {
@@ -46,7 +54,7 @@ final class RecentKeys {
 			return false;
 		}
 		Seen seen = find(key);
-		return seen == null || seen.waiting();
+		return (seen != null) ? seen.waiting() : this.unseenWasWaiting;
 	}
 
 	private @Nullable Seen find(RequestKey key) {

@@ -15,7 +15,7 @@ with accepted as (
     :id, :queue, :type, cast(:payload as jsonb), :priority, :concurrency_key, cast(:run_at as timestamptz),
     cast(:tags as text[]), cast(:options as jsonb), moment.at,
     :key_hash, :key_mode, :key_scope, :key_preview, :key_length, :key_fingerprint, cast(:key_window_ms as bigint),
-    moment.at + make_interval(secs => cast(:key_window_ms as bigint) / 1000.0), cast(:trace_context as jsonb),
+    moment.at + cast(:key_window_ms as bigint) * interval '1 millisecond', cast(:trace_context as jsonb),
     :follow_up
   from (
     select
@@ -33,6 +33,6 @@ select
   accepted.id, accepted.queue, accepted.type,
   case when cast(:delay_ms as bigint) is null then 'ready' else 'scheduled' end,
   accepted.priority, accepted.concurrency_key,
-  accepted.created_at + make_interval(secs => coalesce(cast(:delay_ms as bigint), 0) / 1000.0)
+  accepted.created_at + coalesce(cast(:delay_ms as bigint), 0) * interval '1 millisecond'
 from accepted
 returning workhorse.clock() - run_at > cast(:waited_after_ms as float8) * interval '1 millisecond' as waited

@@ -2,4 +2,4 @@
 select id as job_id, key_fingerprint
 from workhorse.job
 where key_hash = :key_hash
-  and key_expires_at > (select workhorse.clock())
+  and key_expires_at > workhorse.clock()

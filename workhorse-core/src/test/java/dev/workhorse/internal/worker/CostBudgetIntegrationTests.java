@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -10,7 +11,9 @@ import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -106,6 +109,20 @@ class CostBudgetIntegrationTests {
 	void replacement() {
 		ofEach(() -> workhorse.conductor().invoke("cost", PAYLOAD, InvokeOptions.dedupeKey("waiting"))).assertWithin(1,
 				16, 260);
+	}
+
+	@Test
+	void supersedingKeysOfAnotherNodeTriesNoReplacementFirst() {
+		List<InvokeOptions> running = IntStream.rangeClosed(0, JOBS)
+			.<InvokeOptions>mapToObj((i) -> InvokeOptions.dedupeKey("running-" + i))
+			.toList();
+		workhorse.conductor()
+			.invokeAll(running.stream().map((key) -> new InvokeRequest("running", PAYLOAD, key)).toList());
+		new PostgresClaims(worker, UUID.randomUUID(), Duration.ofMinutes(1), 10_000)
+			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimPlace.START));
+		Conductor other = Workhorse.builder(database.dataSource()).build().conductor();
+		Iterator<InvokeOptions> next = running.iterator();
+		assertThat(ofEach(() -> other.invoke("running", PAYLOAD, next.next())).statements()).isEqualTo(2);
 	}
 
 	@Test
