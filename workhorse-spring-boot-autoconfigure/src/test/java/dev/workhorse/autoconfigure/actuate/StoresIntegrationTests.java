@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 
 import javax.sql.DataSource;
 
@@ -139,6 +140,21 @@ class StoresIntegrationTests {
 	}
 
 	@Test
+	void viewOfAStoreShowsOnlyWhatThisNodeDoesThere() {
+		workhorse.inStore("acme", () -> workhorse.queue().enqueue("hold", 1));
+		workhorse.inStore("acme", () -> workhorse.conductor().emit("held", 1));
+		try {
+			Polling.await("the views").untilAsserted(() -> {
+				assertThat(get("workhorse?store=acme")).contains("\"inFlight\":{\"default\":1}", "\"emitted\":1");
+				assertThat(get("workhorse?store=globex")).contains("\"inFlight\":{\"default\":0}", "\"events\":{}");
+			});
+		}
+		finally {
+			context.getBean(Handlers.class).released.countDown();
+		}
+	}
+
+	@Test
 	void healthTotalsAndGaugesCoverAllStores() {
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		Polling.await("the counts").ignoreException(MeterNotFoundException.class).untilAsserted(() -> {
@@ -222,6 +238,13 @@ class StoresIntegrationTests {
 
 		@PersistenceContext
 		EntityManager entities;
+
+		final CountDownLatch released = new CountDownLatch(1);
+
+		@JobHandler("hold")
+		void hold(Integer ignored) throws InterruptedException {
+			this.released.await();
+		}
 
 		@JobHandler(value = "copy", transactional = true)
 		void copy(String id, JobContext job) {
