@@ -25,6 +25,7 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
@@ -286,6 +287,30 @@ class SeveralStoresIntegrationTests {
 			List<String> starts = List.copyOf(this.ran);
 			return Collections.frequency(starts, "a") >= 2 && starts.size() - starts.lastIndexOf("a") > 30;
 		});
+	}
+
+	@Test
+	void lowerConcurrencyInEveryStoreLeavesSlotsForTheOthers() {
+		this.tenants.stores.remove("c");
+		String queue = first.unique("queue");
+		for (CoreDatabase database : List.of(first, second)) {
+			database.jobs()
+				.overrideLimits(queue, QueueLimits.none().withConcurrency(2), new Audit("test", "leave room"));
+		}
+		Workhorse node = start(this.tenants.builder()
+			.workOn(queue, 3)
+			.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+				this.ran.add(job.store());
+				new CountDownLatch(1).await();
+				return null;
+			})));
+		List<EnqueueRequest> backlog = Collections.nCopies(5,
+				new EnqueueRequest(this.type, "job", EnqueueOptions.defaults().queue(queue)));
+		node.inStore("b", () -> node.queue().enqueueAll(backlog));
+		awaitRuns("b", "b");
+		node.inStore("a", () -> node.queue().enqueueAll(backlog));
+		awaitRuns("b", "b", "a");
+		assertThat(node.workerStatus().inFlight()).containsEntry(queue, 3);
 	}
 
 	@Test

@@ -31,6 +31,8 @@ public final class QueueSlots {
 	/** How long a store keeps its share during a claim. */
 	private static final Duration MAX_RESERVATION = Duration.ofSeconds(1);
 
+	private final int configured;
+
 	private volatile int size;
 
 	private final ThreadPoolExecutor executor;
@@ -58,6 +60,7 @@ public final class QueueSlots {
 	private volatile int spare;
 
 	public QueueSlots(int size, ThreadFactory threads, ScheduledExecutorService timer) {
+		this.configured = size;
 		this.size = size;
 		this.timer = timer;
 		this.executor = new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -81,10 +84,13 @@ public final class QueueSlots {
 	}
 
 	/**
-	 * Provide as many slots as the store with the highest concurrency may use.
+	 * Provide as many slots as the store with the highest concurrency may use. Several
+	 * stores share at least the configured number, so that lower overrides leave room for
+	 * each other.
 	 */
 	synchronized void resize() {
-		this.size = this.members.stream().mapToInt(QueueDispatcher::slots).max().orElse(this.size);
+		int highest = this.members.stream().mapToInt(QueueDispatcher::slots).max().orElse(this.size);
+		this.size = (this.members.size() > 1) ? Math.max(highest, this.configured) : highest;
 		adjustThreads();
 	}
 
