@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
@@ -41,19 +42,22 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 		super("Workhorse health check failed");
 		this.workhorse = workhorse;
 		this.propertyWarnings = propertyWarnings;
-		this.unhandledTypes = recent(workhorse, workhorse.jobs()::unhandledTypes);
+		this.unhandledTypes = recent(workhorse, workhorse.jobs()::unhandledTypes,
+				(store, type) -> new UnhandledInStore(store, type.queue(), type.type(), type.jobs()));
 		this.troubledRecurringJobs = recent(workhorse,
 				() -> workhorse.recurringJobs()
 					.findTroubled(MOST_RECURRING_JOBS)
 					.stream()
 					.map(WorkhorseHealthIndicator::describe)
-					.toList());
+					.toList(),
+				(store, text) -> store + ": " + text);
 	}
 
 	/**
 	 * With several stores, the answer has an entry for each store that has findings.
 	 */
-	private static <T> RecentAnswer<?> recent(Workhorse workhorse, Supplier<List<T>> question) {
+	private static <T> RecentAnswer<?> recent(Workhorse workhorse, Supplier<List<T>> question,
+			BiFunction<String, T, Object> withStore) {
 		if (!workhorse.hasStores()) {
 			return new RecentAnswer<>(question);
 		}
@@ -61,8 +65,7 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 		return new RecentAnswer<>(() -> survey.answers()
 			.entrySet()
 			.stream()
-			.filter((store) -> !store.getValue().isEmpty())
-			.map((store) -> Map.of(store.getKey(), store.getValue()))
+			.flatMap((store) -> store.getValue().stream().map((item) -> withStore.apply(store.getKey(), item)))
 			.toList());
 	}
 
@@ -120,6 +123,10 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 		return (job.unsuccessfulSince() != null)
 				? "%s has not succeeded since %s".formatted(job.name(), job.unsuccessfulSince())
 				: "%s is late; it was due at %s".formatted(job.name(), job.nextTimes().get(0));
+	}
+
+	private record UnhandledInStore(String store, String queue, String type, long jobs) {
+
 	}
 
 }
