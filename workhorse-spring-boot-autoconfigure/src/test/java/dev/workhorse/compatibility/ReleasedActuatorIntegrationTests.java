@@ -17,6 +17,7 @@ import javax.management.ObjectName;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.ReleasedLists;
@@ -60,33 +61,60 @@ class ReleasedActuatorIntegrationTests {
 
 	private static ConfigurableApplicationContext context;
 
+	private static ConfigurableApplicationContext withStores;
+
 	private static Map<String, UUID> jobs;
 
-	@BeforeAll
-	static void start() {
-		context = new SpringApplicationBuilder(ProbedApplication.class).properties(TestJobStore.properties(database))
+	private static WorkflowRoutes workflows;
+
+	private static SpringApplicationBuilder application(Class<?>... sources) {
+		return new SpringApplicationBuilder(sources).properties(TestJobStore.properties(database))
 			.properties("server.port=0", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
-					"spring.main.banner-mode=off", "workhorse.metrics.interval=1s", "spring.jmx.enabled=true",
-					"management.endpoints.jmx.domain=released", "management.endpoints.jmx.exposure.include=workhorse",
+					"spring.main.banner-mode=off", "workhorse.metrics.interval=1s",
+					"workhorse.misspelled=causes a warning", "management.endpoints.jmx.domain=released",
+					"management.endpoints.jmx.exposure.include=workhorse",
 					"management.endpoints.web.exposure.include=workhorse,health",
 					"management.endpoint.health.show-details=always",
 					"management.endpoint.workhorse.access=unrestricted",
-					"management.endpoint.workhorse.show-values=always")
+					"management.endpoint.workhorse.show-values=always");
+	}
+
+	private static String url(ConfigurableApplicationContext application) {
+		return "http://localhost:" + application.getEnvironment().getProperty("local.server.port");
+	}
+
+	@BeforeAll
+	static void start() {
+		withStores = application(ProbedStores.class).properties("workhorse.metrics.per-store=true").run();
+		withStores.getBean(Queue.class).enqueue("unhandled", 1, EnqueueOptions.defaults().queue("idle"));
+		context = application(ProbedApplication.class, ProbedWorkflows.class).properties("spring.jmx.enabled=true")
 			.run();
 		jobs = context.getBean(ProbedApplication.class).createJobs();
-		MeterRegistry registry = context.getBean(MeterRegistry.class);
+		workflows = new WorkflowRoutes(url(context), context.getBean(ProbedWorkflows.class).createJobs());
 		// once a second refresh shows, the first one has registered all its gauges
+		List<ConfigurableApplicationContext> both = List.of(context, withStores);
 		for (String queue : List.of("first", "second")) {
-			context.getBean(Queue.class).enqueue("unhandled", 1, EnqueueOptions.defaults().queue(queue));
+			both.forEach((each) -> each.getBean(Queue.class)
+				.enqueue("unhandled", 1, EnqueueOptions.defaults().queue(queue)));
 			await("gauges").atMost(ProbedApplication.PATIENCE)
-				.until(() -> Search.in(registry).tag("queue", queue).gauge() != null);
+				.until(() -> both.stream().allMatch((each) -> meters(each).tag("queue", queue).gauge() != null));
 		}
+	}
+
+	private static Search meters(ConfigurableApplicationContext application) {
+		return Search.in(application.getBean(MeterRegistry.class)).name((name) -> name.startsWith("workhorse."));
 	}
 
 	@AfterAll
 	static void stop() {
-		context.getBean(ProbedApplication.class).stopWorker();
+		stopWorker();
 		context.close();
+		withStores.close();
+	}
+
+	private static void stopWorker() {
+		context.getBean(ProbedWorkflows.class).finishHandlers();
+		context.getBean(ProbedApplication.class).stopWorker();
 	}
 
 	@Test
@@ -97,13 +125,14 @@ class ReleasedActuatorIntegrationTests {
 			listener.onTimeout(UUID.randomUUID(), "default", "good");
 			listener.onLateReturn(UUID.randomUUID(), "default", "good", Duration.ofSeconds(1));
 			listener.onMaintenance(1, 1);
+			for (DependentOutcome outcome : DependentOutcome.values()) {
+				listener.onDependentDecided(UUID.randomUUID(), "default", "good", outcome);
+			}
 		});
-		MeterRegistry registry = context.getBean(MeterRegistry.class);
 		Set<String> lines = new TreeSet<>();
-		Search.in(registry)
-			.name((name) -> name.startsWith("workhorse."))
-			.meters()
-			.forEach((meter) -> lines.addAll(describeMeter(meter.getId())));
+		for (ConfigurableApplicationContext application : List.of(context, withStores)) {
+			meters(application).meters().forEach((meter) -> lines.addAll(describeMeter(meter.getId())));
+		}
 		ReleasedLists.assertKept("meters", lines);
 	}
 
@@ -155,18 +184,22 @@ class ReleasedActuatorIntegrationTests {
 
 	@Test
 	void responsesKeepTheirMembers() throws IOException {
-		Responses responses = new Responses(
-				"http://localhost:" + context.getEnvironment().getProperty("local.server.port"), jobs);
+		Responses responses = new Responses(url(context), jobs);
 		String redriven = responses.act(ENDPOINT + "/dead-letters/{failed}", "redrive").path("jobId").asString();
 		context.getBean(ProbedApplication.class).add("redriven", JobState.FAILED, UUID.fromString(redriven));
 		responses.act(ENDPOINT + "/queues/idle", "pause");
 		read(responses);
+		workflows.callWhileWorking();
 		// a node that stops stores its activity
-		context.getBean(ProbedApplication.class).stopWorker();
+		stopWorker();
 		responses.get(ENDPOINT + "/activity");
+		workflows.callWhileStopped();
 		act(responses);
 		misuseIdempotencyKey(responses);
-		ReleasedLists.assertKept("responses", responses.lines());
+		Set<String> lines = new TreeSet<>(responses.lines());
+		lines.addAll(workflows.lines());
+		ProbedStores.callRoutes(url(withStores)).forEach((line) -> lines.add("with stores: " + line));
+		ReleasedLists.assertKept("responses", lines);
 	}
 
 	private static void read(Responses responses) {

@@ -1,6 +1,8 @@
 package dev.workhorse.compatibility;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +25,8 @@ final class Responses {
 	private static final Pattern LABEL = Pattern.compile(".*\\.(state|outcome|mode|kind|type)");
 
 	private final Set<String> lines = new TreeSet<>();
+
+	private final List<String> refused = new ArrayList<>();
 
 	private final RestClient client;
 
@@ -54,6 +58,9 @@ final class Responses {
 	JsonNode send(String name, RestClient.RequestHeadersSpec<?> request) {
 		return request.accept(MediaType.APPLICATION_JSON).exchange((sent, response) -> {
 			JsonNode json = JsonMapper.shared().readTree(response.getBody());
+			if (response.getStatusCode().isError()) {
+				this.refused.add(name + ": " + json);
+			}
 			// a route that a release lacks promises nothing
 			if (response.getStatusCode() != HttpStatus.NOT_FOUND
 					&& response.getStatusCode() != HttpStatus.METHOD_NOT_ALLOWED) {
@@ -74,6 +81,10 @@ final class Responses {
 			value.forEach((item) -> add(path + "[]", item));
 		}
 		value.properties().forEach((member) -> add(path + "." + member.getKey(), member.getValue()));
+	}
+
+	List<String> refused() {
+		return this.refused;
 	}
 
 	Set<String> lines() {

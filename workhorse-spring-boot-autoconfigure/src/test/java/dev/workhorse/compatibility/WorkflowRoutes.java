@@ -1,0 +1,102 @@
+package dev.workhorse.compatibility;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Calls the routes that show and change the jobs of {@link ProbedWorkflows}.
+ */
+final class WorkflowRoutes {
+
+	private static final String ENDPOINT = "/actuator/workhorse/";
+
+	private final Map<String, UUID> ids;
+
+	private final Responses responses;
+
+	WorkflowRoutes(String url, Map<String, UUID> jobs) {
+		this.ids = new TreeMap<>(jobs);
+		this.responses = new Responses(url, this.ids);
+	}
+
+	void callWhileWorking() {
+		this.ids.keySet().forEach((name) -> get("diagnoses/{" + name + "}"));
+		List.of("links/{group}", "links/{dependent}", "links/{done}").forEach(this::get);
+		for (String list : List.of("signal-waits", "signal-waits/{approval}", "lingering-handlers", "retrying",
+				"dead-letter-causes", "search?type=logging&size=1", "search?q=approval", "search?retrying=true",
+				"search?parent={parent}", "search?ids={dead}&state=failed&queue=default")) {
+			assertThat(get(list).path("items")).as(list).isNotEmpty();
+		}
+		overrideLimits();
+		act("lingering-handlers/{lingering}", "release", "released");
+	}
+
+	/**
+	 * Call the actions whose results a worker could change.
+	 */
+	void callWhileStopped() {
+		signal("true", "accepted");
+		signal("true", "replayed");
+		signal("false", "conflict");
+		act("links/{group}", "cancel-members", "cancelled");
+		for (String action : List.of("retry", "dismiss")) {
+			this.responses.act(ENDPOINT + "dead-letters", action, Map.of("type", "logging", "dryRun", true));
+		}
+		act("dead-letters/{dead}", "dismiss", "dismissed");
+		get("jobs/{dead}");
+		act("jobs/{dead}", "retry", "retried");
+		act("jobs/{done}", "retry", "not-a-dead-letter");
+		for (String action : List.of("cancel", "purge", "run-now", "retry", "dismiss")) {
+			prepare(Map.of("action", action, "type", "logging"));
+		}
+		act("bulk-actions/{bulk}", "discard", "discarded");
+		prepare(Map.of("action", "reschedule", "type", "logging", "runAt", Instant.now().plusSeconds(3600).toString()));
+		assertThat(this.responses.act(ENDPOINT + "bulk-actions/{bulk}", "proceed").path("applied").asInt())
+			.isPositive();
+	}
+
+	Set<String> lines() {
+		assertThat(this.responses.refused()).isEmpty();
+		return this.responses.lines();
+	}
+
+	private void overrideLimits() {
+		this.responses.act(ENDPOINT + "limits/default", "override",
+				Map.of("concurrency", 9, "totalConcurrency", 1, "concurrencyPerKey", 1, "rateLimit", 100, "ratePeriod",
+						"1s", "rateLimitPerKey", 10, "ratePeriodPerKey", "1s"));
+		get("limits");
+		get("limits/default");
+		act("limits/default", "reset", "reset");
+	}
+
+	private void signal(String payload, String outcome) {
+		Map<String, String> body = Map.of("signal", "decision", "payload", payload, "key", "one");
+		assertThat(post("jobs/{approval}/signals", "signal", body).path("outcome").asString()).isEqualTo(outcome);
+	}
+
+	private void prepare(Map<String, String> body) {
+		this.ids.put("bulk", UUID.fromString(post("bulk-actions", body.get("action"), body).path("id").asString()));
+	}
+
+	private void act(String path, String action, String outcome) {
+		assertThat(this.responses.act(ENDPOINT + path, action).path("outcome").asString()).as(path).isEqualTo(outcome);
+	}
+
+	private JsonNode post(String path, String name, Map<String, String> body) {
+		return this.responses.send("POST " + ENDPOINT + path + " " + name,
+				this.responses.post(ENDPOINT + path).body(body));
+	}
+
+	private JsonNode get(String path) {
+		return this.responses.get(ENDPOINT + path);
+	}
+
+}
