@@ -67,6 +67,7 @@ public final class FillDatabase {
 				    select from workhorse.job_run
 				    where state in ('ready', 'running')
 				      and not (type = 'long' and job_id in (select job_id from workhorse.checkpoint))
+				      and not (type = 'batch' and state = 'running')
 				  )
 				""", Boolean.class);
 	}

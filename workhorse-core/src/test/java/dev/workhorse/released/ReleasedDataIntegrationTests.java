@@ -61,8 +61,17 @@ class ReleasedDataIntegrationTests {
 		upgrade(dump);
 		assertJobsAreReadable();
 		assertKeysAnswer(dump);
+		Version2Checks version2 = new Version2Checks(this.node, this::answer);
+		if (dump.version() >= 2) {
+			version2.assertReadable();
+			version2.assertSignalsAndRetriesAreRepeats();
+			version2.unblockJobs(this.jdbc.queryForObject("select id from workhorse.bulk_action", UUID.class));
+		}
 		finishJobs();
 		assertResults(dump);
+		if (dump.version() >= 2) {
+			version2.assertResults();
+		}
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
@@ -82,6 +91,8 @@ class ReleasedDataIntegrationTests {
 			.ordered("ordered");
 		new StoredHandlers("today", () -> {
 		}).all().forEach(builder::handler);
+		Version2Handlers.addTo(builder, "today", () -> {
+		});
 		this.node = builder.build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
@@ -114,6 +125,10 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 1) {
 			answers.putAll(Version1Requests.accepted().sendTo(this.node));
 		}
+		if (dump.version() >= 2) {
+			answers.putAll(Version2Requests.started().sendTo(this.node));
+			answers.putAll(Version2Requests.accepted(this::answer).sendTo(this.node));
+		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))
 			// A throttled invoke answers without an id.
@@ -132,7 +147,7 @@ class ReleasedDataIntegrationTests {
 		this.node.start();
 		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
 			// Skips the back-off of the attempts that died with the release.
-			ids("select job_id from workhorse.job_run where state = 'scheduled' and type = 'long'")
+			ids("select job_id from workhorse.job_run where state = 'scheduled' and type in ('long', 'batch')")
 				.forEach((id) -> this.node.jobs().runNow(id, AUDIT));
 			assertThat(ids("select id from workhorse.event where dispatched_at is null")).isEmpty();
 			assertThat(this.jdbc.queryForList("select * from workhorse.job_run")).isEmpty();

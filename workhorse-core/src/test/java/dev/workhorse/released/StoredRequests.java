@@ -80,6 +80,10 @@ final class StoredRequests {
 		return all;
 	}
 
+	void add(String name, Function<Workhorse, UUID> request) {
+		this.requests.put(name, request);
+	}
+
 	void enqueue(String name, String type, EnqueueOptions options) {
 		this.requests.put(name, (node) -> node.queue().enqueue(type, Map.of("name", name), options));
 	}

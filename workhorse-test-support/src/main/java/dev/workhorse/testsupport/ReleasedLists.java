@@ -20,12 +20,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class ReleasedLists {
 
-	static final Path ROOT = Path.of("../src/compatibility");
+	static final Path ROOT = findRoot();
 
 	/** The only release with exceptions, because the next one contradicts it. */
 	private static final String FIRST_RELEASE = "1bc9a5b";
 
 	private ReleasedLists() {
+	}
+
+	private static Path findRoot() {
+		Path fromModule = Path.of("../src/compatibility");
+		// the Citus module is one level deeper
+		return (Files.isDirectory(fromModule)) ? fromModule : Path.of("..").resolve(fromModule);
 	}
 
 	/**
