@@ -1,5 +1,6 @@
 package dev.workhorse.internal.activity;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActivityReader {
 
+	/**
+	 * The kind that holds the longest wait in milliseconds instead of a count. Older
+	 * releases ignore unknown kinds only under this prefix.
+	 */
+	static final String LONGEST_WAIT = "attempt.longest-wait";
+
 	private static final Set<String> ACCEPTED = Set.of("accepted", "created", "superseded");
 
 	private static final Set<String> REFUSED = Set.of("conflict", "non-replaceable");
@@ -30,7 +37,12 @@ final class ActivityReader {
 	void add(int minute, String queue, String kind, long count) {
 		String[] parts = kind.split("\\.", -1);
 		for (Curves curves : List.of(this.total, this.queues.computeIfAbsent(queue, (name) -> new Curves()))) {
-			curves.add(minute, parts, count);
+			if (kind.equals(LONGEST_WAIT)) {
+				curves.longestWaits[minute] = Math.max(curves.longestWaits[minute], count);
+			}
+			else {
+				curves.add(minute, parts, count);
+			}
 		}
 		if (parts[0].equals("request")) {
 			this.requests.computeIfAbsent(parts[1], (mode) -> new TreeMap<>()).merge(parts[2], count, Long::sum);
@@ -52,6 +64,8 @@ final class ActivityReader {
 
 		/** The jobs that started within a number of milliseconds. */
 		private final Map<Long, long[]> waits = new TreeMap<>();
+
+		private final long[] longestWaits = new long[JobActivity.MINUTES + 1];
 
 		void add(int minute, String[] kind, long count) {
 			switch (kind[0]) {
@@ -87,7 +101,12 @@ final class ActivityReader {
 			for (Map.Entry<Long, long[]> wait : this.waits.entrySet()) {
 				seen += wait.getValue()[minute];
 				if (seen > 0 && seen * 100 >= all * 95) {
-					return wait.getKey();
+					// Older nodes report no longest wait, so trust it only within the
+					// bucket.
+					long longest = this.longestWaits[minute];
+					boolean inBucket = longest > 0
+							&& PostgresActivity.bucket(Duration.ofMillis(longest)) == wait.getKey();
+					return (inBucket) ? longest : wait.getKey();
 				}
 			}
 			return null;

@@ -18,6 +18,7 @@ import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import dev.workhorse.observation.WorkhorseListener.EnqueueDecided;
 import dev.workhorse.operations.JobActivity;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -67,6 +68,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	@Override
 	public void onAttemptStart(AttemptStarted started) {
 		add(new Counter(started.queue(), "waited." + bucket(started.waited())), 1);
+		add(new Counter(started.queue(), ActivityReader.LONGEST_WAIT), Math.max(1, started.waited().toMillis()));
 	}
 
 	@Override
@@ -84,7 +86,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private void add(Counter counter, long more) {
 		boolean fits = this.counts.size() < MAX_COUNTERS || this.counts.containsKey(counter);
-		this.counts.merge((fits) ? counter : new Counter("other", counter.kind()), more, Long::sum);
+		this.counts.merge((fits) ? counter : new Counter("other", counter.kind()), more,
+				(counter.isMaximum()) ? Long::max : Long::sum);
 	}
 
 	@Override
@@ -119,9 +122,10 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 		this.jdbc.update(ADD_ACTIVITY,
 				new MapSqlParameterSource().addValue("queues", SqlArrays.of("text", taken.keySet(), Counter::queue))
 					.addValue("kinds", SqlArrays.of("text", taken.keySet(), Counter::kind))
+					.addValue("maximum_kind", ActivityReader.LONGEST_WAIT)
 					.addValue("counts", SqlArrays.bigint(taken.values())));
 		taken.forEach((counter, count) -> this.counts.computeIfPresent(counter,
-				(same, now) -> (now > count) ? now - count : null));
+				(same, now) -> counter.remainder(now, count)));
 	}
 
 	/**
@@ -158,6 +162,20 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	 * {@code attempt.<end>}
 	 */
 	record Counter(String queue, String kind) {
+
+		boolean isMaximum() {
+			return this.kind.equals(ActivityReader.LONGEST_WAIT);
+		}
+
+		/**
+		 * What is still to be stored, {@code null} if nothing is.
+		 */
+		@Nullable Long remainder(long now, long stored) {
+			if (now <= stored) {
+				return null;
+			}
+			return (isMaximum()) ? now : now - stored;
+		}
 
 	}
 

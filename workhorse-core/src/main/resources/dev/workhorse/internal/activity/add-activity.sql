@@ -6,4 +6,7 @@ select
 from unnest(cast(:queues as text[]), cast(:kinds as text[]), cast(:counts as bigint[])) as counted (queue, kind, count)
 order by counted.queue, counted.kind
 on conflict (minute, queue, kind) do update
-set count = activity.count + excluded.count
+set count = case
+  when activity.kind = cast(:maximum_kind as text) then greatest(activity.count, excluded.count)
+  else activity.count + excluded.count
+end

@@ -85,6 +85,18 @@ class PostgresActivityIntegrationTests {
 	}
 
 	@Test
+	void waitNeverExceedsTheLongestOfAllNodes() {
+		for (int minutes : new int[] { 18, 20, 19 }) {
+			PostgresActivity node = activity();
+			AttemptStarted started = new AttemptStarted(JOB, "default", "send", 1, Duration.ofMinutes(minutes));
+			node.onAttemptStart(started);
+			node.onAttemptStart(started);
+			node.store();
+		}
+		assertThat(activity().lastHour().total().waited()).endsWith(Duration.ofMinutes(20).toMillis(), (Long) null);
+	}
+
+	@Test
 	void countsAreRemovedAfterTwoHours() {
 		database.clock().advance(Duration.ofHours(9));
 		PostgresActivity counts = activity();
