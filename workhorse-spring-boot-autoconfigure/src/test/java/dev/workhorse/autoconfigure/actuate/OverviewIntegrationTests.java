@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,11 @@ class OverviewIntegrationTests {
 			}
 			browser.look(390, 800, false);
 			assertThat(browser.run("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(390);
+			browser.open("about:blank");
+			browser.open(WorkhorsePageIntegrationTests.address(shop, "nodes"));
+			Polling.await("the badge after a deep link")
+				.until(() -> browser.run("document.querySelector('nav b')?.textContent ?? 'none'").asText(),
+						"18"::equals);
 			assertThat(browser.takeComplaints()).isEmpty();
 		}
 	}

@@ -1,6 +1,7 @@
 // Shows the view that the address names, and keeps it up to date.
 
 import { html, render, useEffect, useRef, useState } from './preact.js';
+import { get } from './api.js';
 import { currentRoute, link, showAddress } from './route.js';
 import { number, time } from './format.js';
 import { Question } from './question.js';
@@ -73,14 +74,27 @@ function useLiveView() {
 const sameView = (before, next) => before?.data && before.route.view === next.route.view
   && before.route.name === next.route.name;
 
+/** Counts the failed jobs for the menu. That is costly, so a view that does not load them asks only once. */
+function useFailedCount(shown, place) {
+  const [latest, setLatest] = useState([]);
+  const loaded = shown && Object.keys(shown.route.filter).length === 0 ? shown.data?.failures : undefined;
+  useEffect(() => {
+    let current = true;
+    if (loaded) {
+      setLatest(loaded);
+    } else if (place && !showsAllStores) {
+      get('dead-letter-causes').then(({ items }) => current && setLatest(items), () => { /* The view reports outages. */ });
+    }
+    return () => { current = false; };
+  }, [loaded, place]);
+  return (loaded ?? latest).reduce((all, { jobs }) => all + jobs, 0);
+}
+
 function App() {
   const { shown, paused, setPaused } = useLiveView();
   const main = useRef();
-  const failed = useRef();
-  if (shown?.data?.failures && Object.keys(shown.route.filter).length === 0) {
-    failed.current = shown.data.failures.reduce((all, { jobs }) => all + jobs, 0);
-  }
   const place = shown && `${shown.route.view}/${shown.route.name}`;
+  const failed = useFailedCount(shown, place);
   const before = useRef();
   useEffect(() => {
     if (before.current) {
@@ -92,7 +106,7 @@ function App() {
   }, [place]);
   return html`
     <a class="skip" href="#main" onClick=${(event) => { event.preventDefault(); main.current.focus(); }}>Skip to content</a>
-    <${Header} view=${shown?.route.view} at=${shown?.at} failed=${failed.current} paused=${paused} setPaused=${setPaused} />
+    <${Header} view=${shown?.route.view} at=${shown?.at} failed=${failed} paused=${paused} setPaused=${setPaused} />
     <main id="main" tabindex="-1" ref=${main}>
       ${!shown && store && html`<p class="hint" role="status">Waiting for store ${store} to answer…</p>`}
       ${shown?.error && html`<p class="warning" role="alert">${errorText(shown)}</p>`}
