@@ -144,9 +144,8 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	public Instant next(Instant after) {
 		Instant next = this.timetable.next(after, Objects.requireNonNullElse(this.zone, ZoneOffset.UTC));
 		if (next == null || !next.isAfter(after)) {
-			throw new IllegalStateException(
-					"The next time of %s after %s must be later, but is %s; use another cron expression".formatted(this,
-							after, next));
+			throw new IllegalStateException("Cannot find a run of %s after %s (got %s); use another cron expression"
+				.formatted(this, after, next));
 		}
 		return next;
 	}

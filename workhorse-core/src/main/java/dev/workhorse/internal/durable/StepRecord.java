@@ -96,7 +96,7 @@ final class StepRecord {
 	private void requireCapacity(String name) {
 		if (this.steps.size() >= MAX_STEPS) {
 			throw new InvalidRequestException("name",
-					"one of at most %,d steps of a job (continue the work in a new job)".formatted(MAX_STEPS),
+					"within the limit of %,d steps per job (continue the work in a new job)".formatted(MAX_STEPS),
 					"'%s' after %,d steps".formatted(name, this.steps.size()));
 		}
 	}

@@ -105,8 +105,8 @@ public final class TransactionalRunner {
 
 	private <T> T handle(List<Attempt> running, TransactionStatus status, Callable<T> handler) throws Exception {
 		if (!this.jobStore.isActive()) {
-			throw new IllegalStateException("The transaction manager of transactional handlers does not expose its "
-					+ "connection for the job store's DataSource; give the job store one that does");
+			throw new IllegalStateException("The transaction manager for transactional handlers does not "
+					+ "expose its connection for the job store's DataSource; configure one that does");
 		}
 		T result;
 		try {
