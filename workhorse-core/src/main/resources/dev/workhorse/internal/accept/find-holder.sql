@@ -2,4 +2,5 @@
 select id as job_id, key_fingerprint
 from workhorse.job
 where key_hash = :key_hash
-  and key_expires_at > workhorse.clock()
+  -- coalesce rules out job_key_expiry_idx
+  and coalesce(key_expires_at > workhorse.clock(), false)

@@ -13,7 +13,8 @@ restarted as (
       end
   from moment
   where job.id = any (:ids)
-    and job.key_hash is not null
+    -- "is not null" would allow a scan of all keys
+    and num_nulls(job.key_hash) = 0
   returning job.id, job.key_mode, job.key_expires_at
 )
 update workhorse.job_run

@@ -1,4 +1,4 @@
--- Lists the next jobs that still hold a key whose ttl or window is over. Locks nothing. Index: job_key_expires_idx.
+-- Lists the next jobs that still hold a key whose ttl or window is over. Locks nothing. Index: job_key_expiry_idx.
 select job.key_expires_at as at, job.id
 from workhorse.job
 where job.key_hash is not null

@@ -60,7 +60,8 @@ freed as (
   set key_hash = null
   from removed
   where job.id = removed.job_id
-    and job.key_hash is not null
+    -- "is not null" would allow a scan of all keys
+    and num_nulls(job.key_hash) = 0
     -- a group keeps its key, or a repeat would run its members again
     and job.options ->> 'members' is null
     and ((removed.unstarted and job.key_mode <> 'dedupe') or exists (select from before))

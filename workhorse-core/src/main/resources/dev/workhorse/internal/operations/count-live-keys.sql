@@ -1,6 +1,6 @@
 -- Counts held keys by mode: up to the given number of those that expire, and of those that do not. If there are more,
 -- the same 2,000 pages or so of the table are a sample to estimate them from, so that an estimate does not jump.
--- Locks nothing. Index: job_key_expires_idx.
+-- Locks nothing. Index: job_key_expiry_idx.
 with counted as materialized (
   select held.key_mode, count(*) as keys
   from (

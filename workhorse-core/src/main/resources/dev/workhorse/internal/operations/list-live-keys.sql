@@ -1,6 +1,6 @@
 -- Lists held keys from behind a place, those that hold longest first, beginning with those that hold as long as their
 -- jobs are stored. Looks at a bounded number of them; the last one looked at is there in any case. Locks nothing.
--- Only dedupe keys are held without an end; saying so tells the planner how many there are. Index: job_key_expires_idx.
+-- Only dedupe keys are held without an end; saying so tells the planner how many there are. Index: job_key_expiry_idx.
 with unbounded as (
   select
     id, key_scope, key_preview, key_hash, key_mode, key_expires_at,

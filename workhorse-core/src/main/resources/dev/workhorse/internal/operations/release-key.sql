@@ -23,7 +23,8 @@ released as (
   where job.id = coalesce(
       cast(:id as uuid), (select holder.id from workhorse.job as holder where holder.key_hash = :key_hash)
     )
-    and job.key_hash is not null
+    -- "is not null" would allow a scan of all keys
+    and num_nulls(job.key_hash) = 0
     and job.key_mode not like 'released-%'
     and (
       job.key_expires_at is null
