@@ -30,7 +30,8 @@ final class BenchmarkDatabase implements AutoCloseable {
 	private static final String FILL = """
 			with job as (
 			  insert into workhorse.job (id, queue, type, payload, priority, options, run_at, created_at)
-			  select gen_random_uuid(), 'default', 'benchmark', jsonb_build_object('number', i, 'text', repeat('x', 170)),
+			  select cast(lpad(to_hex(txid_current()), 16, '0') || lpad(to_hex(i), 16, '0') as uuid),
+			    'default', 'benchmark', jsonb_build_object('number', i, 'text', repeat('x', 170)),
 			    0, '{"maxAttempts": "25", "retryPolicy": "polynomial"}', case when ? = 'scheduled' then workhorse.clock() + interval '1 day' end,
 			    workhorse.clock()
 			  from generate_series(1, ?) as i
@@ -89,7 +90,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 	}
 
 	/**
-	 * Write many jobs at once, without the API.
+	 * Write many jobs at once, without the API. Their ids ascend, as real ones do.
 	 * @param state {@code ready}, or {@code scheduled} for those that are due in a day
 	 */
 	void fill(int jobs, String state) {
@@ -132,6 +133,7 @@ final class BenchmarkDatabase implements AutoCloseable {
 		return remember(this.database.newDataSource((config) -> {
 			config.setMaximumPoolSize(5);
 			config.setConnectionInitSql(PLANNER_SETTINGS);
+			config.addDataSourceProperty("prepareThreshold", 1);
 			countRoundTrips(config);
 		}));
 	}

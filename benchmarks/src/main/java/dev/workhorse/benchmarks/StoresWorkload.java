@@ -127,6 +127,8 @@ final class StoresWorkload implements Workload {
 	private String compareRates(BenchmarkDatabase database, Workhorse many, Arguments arguments)
 			throws InterruptedException {
 		Workhorse single = start(builder(database));
+		drain(database, many, arguments.jobs(JOBS));
+		drain(database, single, arguments.jobs(JOBS));
 		Figures ofSingle = new Figures();
 		Figures ofMany = new Figures();
 		for (int round = 0; round < arguments.rounds(); round++) {

@@ -54,6 +54,9 @@ public final class VersionNode {
 
 	private final int jobs;
 
+	/** A key of an earlier round would be looked up first. */
+	private int lastKey;
+
 	private volatile CountDownLatch calls = new CountDownLatch(0);
 
 	private VersionNode(String url, int jobs) {
@@ -83,7 +86,7 @@ public final class VersionNode {
 			.workOn(QUEUE, Contender.WORKERS)
 			.handler((name.equals("transactional")) ? empty.inTransaction() : empty);
 		return switch (name) {
-			case "new-key" -> call(this::enqueue);
+			case "new-key" -> call((number) -> enqueue(++this.lastKey));
 			case "repeat" -> call((number) -> enqueue(0));
 			case "replace" -> call((number) -> this.caller.conductor()
 				.invoke(TYPE, Payload.small(number), InvokeOptions.latest("key " + number % 50)));
