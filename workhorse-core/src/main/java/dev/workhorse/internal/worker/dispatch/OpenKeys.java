@@ -99,7 +99,7 @@ final class OpenKeys {
 					.addValue("span_ms", this.rate.span().toMillis())
 					.addValue("keys", SqlArrays.text(this.keys))
 					.addValue("since", this.since)
-					.addValue("after_key", Objects.requireNonNullElse(this.afterKey, ""))
+					.addValue("after_key", Objects.requireNonNullElse(this.afterKey, Turn.BEFORE_ALL_KEYS))
 					.addValue("slice", slice)
 					.addValue("most", MAX_OPEN + 1),
 				Found::read);

@@ -12,7 +12,7 @@ package dev.workhorse.internal.worker.dispatch;
 record Turn(String firstKey, int rank, int round, String key) {
 
 	/** Sorts before every concurrency key, since none is empty. */
-	private static final String BEFORE_ALL_KEYS = "";
+	static final String BEFORE_ALL_KEYS = "";
 
 	static final Turn FIRST = behind(BEFORE_ALL_KEYS);
 
