@@ -57,11 +57,19 @@ final class WorkerDataSource extends HikariDataSource {
 		try (Statement statement = connection.createStatement()) {
 			if (isOwnSession(connection, statement)) {
 				statement.execute(PLANNER_SETTINGS);
+				keepPlansFromFirstUse(connection.unwrap(PGConnection.class));
 			}
 			else if (!this.pooled) {
 				this.pooled = true;
 				logger.info("The database is behind a connection pooler, so the worker skips its planner settings");
 			}
+		}
+	}
+
+	// The driver would otherwise plan each statement of each job store five times.
+	private static void keepPlansFromFirstUse(PGConnection connection) {
+		if (connection.getPrepareThreshold() > 1) {
+			connection.setPrepareThreshold(1);
 		}
 	}
 

@@ -20,6 +20,8 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -219,6 +221,17 @@ class WorkerConnectionsIntegrationTests {
 			assertThat(pools.get(0).isClosed()).isFalse();
 		});
 		assertThat(pools.get(0).isClosed()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "5, true", "0, false" })
+	void plansAreKeptFromTheFirstUseUnlessPreparingIsOff(int threshold, boolean kept) {
+		try (HikariDataSource application = database
+			.newDataSource((config) -> config.addDataSourceProperty("prepareThreshold", String.valueOf(threshold)));
+				WorkerConnections connections = WorkerConnections.of(application, worker(true, 5))) {
+			assertThat(new JdbcTemplate(connections.dataSource())
+				.queryForObject("select count(*) > ? from pg_prepared_statements", Boolean.class, 0)).isEqualTo(kept);
+		}
 	}
 
 	private static void assertConnects(DataSource application) throws Exception {
