@@ -7,6 +7,7 @@ import java.util.List;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RollingRestartIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+	private static final int RESTARTS = TestSize.of(2, 4);
 
 	/** What never ends an attempt before its time. */
 	private static final List<Traffic> TRAFFIC = List.of(new PlainTraffic(), new IdempotentTraffic(),
@@ -40,7 +43,7 @@ class RollingRestartIntegrationTests {
 			}
 			Callers callers = new Callers(TRAFFIC, Duration.ofMillis(10));
 			callers.start(database.dataSource(), 2, 1);
-			for (int restart = 0; restart < 4; restart++) {
+			for (int restart = 0; restart < RESTARTS; restart++) {
 				ChildJvm old = nodes[restart % 2];
 				old.terminate();
 				assertThat(old.exitCode(PATIENCE)).isEqualTo(143);
@@ -60,7 +63,7 @@ class RollingRestartIntegrationTests {
 		assertThat(all).allSatisfy(
 				(node) -> assertThat(node.lines()).noneMatch((line) -> line.contains("closed") || line.contains("WARN")
 						|| line.contains("ERROR") || line.contains("Exception") || line.startsWith("lost ")));
-		assertThat(all.subList(0, 4)).allSatisfy((node) -> assertThat(node.lines()).contains("stopped"));
+		assertThat(all.subList(0, RESTARTS)).allSatisfy((node) -> assertThat(node.lines()).contains("stopped"));
 	}
 
 	private static ChildJvm start(List<ChildJvm> all) {
