@@ -46,7 +46,7 @@ class ReleasedSchemaIntegrationTests {
 	private JdbcTemplate jdbc;
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_0", "VERSION_1" })
+	@EnumSource(names = { "VERSION_0", "VERSION_1", "VERSION_2" })
 	void nodesThatStartTogetherUpgradeToTheSchemaOfAFirstStart(ReleasedDump dump) throws Exception {
 		restore(dump);
 		DataSource pool = this.database
