@@ -12,22 +12,23 @@ child as materialized (
       'by', 'workhorse', 'reason', 'with its parent ' || job.parent_id, 'interrupt', false
     ) as details
   from workhorse.job
-  join workhorse.job_run on job_run.job_id = job.id
   where job.parent_id = any (:ids)
     and job.cancel_with_parent
+    and (select true from workhorse.job_run where job_run.job_id = job.id)
 ),
 held as materialized (
-  select child.id, child.details, job_run.state
-  from child
-  join workhorse.job_run on job_run.job_id = child.id
-  order by child.id
-  for no key update of job_run skip locked
+  select child.id, child.details, run.state
+  from (select child.id, child.details from child order by child.id) as child
+  cross join lateral (
+    select job_run.state
+    from workhorse.job_run
+    where job_run.job_id = child.id
+    for no key update skip locked
+  ) as run
 ),
 removed as (
   delete from workhorse.job_run
-  using held
-  where job_run.job_id = held.id
-    and held.state <> 'running'
+  where job_run.job_id = any (array(select held.id from held where held.state <> 'running'))
   returning job_run.job_id, job_run.type, job_run.attempt
 ),
 outcome as (
@@ -45,6 +46,8 @@ asked as (
   from held
   where job_run.job_id = held.id
     and held.state = 'running'
+    -- with the join alone, a plan made for an empty table reads all runs
+    and job_run.job_id = any (array(select held.id from held where held.state = 'running'))
     and job_run.cancel_request is null
   returning job_run.job_id
 ),

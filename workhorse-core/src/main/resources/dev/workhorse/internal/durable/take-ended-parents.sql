@@ -5,7 +5,7 @@ with taken as materialized (
   select follow_up.id
   from workhorse.follow_up
   where follow_up.kind = 'cancel-children'
-    and not exists (select from workhorse.job_run where job_run.job_id = follow_up.job_id)
+    and (select true from workhorse.job_run where job_run.job_id = follow_up.job_id) is null
   order by follow_up.id
   limit :most
   for update skip locked
@@ -18,6 +18,8 @@ removed as (
 )
 select distinct removed.job_id
 from removed
-left join workhorse.job_outcome on job_outcome.job_id = removed.job_id
-where job_outcome.job_id is null
-  or job_outcome.state in ('cancelled', 'superseded')
+where (
+  select job_outcome.state in ('cancelled', 'superseded')
+  from workhorse.job_outcome
+  where job_outcome.job_id = removed.job_id
+) is not false

@@ -29,12 +29,11 @@ locked as materialized (
       or not nodes.unattended
       or recurring_job.next_at < (select moment.at from moment) - make_interval(secs => :late_ms / 1000.0)
     )
-    and not exists (
-      select
+    and (
+      select job_run.lease_until < (select moment.at from moment)
       from workhorse.job_run
       where job_run.job_id = recurring_job.last_job_id
-        and job_run.lease_until < (select moment.at from moment)
-    )
+    ) is not true
     and (
       cast(:ahead_ms as bigint) = 0
       or coalesce(

@@ -37,7 +37,7 @@ content as materialized (
       and job_run.state = 'waiting'
     limit 1
   ) as job_run
-  where not exists (select from workhorse.job_run as before where before.job_id = job_run.after_id)
+  where (select true from workhorse.job_run as before where before.job_id = job_run.after_id) is null
     and not workhorse.still_waits(job_run.job_id, job_run.fence)
 ),
 woken as materialized (
@@ -124,7 +124,7 @@ select
     select
     from workhorse.follow_up
     where follow_up.kind = 'cancel-children'
-      and not exists (select from workhorse.job_run where job_run.job_id = follow_up.job_id)
+      and (select true from workhorse.job_run where job_run.job_id = follow_up.job_id) is null
   ) as children_to_cancel,
   (select min(job_run.schedule) from workhorse.job_run) is not null as occurrences_recovered,
   (
