@@ -38,6 +38,11 @@ final class PostgresRequests {
 
 	private static final SqlStatement DECIDE_HELD = SqlStatement.load(PostgresRequests.class, "decide-held.sql");
 
+	private static final SqlStatement DECIDE_MANY_HELD = DECIDE_HELD.plannedAnew();
+
+	/** Smaller batches take less time than planning does. */
+	private static final int MANY = 50;
+
 	private static final SqlStatement REPLACE_WAITING = SqlStatement.load(PostgresRequests.class,
 			"replace-waiting.sql");
 
@@ -167,7 +172,8 @@ final class PostgresRequests {
 			.addValue("succeeded_ms", this.retention.succeeded().toMillis())
 			.addValue("failed_ms", this.retention.failed().toMillis())
 			.addValue("cancelled_ms", this.retention.cancelled().toMillis());
-		return session.jdbc().query(DECIDE_HELD, values, (row, index) -> answer(requests.get(index), row));
+		SqlStatement statement = (requests.size() < MANY) ? DECIDE_HELD : DECIDE_MANY_HELD;
+		return session.jdbc().query(statement, values, (row, index) -> answer(requests.get(index), row));
 	}
 
 	private static MapSqlParameterSource bounded(MapSqlParameterSource values, Session session) {

@@ -26,7 +26,8 @@ final class BulkSelection {
 	private static final SqlStatement CREATE_BULK_ACTION = SqlStatement.load(BulkSelection.class,
 			"create-bulk-action.sql");
 
-	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql");
+	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql")
+		.plannedAnew();
 
 	private static final SqlStatement FIND_BULK_FAMILIES = SqlStatement.load(BulkSelection.class,
 			"find-bulk-families.sql");

@@ -20,7 +20,8 @@ public final class JobRemoval {
 
 	private static final SqlStatement CANCEL_JOB = SqlStatement.load(JobRemoval.class, "cancel-job.sql");
 
-	private static final SqlStatement PURGE_QUEUE = SqlStatement.load(JobRemoval.class, "purge-queue.sql");
+	private static final SqlStatement PURGE_QUEUE = SqlStatement.load(JobRemoval.class, "purge-queue.sql")
+		.plannedAnew();
 
 	private static final SqlStatement REQUEST_PURGE = SqlStatement.load(JobRemoval.class, "request-purge.sql");
 

@@ -21,7 +21,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class OpenLetters {
 
-	private static final SqlStatement LIST_OPEN_LETTERS = SqlStatement.load(OpenLetters.class, "list-open-letters.sql");
+	private static final SqlStatement LIST_OPEN_LETTERS = SqlStatement.load(OpenLetters.class, "list-open-letters.sql")
+		.plannedAnew();
 
 	/** Large, because every page sorts all matching dead letters. */
 	private static final int PAGE_SIZE = 50_000;

@@ -19,8 +19,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class RecoveredOccurrences {
 
-	private static final SqlStatement HOLD_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
-			"hold-occurrences.sql");
+	private static final SqlStatement HOLD_OCCURRENCES = SqlStatement
+		.load(RecoveredOccurrences.class, "hold-occurrences.sql")
+		.plannedAnew();
 
 	private static final SqlStatement RELEASE_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
 			"release-occurrences.sql");

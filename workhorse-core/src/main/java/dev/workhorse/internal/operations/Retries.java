@@ -40,7 +40,8 @@ final class Retries {
 
 	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql");
 
-	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql");
+	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql")
+		.plannedAnew();
 
 	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql");
 

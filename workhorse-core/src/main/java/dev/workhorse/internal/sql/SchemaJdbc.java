@@ -83,12 +83,12 @@ public final class SchemaJdbc {
 	 */
 	public <T> T extract(SqlStatement statement, SqlParameterSource values, ResultSetExtractor<T> rows) {
 		SqlStatement inSchema = this.form.of(statement, this.jdbc);
-		return Objects.requireNonNull(this.jdbc.query(inSchema.text(), inSchema.bind(values), rows));
+		return Objects.requireNonNull(this.jdbc.query(inSchema.textToSend(), inSchema.bind(values), rows));
 	}
 
 	public void forEachRow(SqlStatement statement, SqlParameterSource values, RowCallbackHandler action) {
 		SqlStatement inSchema = this.form.of(statement, this.jdbc);
-		this.jdbc.query(inSchema.text(), inSchema.bind(values), action);
+		this.jdbc.query(inSchema.textToSend(), inSchema.bind(values), action);
 	}
 
 	public int update(SqlStatement statement, SqlParameterSource values) {

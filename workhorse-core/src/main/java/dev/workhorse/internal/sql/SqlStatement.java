@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGStatement;
 
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -47,6 +48,8 @@ public final class SqlStatement {
 	/** Whether the number of changed rows arrives as a row. */
 	private final boolean call;
 
+	private final boolean plannedAnew;
+
 	private final String text;
 
 	private final List<String> parameters;
@@ -54,7 +57,8 @@ public final class SqlStatement {
 	/** This statement against other schemas, each rewritten once. */
 	private final Map<String, SqlStatement> inOtherSchemas = new ConcurrentHashMap<>();
 
-	private SqlStatement(String path, String source, boolean call) {
+	private SqlStatement(String path, String source, boolean call, boolean plannedAnew) {
+		this.plannedAnew = plannedAnew;
 		this.path = path;
 		this.call = call;
 		this.source = source;
@@ -87,7 +91,7 @@ public final class SqlStatement {
 		String whole = INCLUDE.matcher(resource(path))
 			.replaceAll((include) -> Matcher
 				.quoteReplacement(resource(StringUtils.applyRelativePath(path, include.group(1)))));
-		return new SqlStatement(path, COMMENT.matcher(whole).replaceAll("").strip(), false);
+		return new SqlStatement(path, COMMENT.matcher(whole).replaceAll("").strip(), false, false);
 	}
 
 	private static String resource(String path) {
@@ -111,9 +115,11 @@ public final class SqlStatement {
 		if (schema.equals(DEFAULT_SCHEMA)) {
 			return this;
 		}
-		return this.inOtherSchemas.computeIfAbsent(schema, (other) -> new SqlStatement(this.path,
-				SCHEMA_PREFIX.matcher(this.source).replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + ".")),
-				this.call));
+		return this.inOtherSchemas.computeIfAbsent(schema,
+				(other) -> new SqlStatement(this.path,
+						SCHEMA_PREFIX.matcher(this.source)
+							.replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + ".")),
+						this.call, this.plannedAnew));
 	}
 
 	/**
@@ -121,7 +127,21 @@ public final class SqlStatement {
 	 * rows, the query must return how many were changed.
 	 */
 	public SqlStatement asCall(String query) {
-		return new SqlStatement(this.path, query, true);
+		return new SqlStatement(this.path, query, true, false);
+	}
+
+	/**
+	 * Return the statement in a form whose plan is never kept. On the application's
+	 * connections, a plan made for nearly empty tables reads a whole table for each row
+	 * of a batch, until the next analyze.
+	 */
+	public SqlStatement plannedAnew() {
+		return new SqlStatement(this.path, this.source, this.call, true);
+	}
+
+	// The driver would reuse what it has prepared for the same text.
+	String textToSend() {
+		return (this.plannedAnew) ? this.text + " /* planned anew */" : this.text;
 	}
 
 	public String path() {
@@ -152,7 +172,7 @@ public final class SqlStatement {
 	 * @return the rows
 	 */
 	<T extends @Nullable Object> List<T> query(JdbcTemplate jdbc, SqlParameterSource values, RowMapper<T> row) {
-		return jdbc.query(this.text, bind(values), row);
+		return jdbc.query(textToSend(), bind(values), row);
 	}
 
 	/**
@@ -165,7 +185,7 @@ public final class SqlStatement {
 		if (this.call) {
 			return DataAccessUtils.requiredSingleResult(query(jdbc, values, (row, index) -> row.getInt(1)));
 		}
-		return jdbc.update(this.text, bind(values));
+		return jdbc.update(textToSend(), bind(values));
 	}
 
 	/**
@@ -175,6 +195,9 @@ public final class SqlStatement {
 	 */
 	public PreparedStatementSetter bind(SqlParameterSource values) {
 		return (statement) -> {
+			if (this.plannedAnew && statement.isWrapperFor(PGStatement.class)) {
+				statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+			}
 			int index = 0;
 			for (String name : this.parameters) {
 				StatementCreatorUtils.setParameterValue(statement, ++index, values.getSqlType(name),

@@ -1,7 +1,38 @@
 -- Replaces the job that holds one key, if it has never been claimed and its window is still open: the fast form of
 -- decide-held/replace.part.sql. Returns no row in any other case, which decide-held.sql then decides.
 -- Locks the job, then reads the clock, then locks the run. Indexes: job_key_hash_uq, job_run_pk, job_pk.
-with replaced as (
+-- As a subquery, a plan made for a small table would look for the holder once for each run.
+with holder as materialized (
+  select
+    seen.id, seen.at,
+    -- null keeps the job's time
+    case
+      when seen.key_mode = 'dedupe' then coalesce(
+        cast(:run_at as timestamptz), seen.at + cast(:delay_ms as bigint) * interval '1 millisecond', seen.at
+      )
+      when seen.key_mode = 'debounce-slot' then seen.key_expires_at
+      when not :preserve then greatest(seen.at, least(
+        seen.at + cast(:key_window_ms as bigint) * interval '1 millisecond',
+        seen.created_at + cast(:max_delay_ms as bigint) * interval '1 millisecond'
+      ))
+    end as next_at
+  from (
+    select locked.*, workhorse.clock() as at
+    from (
+      select job.id, job.key_mode, job.created_at, job.key_expires_at
+      from workhorse.job
+      where job.key_hash = :key_hash
+        and job.key_mode = :key_mode
+        and job.redrive_of is null
+        and (cast(:most_wait as text) is null or set_config('lock_timeout', :most_wait, true) is not null)
+      limit 1
+      for no key update
+    ) as locked
+    offset 0
+  ) as seen
+  where seen.key_mode = 'dedupe' or seen.key_expires_at > seen.at
+),
+replaced as (
   update workhorse.job_run
   set queue = :queue,
       type = :type,
@@ -28,37 +59,7 @@ with replaced as (
           offset 0
         ) as kept
       )
-  from (
-    select
-      seen.id, seen.at,
-      -- null keeps the job's time
-      case
-        when seen.key_mode = 'dedupe' then coalesce(
-          cast(:run_at as timestamptz), seen.at + cast(:delay_ms as bigint) * interval '1 millisecond', seen.at
-        )
-        when seen.key_mode = 'debounce-slot' then seen.key_expires_at
-        when not :preserve then greatest(seen.at, least(
-          seen.at + cast(:key_window_ms as bigint) * interval '1 millisecond',
-          seen.created_at + cast(:max_delay_ms as bigint) * interval '1 millisecond'
-        ))
-      end as next_at
-    from (
-      select locked.*, workhorse.clock() as at
-      from (
-        select job.id, job.key_mode, job.created_at, job.key_expires_at
-        from workhorse.job
-        where job.key_hash = :key_hash
-          and job.key_mode = :key_mode
-          and job.redrive_of is null
-          and (cast(:most_wait as text) is null or set_config('lock_timeout', :most_wait, true) is not null)
-        limit 1
-        for no key update
-      ) as locked
-      offset 0
-    ) as seen
-    where seen.key_mode = 'dedupe' or seen.key_expires_at > seen.at
-    offset 0
-  ) as holder
+  from holder
   where job_run.job_id = holder.id
     -- with = 0, a plan for an empty table expects one row and reads the table
     and job_run.fence < 1

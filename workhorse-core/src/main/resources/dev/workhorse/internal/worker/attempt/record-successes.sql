@@ -3,9 +3,10 @@
 with moment as materialized (
   select workhorse.clock() as at
 ),
-finished as (
-  delete from workhorse.job_run
-  using unnest(
+-- As part of the delete, a plan made for a small table would repeat these lookups for each run.
+held as materialized (
+  select run.place, given.result, given.retention_ms
+  from unnest(
     cast(:job_ids as uuid[]), cast(:fences as bigint[]), cast(:results as text[]), cast(:retentions_ms as bigint[])
   ) as given (job_id, fence, result, retention_ms)
   cross join lateral (
@@ -16,9 +17,13 @@ finished as (
       and job_run.worker is not null
     for update skip locked
   ) as run
-  where job_run.ctid = run.place
+),
+finished as (
+  delete from workhorse.job_run
+  using held
+  where job_run.ctid = held.place
   returning
-    given.job_id, given.fence, job_run.attempt, job_run.started_at, job_run.next_id, given.result, given.retention_ms,
+    job_run.job_id, job_run.fence, job_run.attempt, job_run.started_at, job_run.next_id, held.result, held.retention_ms,
     job_run.watched
 ),
 outcome as (
