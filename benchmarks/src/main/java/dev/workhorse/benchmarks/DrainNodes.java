@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.testsupport.ChildJvm;
@@ -60,7 +61,7 @@ final class DrainNodes {
 			statement.execute("select pg_advisory_unlock(" + DrainNode.LOCK + ")");
 			long start = System.nanoTime();
 			Duration before = ProcessorTime.ofNodes();
-			Duration serverBefore = ProcessorTime.ofServer();
+			Supplier<Duration> server = ProcessorTime.ofServerFromNow();
 			Map<String, Integer> waits = new TreeMap<>();
 			RowCallbackHandler count = (row) -> waits.merge(row.getString("event"), row.getInt("sessions"),
 					Integer::sum);
@@ -70,7 +71,7 @@ final class DrainNodes {
 			}
 			double seconds = (System.nanoTime() - start) / 1e9;
 			Duration spent = ProcessorTime.ofNodes().minus(before);
-			Duration spentByServer = ProcessorTime.ofServer().minus(serverBefore);
+			Duration spentByServer = server.get();
 			statement.execute("select pg_advisory_unlock(" + (DrainNode.LOCK + 1) + ")");
 			List<String> peaks = workers.stream().map((worker) -> worker.awaitLine("peak", PATIENCE)).toList();
 			return new Drained(seconds, waits, peaks, spent, spentByServer);
@@ -81,8 +82,10 @@ final class DrainNodes {
 	}
 
 	private boolean isLeft() {
-		return Boolean.TRUE.equals(
-				this.database.jdbc().queryForObject("select exists (select from workhorse.job_run)", Boolean.class));
+		// from the end, or each look would pass all finished jobs
+		return !this.database.jdbc()
+			.queryForList("select job_id from workhorse.job_run order by job_id desc limit 1")
+			.isEmpty();
 	}
 
 	/**

@@ -1,7 +1,11 @@
 package dev.workhorse.benchmarks;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +27,25 @@ final class ProcessorTime {
 	 * The processes of PostgreSQL.
 	 */
 	static Duration ofServer() {
-		return of(ProcessHandle.allProcesses(), (command) -> command.contains("postgres"));
+		return ofServer(ProcessHandle.allProcesses());
+	}
+
+	/**
+	 * Start to measure the server. A session that ends meanwhile is left out, so that its
+	 * earlier time is not subtracted.
+	 */
+	static Supplier<Duration> ofServerFromNow() {
+		Map<ProcessHandle, Duration> before = ProcessHandle.allProcesses()
+			.collect(Collectors.toMap(Function.identity(), (process) -> ofServer(Stream.of(process))));
+		return () -> before.entrySet()
+			.stream()
+			.filter((process) -> process.getKey().isAlive())
+			.map((process) -> process.getValue().negated())
+			.reduce(ofServer(), Duration::plus);
+	}
+
+	private static Duration ofServer(Stream<ProcessHandle> processes) {
+		return of(processes, (command) -> command.contains("postgres"));
 	}
 
 	private static Duration of(Stream<ProcessHandle> processes, Predicate<String> command) {
