@@ -168,7 +168,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 		}
 
 		/**
-		 * What is still to be stored, {@code null} if nothing is.
+		 * Return the unstored value, or {@code null} if there is none.
 		 */
 		@Nullable Long remainder(long now, long stored) {
 			if (now <= stored) {
