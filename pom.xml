@@ -281,7 +281,7 @@
 							<configuration>
 								<compilerArgs combine.children="append">
 									<arg>-Xdoclint:${api.doclint}</arg>
-									<arg>-Xdoclint/package:-dev.workhorse.internal.*</arg>
+									<arg>-Xdoclint/package:-dev.workhorse.internal.*,-dev.workhorse.autoconfigure.internal.*</arg>
 									<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:UnnecessaryParentheses:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.workhorse</arg>
 								</compilerArgs>
 							</configuration>
@@ -479,7 +479,7 @@
 						<configuration>
 							<doclint>all</doclint>
 							<failOnWarnings>true</failOnWarnings>
-							<excludePackageNames>dev.workhorse.internal.*:dev.workhorse.autoconfigure.internal</excludePackageNames>
+							<excludePackageNames>dev.workhorse.internal.*:dev.workhorse.autoconfigure.internal:dev.workhorse.autoconfigure.internal.*</excludePackageNames>
 							<!-- The same pages on every machine and in every year -->
 							<notimestamp>true</notimestamp>
 							<locale>en</locale>

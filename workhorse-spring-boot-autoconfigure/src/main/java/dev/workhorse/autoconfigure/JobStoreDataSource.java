@@ -2,6 +2,8 @@ package dev.workhorse.autoconfigure;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 

@@ -8,6 +8,17 @@ import javax.sql.DataSource;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.internal.PropertyWarnings;
+import dev.workhorse.autoconfigure.internal.connection.JobStoreTransactionManager;
+import dev.workhorse.autoconfigure.internal.connection.TransactionManagerPostProcessor;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
+import dev.workhorse.autoconfigure.internal.event.DurableEventsConfiguration;
+import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
+import dev.workhorse.autoconfigure.internal.handler.HandlerConfiguration;
+import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.autoconfigure.internal.payload.PayloadCodecConfigurations;
+import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
+import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
+import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
@@ -128,7 +139,7 @@ public final class WorkhorseAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(Workhorse.class)
-	@Import(HandlerConfiguration.class)
+	@Import({ HandlerConfiguration.class, DurableEventsConfiguration.class })
 	static class JobStoreConfiguration {
 
 		private final WorkhorseProperties properties;

@@ -5,6 +5,9 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.autoconfigure.internal.connection.HandlerConnections;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 

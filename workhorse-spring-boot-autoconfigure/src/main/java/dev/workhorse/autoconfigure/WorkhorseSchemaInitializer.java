@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure;
 
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.InitializingBean;

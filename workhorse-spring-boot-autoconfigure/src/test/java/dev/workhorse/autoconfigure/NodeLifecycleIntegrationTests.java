@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;

@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.observation.WorkhorseListener;

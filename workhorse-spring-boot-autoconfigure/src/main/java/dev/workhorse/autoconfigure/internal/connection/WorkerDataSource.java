@@ -1,0 +1,83 @@
+package dev.workhorse.autoconfigure.internal.connection;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+import com.zaxxer.hikari.HikariDataSource;
+import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The worker's pool. Each of its sessions gets planner settings of the worker's own,
+ * unless it belongs to a connection pooler: there they would reach the sessions of
+ * others.
+ */
+final class WorkerDataSource extends HikariDataSource {
+
+	private static final Logger logger = LoggerFactory.getLogger(WorkerDataSource.class);
+
+	/**
+	 * Every statement of a worker has its index, and always looks at a small part of a
+	 * table. A planner that has seen the tables empty, or guesses a {@code limit}, would
+	 * rather read all of it, and compiling such statements costs more than running them.
+	 * With that out of the way there is one plan for each, and to make it anew every time
+	 * would take longer than a small batch.
+	 */
+	private static final String PLANNER_SETTINGS = "set enable_seqscan = off; set enable_bitmapscan = off; "
+			+ "set jit = off; set plan_cache_mode = force_generic_plan";
+
+	private final Set<PGConnection> prepared = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	private volatile boolean pooled;
+
+	@Override
+	public Connection getConnection() throws SQLException {
+		Connection connection = super.getConnection();
+		try {
+			if (connection.isWrapperFor(PGConnection.class)
+					&& this.prepared.add(connection.unwrap(PGConnection.class))) {
+				prepare(connection);
+			}
+			return connection;
+		}
+		catch (SQLException | RuntimeException ex) {
+			connection.close();
+			throw ex;
+		}
+	}
+
+	private void prepare(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			if (isOwnSession(connection, statement)) {
+				statement.execute(PLANNER_SETTINGS);
+				keepPlansFromFirstUse(connection.unwrap(PGConnection.class));
+			}
+			else if (!this.pooled) {
+				this.pooled = true;
+				logger.info("The database is behind a connection pooler, so the worker skips its planner settings");
+			}
+		}
+	}
+
+	// The driver would otherwise plan each statement of each job store five times.
+	private static void keepPlansFromFirstUse(PGConnection connection) {
+		if (connection.getPrepareThreshold() > 1) {
+			connection.setPrepareThreshold(1);
+		}
+	}
+
+	// A pooler tells its clients a number of its own instead of the server's process.
+	private static boolean isOwnSession(Connection connection, Statement statement) throws SQLException {
+		try (ResultSet row = statement.executeQuery("select pg_backend_pid()")) {
+			return row.next() && row.getInt(1) == connection.unwrap(PGConnection.class).getBackendPID();
+		}
+	}
+
+}

@@ -1,0 +1,108 @@
+package dev.workhorse.autoconfigure.internal.connection;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariConfigMXBean;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
+import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * Derives the worker's pool from the application's {@code DataSource}.
+ */
+final class WorkerPoolFactory {
+
+	private static final Logger logger = LoggerFactory.getLogger(WorkerPoolFactory.class);
+
+	private static final String POOL_NAME = "workhorse";
+
+	private static final int FEWEST = 2;
+
+	private static final int MOST = 100;
+
+	/** A worker that waits longer for a connection would lose its leases meanwhile. */
+	private static final long LONGEST_WAIT_MILLIS = 5_000;
+
+	private WorkerPoolFactory() {
+	}
+
+	/**
+	 * Derive the pool. It connects when it is first used.
+	 * @param application the application's own
+	 * @param properties the size of the pool, and whether there are workers at all
+	 * @return the pool, or {@code null} if it cannot be told how to connect
+	 */
+	static @Nullable HikariDataSource derive(DataSource application, WorkhorseProperties.Worker properties) {
+		int size = properties.connections();
+		if (size < FEWEST || size > MOST) {
+			throw PropertyBounds.violation("workhorse.worker.connections", size,
+					"0 or %d to %d".formatted(FEWEST, MOST));
+		}
+		HikariConfig config = settings(application);
+		if (config == null) {
+			logger.info("Could not derive a worker pool from {}; sharing the application's pool",
+					application.getClass().getName());
+			return null;
+		}
+		own(config);
+		// a node without workers only ever tells the others of new jobs
+		config.setMaximumPoolSize((properties.enabled()) ? size : 1);
+		config.setMinimumIdle((properties.enabled()) ? 1 : 0);
+		// not with the configuration: that would connect here
+		HikariDataSource pool = new WorkerDataSource();
+		config.copyStateTo(pool);
+		return pool;
+	}
+
+	private static @Nullable HikariConfig settings(DataSource application) {
+		if (application instanceof AbstractRoutingDataSource) {
+			// where it leads differs from call to call
+			return null;
+		}
+		HikariConfig config = new HikariConfig();
+		HikariDataSource hikari = DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class,
+				HikariDataSource.class);
+		if (hikari != null) {
+			hikari.copyStateTo(config);
+			if (hikari.getCredentialsProvider() == null) {
+				// they may be replaced while the application runs
+				config.setCredentialsProvider(hikari::getCredentials);
+			}
+			return config;
+		}
+		try {
+			DataSourceBuilder.derivedFrom(application).type(HikariDataSource.class).build().copyStateTo(config);
+			return (config.getJdbcUrl() != null) ? config : null;
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Could not read the DataSource settings", ex);
+			return null;
+		}
+	}
+
+	// Undoes what an application may have set for its own use of the database.
+	private static void own(HikariConfig config) {
+		config.setPoolName(POOL_NAME);
+		config.setAutoCommit(true);
+		config.setReadOnly(false);
+		config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+		config.setInitializationFailTimeout(-1);
+		config.setAllowPoolSuspension(false);
+		config.setRegisterMbeans(false);
+		config.setMetricRegistry(null);
+		config.setMetricsTrackerFactory(null);
+		config.setHealthCheckRegistry(null);
+		// LISTEN keeps its connection
+		config.setLeakDetectionThreshold(0);
+		config.setConnectionTimeout(Math.min(config.getConnectionTimeout(), LONGEST_WAIT_MILLIS));
+	}
+
+}

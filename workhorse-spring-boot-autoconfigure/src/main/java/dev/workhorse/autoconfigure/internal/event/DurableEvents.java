@@ -1,0 +1,140 @@
+package dev.workhorse.autoconfigure.internal.event;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.PayloadType;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.internal.handler.DurableListener;
+import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.runtime.Workhorse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Enqueues a job for each {@link DurableEventListener} of an application event, in the
+ * transaction of the publisher.
+ */
+final class DurableEvents {
+
+	private static final Logger logger = LoggerFactory.getLogger(DurableEvents.class);
+
+	private final SingletonSupplier<Queue> queue;
+
+	private final SingletonSupplier<Workhorse> workhorse;
+
+	private final JobHandlerBeans handlers;
+
+	/** The job types that a warning was logged for. */
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private final EventKeys keys;
+
+	DurableEvents(ObjectProvider<Queue> queue, ObjectProvider<Workhorse> workhorse, JobHandlerBeans handlers,
+			EventKeys keys) {
+		this.queue = SingletonSupplier.of(() -> queue.getObject());
+		this.workhorse = SingletonSupplier.of(() -> workhorse.getObject());
+		this.handlers = handlers;
+		this.keys = keys;
+	}
+
+	boolean hasListeners() {
+		return !this.handlers.listeners().isEmpty();
+	}
+
+	List<DurableListener> listenersFor(ResolvableType event) {
+		ResolvableType payload = event.as(PayloadApplicationEvent.class).getGeneric();
+		return this.handlers.listeners()
+			.stream()
+			.filter((listener) -> listener.event().isAssignableFrom(payload))
+			.toList();
+	}
+
+	/**
+	 * Look up the required beans while the context still provides them.
+	 */
+	void retainBeans() {
+		this.queue.obtain();
+		this.workhorse.obtain();
+		this.keys.retainBeans();
+	}
+
+	/**
+	 * Store the jobs of an event. {@link DurableEventsFactory} connects this method.
+	 */
+	@EventListener
+	void store(PayloadApplicationEvent<?> event) {
+		List<DurableListener> matching = listenersFor(event.getResolvableType());
+		if (matching.size() > 1 && hasKey(event.getPayload()) && this.workhorse.obtain().joinsTransaction()) {
+			// The transaction keeps them together. A batch with keys would add a
+			// subtransaction
+			// for each event, and more than 64 of them slow down the whole server.
+			matching.forEach((listener) -> enqueueExceptConflicts(List.of(listener), event.getPayload()));
+		}
+		else {
+			enqueueExceptConflicts(matching, event.getPayload());
+		}
+	}
+
+	private static boolean hasKey(Object event) {
+		return PayloadType.of(event.getClass()).key(event) != null;
+	}
+
+	private void enqueueExceptConflicts(List<DurableListener> listeners, Object event) {
+		List<DurableListener> matching = new ArrayList<>(listeners);
+		List<EnqueueRequest> requests = new ArrayList<>();
+		matching.forEach((listener) -> requests.add(this.keys.request(listener, event)));
+		while (!requests.isEmpty()) {
+			try {
+				enqueue(requests);
+				return;
+			}
+			catch (EnqueueIdempotencyConflictException ex) {
+				// nothing was stored, so all remaining requests are made again
+				int index = Objects.requireNonNullElse(ex.index(), 0);
+				EnqueueRequest distinct = this.keys.afterConflict(matching.get(index), event, ex);
+				if (distinct != null) {
+					requests.set(index, distinct);
+				}
+				else {
+					matching.remove(index);
+					ignore(requests.remove(index), ex);
+				}
+			}
+		}
+	}
+
+	private void enqueue(List<EnqueueRequest> requests) {
+		Queue queue = this.queue.obtain();
+		if (requests.size() > 1) {
+			queue.enqueueAll(requests);
+			return;
+		}
+		EnqueueRequest request = requests.get(0);
+		queue.enqueueWithResult(request.type(), request.payload(), request.options());
+	}
+
+	private void ignore(EnqueueRequest repeated, EnqueueIdempotencyConflictException ex) {
+		String message = "Ignored an event for {}, which already received one with the same @JobKey and different "
+				+ "content: {}";
+		if (this.warned.add(repeated.type())) {
+			logger.warn(message, repeated.type(), ex.getMessage());
+		}
+		else {
+			logger.debug(message, repeated.type(), ex.getMessage());
+		}
+	}
+
+}

@@ -1,0 +1,75 @@
+package dev.workhorse.autoconfigure.internal.event;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+
+import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.core.Ordered;
+
+/**
+ * Connects {@link DurableEvents} when Spring connects all {@code @EventListener} methods,
+ * so that both hear the same events. The listener is not a bean, because Spring
+ * disconnects those while other beans are still shutting down.
+ */
+final class DurableEventsFactory implements EventListenerFactory, BeanFactoryAware, Ordered {
+
+	private @Nullable BeanFactory beanFactory;
+
+	// Autowiring this early would create the application's factory beans prematurely.
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		this.beanFactory = beanFactory;
+	}
+
+	@Override
+	public boolean supportsMethod(Method method) {
+		return method.getDeclaringClass() == DurableEvents.class;
+	}
+
+	@Override
+	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
+		BeanFactory beans = Objects.requireNonNull(this.beanFactory);
+		beans.getBean(JobHandlerBeans.class).discoverEarly();
+		DurableEvents events = beans.getBean(beanName, DurableEvents.class);
+		beans.getBean(EarlyEvents.class).report(events);
+		return new Listener(events);
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	private record Listener(DurableEvents events) implements ApplicationListener<PayloadApplicationEvent<?>>, Ordered {
+
+		@Override
+		public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+			this.events.store(event);
+		}
+
+		/**
+		 * Stay on the publisher's thread, which has the transaction.
+		 */
+		@Override
+		public boolean supportsAsyncExecution() {
+			return false;
+		}
+
+		/**
+		 * Come before other listeners, whose exceptions end the publication.
+		 */
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+	}
+
+}

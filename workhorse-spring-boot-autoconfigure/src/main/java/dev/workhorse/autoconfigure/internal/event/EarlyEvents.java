@@ -1,0 +1,49 @@
+package dev.workhorse.autoconfigure.internal.event;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.autoconfigure.internal.handler.DurableListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Warns about events that were published before listener methods were connected.
+ */
+final class EarlyEvents implements ApplicationListener<PayloadApplicationEvent<?>> {
+
+	private static final Logger logger = LoggerFactory.getLogger(EarlyEvents.class);
+
+	private final Set<ResolvableType> types = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean connected;
+
+	@Override
+	public void onApplicationEvent(PayloadApplicationEvent<?> event) {
+		if (!this.connected) {
+			this.types.add(event.getResolvableType());
+		}
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	void report(DurableEvents events) {
+		this.connected = true;
+		for (ResolvableType type : this.types) {
+			for (DurableListener listener : events.listenersFor(type)) {
+				logger.warn(
+						"Durable listener '{}' missed an event that was published while beans were being created. "
+								+ "Publish {} from a SmartInitializingSingleton or an ApplicationRunner",
+						listener.jobType(), listener.event());
+			}
+		}
+	}
+
+}

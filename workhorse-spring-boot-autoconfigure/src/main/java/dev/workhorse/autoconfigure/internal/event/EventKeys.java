@@ -1,0 +1,106 @@
+package dev.workhorse.autoconfigure.internal.event;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
+import dev.workhorse.Idempotency;
+import dev.workhorse.PayloadType;
+import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
+import dev.workhorse.autoconfigure.internal.handler.DurableListener;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.KeyExplanation;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Keeps apart events of different classes that reach one listener with the same key. The
+ * first event holds the key in the listener's scope, where nodes of earlier releases look
+ * for it. An event of another class holds it in a scope of that class.
+ */
+final class EventKeys {
+
+	private final SingletonSupplier<Jobs> jobs;
+
+	private final SingletonSupplier<PayloadCodec> codec;
+
+	private final AnnotationValues values;
+
+	EventKeys(ObjectProvider<Jobs> jobs, ObjectProvider<PayloadCodec> codec, AnnotationValues values) {
+		this.jobs = SingletonSupplier.of(() -> jobs.getObject());
+		this.codec = SingletonSupplier.of(() -> codec.getIfAvailable(Jackson2PayloadCodec::new));
+		this.values = values;
+	}
+
+	void retainBeans() {
+		this.jobs.obtain();
+		this.codec.obtain();
+	}
+
+	/**
+	 * Create the request to try first. A key in the scope of the class takes precedence,
+	 * because it outlives the one in the listener's scope.
+	 */
+	EnqueueRequest request(DurableListener listener, Object event) {
+		String key = (listener.polymorphic()) ? PayloadType.of(event.getClass()).key(event) : null;
+		if (key != null) {
+			KeyExplanation.Holder holder = this.jobs.obtain().explain(classScope(listener, event), key).holder();
+			if (holder != null && holder.live()) {
+				return inClassScope(listener, event);
+			}
+		}
+		return new EnqueueRequest(listener.jobType(), event, EnqueueOptions.defaults().queue(listener.queue()));
+	}
+
+	/**
+	 * Create the request to try after a conflict.
+	 * @return the request, or {@code null} if the key is held for an event of the same
+	 * class
+	 */
+	@Nullable EnqueueRequest afterConflict(DurableListener listener, Object event, EnqueueIdempotencyConflictException conflict) {
+		if (!listener.polymorphic() || !conflict.scope().equals(listener.jobType())) {
+			return null;
+		}
+		boolean sameClass = this.jobs.obtain()
+			.find(conflict.existingJobId())
+			.filter((job) -> hasClassOf(event, job, listener))
+			.isPresent();
+		return (sameClass) ? null : inClassScope(listener, event);
+	}
+
+	private boolean hasClassOf(Object event, JobDetails job, DurableListener listener) {
+		try {
+			Object held = this.codec.obtain().read(job.payload(), listener.event().getType());
+			return held != null && held.getClass() == event.getClass();
+		}
+		catch (PayloadException ex) {
+			// another version of the application published a class that this one lacks
+			return false;
+		}
+	}
+
+	private EnqueueRequest inClassScope(DurableListener listener, Object event) {
+		PayloadType type = PayloadType.of(event.getClass());
+		EnqueueKey key = new EnqueueKey(classScope(listener, event), Objects.requireNonNull(type.key(event)));
+		return new EnqueueRequest(listener.jobType(), event,
+				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.values::resolveTtl)))
+					.queue(listener.queue()));
+	}
+
+	private static String classScope(DurableListener listener, Object event) {
+		// the names together may be longer than a scope
+		String names = listener.jobType() + "/" + event.getClass().getName();
+		return event.getClass().getSimpleName() + "/" + UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
+	}
+
+}

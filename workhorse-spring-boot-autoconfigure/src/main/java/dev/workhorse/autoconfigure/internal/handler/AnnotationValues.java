@@ -1,0 +1,89 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.InvalidRequestException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+
+/**
+ * Resolves placeholders and expressions in the texts of Workhorse's annotations.
+ */
+public final class AnnotationValues {
+
+	private static final Logger logger = LoggerFactory.getLogger(AnnotationValues.class);
+
+	/** Job types and filters also work with a text that only looks like a placeholder. */
+	private static final Set<String> MAY_BE_LITERAL = Set.of("value", "id", "filter");
+
+	private final EmbeddedValueResolver resolver;
+
+	private final Map<String, String> resolved = new ConcurrentHashMap<>();
+
+	AnnotationValues(ConfigurableBeanFactory beanFactory) {
+		this.resolver = new EmbeddedValueResolver(beanFactory);
+	}
+
+	/**
+	 * Return a copy of an annotation with all its texts resolved.
+	 */
+	<A extends Annotation> A resolve(A annotation, Class<A> type) {
+		Map<String, Object> attributes = new HashMap<>();
+		AnnotationUtils.getAnnotationAttributes(annotation).forEach((name, value) -> {
+			if (value instanceof String[] texts) {
+				attributes.put(name, Arrays.stream(texts).map((text) -> resolve(name, text)).toArray(String[]::new));
+			}
+			else {
+				attributes.put(name, (value instanceof String text) ? resolve(name, text) : value);
+			}
+		});
+		return AnnotationUtils.synthesizeAnnotation(attributes, type, null);
+	}
+
+	public String resolveTtl(String text) {
+		return resolve("ttl", text);
+	}
+
+	private String resolve(String attribute, String text) {
+		try {
+			// not computeIfAbsent: an expression may call a bean that enqueues a job
+			String value = this.resolved.get(text);
+			if (value == null) {
+				value = evaluate(text);
+				this.resolved.put(text, value);
+			}
+			return value;
+		}
+		catch (IllegalArgumentException | BeansException ex) {
+			String cause = NestedExceptionUtils.getMostSpecificCause(ex).getMessage();
+			if (!MAY_BE_LITERAL.contains(attribute)) {
+				throw new InvalidRequestException(attribute, "resolvable", "'%s' (%s)".formatted(text, cause));
+			}
+			logger.warn("The annotation attribute {} = \"{}\" is used as written: {}", attribute, text, cause);
+			return text;
+		}
+	}
+
+	private String evaluate(String text) {
+		String value = Objects.requireNonNullElse(this.resolver.resolveStringValue(text), "");
+		// without a placeholder configurer, Spring leaves unknown placeholders in the
+		// text
+		if (value.contains("${") && !text.contains("\\${")) {
+			throw new IllegalArgumentException("Could not resolve the placeholder");
+		}
+		return value;
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.PayloadType;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.event.DurableEventListener;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+
+/**
+ * A {@link DurableEventListener} method.
+ *
+ * @param event the events that it listens for
+ * @param jobType the type of its jobs
+ * @param queue the queue of its jobs
+ * @param polymorphic whether the JSON of its events tells their classes apart
+ */
+public record DurableListener(ResolvableType event, String jobType, String queue, boolean polymorphic) {
+
+	private static final String TYPE_INFO = "com.fasterxml.jackson.annotation.JsonTypeInfo";
+
+	/**
+	 * Describe a handler method.
+	 * @return the listener, {@code null} if the method handles other jobs
+	 */
+	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,
+			AnnotationValues values) {
+		DurableEventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method,
+				DurableEventListener.class);
+		if (annotation == null) {
+			return null;
+		}
+		annotation = values.resolve(annotation, DurableEventListener.class);
+		ResolvableType event = ResolvableType.forType(handler.payloadType());
+		Class<?> eventClass = event.toClass();
+		check(method, eventClass, handler);
+		String id = (!annotation.id().isEmpty()) ? annotation.id()
+				: "%s.%s(%s)".formatted(beanClass.getName(), method.getName(), eventClass.getSimpleName());
+		return new DurableListener(event, id, Bounds.name("queue", annotation.queue()), hasTypeInfo(eventClass));
+	}
+
+	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {
+		reject(event == Object.class, handler + " does not say which event it listens for",
+				"add a parameter of the event's class");
+		reject(ApplicationEvent.class.isAssignableFrom(event),
+				"%s listens for %s, an ApplicationEvent, which cannot be stored".formatted(handler, event.getName()),
+				"publish a plain object such as a record, or use @EventListener");
+		reject(isUnreadable(event),
+				"%s listens for %s, which is abstract, so the event cannot be read back".formatted(handler,
+						event.getName()),
+				"listen for the classes that are published, or annotate the abstract one with @JsonTypeInfo");
+		reject(KotlinFunctions.valueType(method) != void.class, handler + " returns a value, which would be ignored",
+				"publish further events with an ApplicationEventPublisher, and return nothing");
+		reject(AnnotatedElementUtils.hasAnnotation(method, EventListener.class),
+				handler + " is an @EventListener, too, and would get each event twice",
+				"remove one of the annotations");
+		// checks its @JobKey
+		PayloadType.of(event);
+	}
+
+	private static boolean isUnreadable(Class<?> event) {
+		return Modifier.isAbstract(event.getModifiers()) && !event.isPrimitive() && !event.isArray()
+				&& !event.getName().startsWith("java.") && !hasTypeInfo(event);
+	}
+
+	private static boolean hasTypeInfo(Class<?> event) {
+		return MergedAnnotations.from(event, SearchStrategy.TYPE_HIERARCHY).isPresent(TYPE_INFO);
+	}
+
+	private static void reject(boolean condition, String description, String action) {
+		if (condition) {
+			throw new StartupException(description, action, null);
+		}
+	}
+
+}

@@ -1,0 +1,99 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.asm.Type;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds handlers that the return type of a lazy {@code @Bean} method hides. Creating
+ * every lazy bean would defeat its purpose, so this class first reads which classes the
+ * method instantiates. {@link LateHandlerDetector} reports the cases that this misses.
+ */
+final class HiddenHandlers {
+
+	private static final Logger logger = LoggerFactory.getLogger(HiddenHandlers.class);
+
+	private HiddenHandlers() {
+	}
+
+	/**
+	 * Create a bean if it may have more handlers than its declared type.
+	 * @return the bean, or {@code null} if it was left alone
+	 */
+	static @Nullable Object createIfAny(ConfigurableListableBeanFactory beanFactory, String beanName,
+			Class<?> declared) {
+		if (beanFactory.containsSingleton(beanName) || !beanFactory.containsBeanDefinition(beanName)
+				|| !(beanFactory.getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition)) {
+			return null;
+		}
+		Method factory = definition.getResolvedFactoryMethod();
+		if (factory == null || factory.getDeclaringClass().getName().startsWith("org.springframework.")
+				|| !hidesHandlers(factory, declared)) {
+			return null;
+		}
+		try {
+			return beanFactory.getBean(beanName);
+		}
+		catch (BeansException ex) {
+			logger.warn("Could not create bean '{}' to find its handlers. Declare its class as the return type of {}",
+					beanName, factory, ex);
+			return null;
+		}
+	}
+
+	private static boolean hidesHandlers(Method factory, Class<?> declared) {
+		try {
+			for (String name : classesObtainedBy(factory)) {
+				Class<?> candidate = ClassUtils.forName(name, factory.getDeclaringClass().getClassLoader());
+				if (candidate != declared && declared.isAssignableFrom(candidate)
+						&& JobHandlerBeans.handlerMethods(candidate).size() > JobHandlerBeans.handlerMethods(declared)
+							.size()) {
+					return true;
+				}
+			}
+		}
+		catch (IOException | ClassNotFoundException | IllegalArgumentException | LinkageError ex) {
+			logger.debug("Could not inspect {} for handlers", factory, ex);
+		}
+		return false;
+	}
+
+	private static Set<String> classesObtainedBy(Method factory) throws IOException {
+		Set<String> names = new LinkedHashSet<>();
+		MethodVisitor calls = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+			@Override
+			public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+				Type result = (name.equals("<init>")) ? Type.getObjectType(owner) : Type.getReturnType(descriptor);
+				names.add(result.getClassName());
+			}
+		};
+		ClassVisitor methods = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+			@Override
+			public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
+					String[] exceptions) {
+				return (name.equals(factory.getName())) ? calls : null;
+			}
+		};
+		Class<?> owner = factory.getDeclaringClass();
+		byte[] code = new ClassPathResource(ClassUtils.getClassFileName(owner), owner).getContentAsByteArray();
+		new ClassReader(code).accept(methods, ClassReader.SKIP_DEBUG);
+		return names;
+	}
+
+}

@@ -1,0 +1,257 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.JobType;
+import dev.workhorse.PayloadType;
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.HandlerRetention;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.recurring.Recurring;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The handler methods of the application's beans. They are looked for when all singletons
+ * exist, because only then the class of a bean that was declared by an interface is
+ * known. Other beans are created only if their declared type hides handlers.
+ */
+public final class JobHandlerBeans implements SmartInitializingSingleton, Supplier<Collection<HandlerDefinition>> {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobHandlerBeans.class);
+
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	private final JobHandlerRecurrences recurrences;
+
+	private final List<DurableListener> listeners = new CopyOnWriteArrayList<>();
+
+	private final AnnotationValues values;
+
+	private final LateHandlerDetector lateHandlers;
+
+	private final Map<String, HandlerDefinition> found = new LinkedHashMap<>();
+
+	/** The number of handler methods by bean name, for beans that have any. */
+	private final Map<String, Integer> counts = new HashMap<>();
+
+	private final Map<String, Class<?>> inspected = new HashMap<>();
+
+	private @Nullable StartupException earlyFailure;
+
+	private volatile List<HandlerDefinition> definitions = List.of();
+
+	JobHandlerBeans(ConfigurableListableBeanFactory beanFactory, AnnotationValues values,
+			LateHandlerDetector lateHandlers) {
+		this.values = values;
+		this.lateHandlers = lateHandlers;
+		this.beanFactory = beanFactory;
+		this.recurrences = new JobHandlerRecurrences(values);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (this.earlyFailure != null) {
+			throw this.earlyFailure;
+		}
+		discover();
+		this.lateHandlers.expect(this.counts);
+	}
+
+	/**
+	 * Find handlers before other beans can publish events. A failure is thrown later, so
+	 * that Spring does not blame an {@code @EventListener} for it.
+	 */
+	public void discoverEarly() {
+		try {
+			discover();
+		}
+		catch (StartupException ex) {
+			this.earlyFailure = ex;
+		}
+	}
+
+	/**
+	 * Find the handlers of beans that have been added or created since the last call.
+	 */
+	private void discover() {
+		for (String beanName : this.beanFactory.getBeanNamesForType(Object.class, true, false)) {
+			if (!ScopedProxyUtils.isScopedTarget(beanName) && !this.counts.containsKey(beanName)) {
+				collect(beanName);
+			}
+		}
+		this.definitions = List.copyOf(this.found.values());
+	}
+
+	@Override
+	public Collection<HandlerDefinition> get() {
+		return this.definitions;
+	}
+
+	/**
+	 * The durable listeners among the handlers found so far.
+	 */
+	public List<DurableListener> listeners() {
+		return Collections.unmodifiableList(this.listeners);
+	}
+
+	private void collect(String beanName) {
+		Class<?> declared = beanClass(beanName);
+		if (declared == null || this.inspected.put(beanName, declared) == declared) {
+			return;
+		}
+		Object created = HiddenHandlers.createIfAny(this.beanFactory, beanName, declared);
+		Class<?> beanClass = (created != null) ? AopProxyUtils.ultimateTargetClass(created) : declared;
+		handlerMethods(beanClass).forEach((method, annotation) -> {
+			JobHandlerMethod handler = new JobHandlerMethod(this.beanFactory, beanName, beanClass, method);
+			Class<?> type = (created != null) ? created.getClass() : this.beanFactory.getType(beanName, false);
+			handler.checkInvocable((type != null) ? type : beanClass);
+			this.counts.merge(beanName, 1, Integer::sum);
+			HandlerDefinition definition = define(handler, beanClass, method, annotation);
+			HandlerDefinition other = this.found.putIfAbsent(definition.type(), definition);
+			if (other != null) {
+				throw new StartupException("Two handlers for job type '%s': %s and %s".formatted(definition.type(),
+						other.handler(), definition.handler()), "keep one of them or give it another type", null);
+			}
+		});
+	}
+
+	static Map<Method, JobHandler> handlerMethods(Class<?> beanClass) {
+		if (!AnnotationUtils.isCandidateClass(beanClass, JobHandler.class)) {
+			return Map.of();
+		}
+		try {
+			return MethodIntrospector.selectMethods(beanClass,
+					(MethodIntrospector.MetadataLookup<JobHandler>) JobHandlerBeans::annotation);
+		}
+		catch (StartupException ex) {
+			throw ex;
+		}
+		catch (IllegalStateException | LinkageError ex) {
+			logger.debug("Skipped looking for handlers in {}, which refers to missing classes", beanClass, ex);
+			return Map.of();
+		}
+	}
+
+	private static @Nullable JobHandler annotation(Method method) {
+		JobHandler annotation = AnnotatedElementUtils.findMergedAnnotation(method, JobHandler.class);
+		if (annotation == null && method.getAnnotations().length > 0
+				&& !AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Recurring.class).isEmpty()) {
+			throw new StartupException("%s.%s() has @Recurring, but is not a job handler"
+				.formatted(method.getDeclaringClass().getName(), method.getName()),
+					"add @JobHandler(\"…\") next to @Recurring", null);
+		}
+		return annotation;
+	}
+
+	private @Nullable Class<?> beanClass(String beanName) {
+		Class<?> type = AutoProxyUtils.determineTargetClass(this.beanFactory, beanName);
+		if (type != null && ScopedObject.class.isAssignableFrom(type)) {
+			type = AutoProxyUtils.determineTargetClass(this.beanFactory, ScopedProxyUtils.getTargetBeanName(beanName));
+		}
+		if (type != null && Proxy.isProxyClass(type) && this.beanFactory.containsSingleton(beanName)) {
+			type = AopProxyUtils.ultimateTargetClass(this.beanFactory.getBean(beanName));
+		}
+		return (type != null) ? ClassUtils.getUserClass(type) : null;
+	}
+
+	private HandlerDefinition define(JobHandlerMethod handler, Class<?> beanClass, Method method, JobHandler written) {
+		try {
+			JobHandler annotation = this.values.resolve(written, JobHandler.class);
+			PayloadType payload = PayloadType.of(ResolvableType.forType(handler.payloadType()).toClass());
+			// fails now instead of at the first request
+			payload.keyTtl(this.values::resolveTtl);
+			DurableListener listener = DurableListener.of(method, beanClass, handler, this.values);
+			if (listener != null) {
+				this.listeners.add(listener);
+			}
+			// the name in @JobType is literal, and so is a repetition of it
+			JobHandler naming = (written.value().equals(payload.jobType())) ? written : annotation;
+			String jobType = (listener != null) ? listener.jobType() : type(naming, handler);
+			return this.recurrences.addTo(define(jobType, handler, annotation), method, handler);
+		}
+		catch (InvalidRequestException ex) {
+			throw new StartupException(
+					"%s: '%s' must be %s but was %s".formatted(handler, ex.field(), ex.bound(), ex.found()),
+					"correct the annotation", ex);
+		}
+	}
+
+	private static HandlerDefinition define(String type, JobHandlerMethod handler, JobHandler annotation) {
+		HandlerDefinition definition = BatchHandlerMethod.define(type, handler, annotation)
+			.noRetryFor(annotation.noRetryFor())
+			.retention(retention(annotation))
+			.subscribedTo(JobHandlerSubscriptions.of(annotation, handler));
+		if (annotation.maxAttempts() != 0) {
+			definition = definition.maxAttempts(annotation.maxAttempts());
+		}
+		if (StringUtils.hasLength(annotation.retryPolicy())) {
+			definition = definition.retryPolicy(RetryPolicy.parse(annotation.retryPolicy()));
+		}
+		Duration executionTimeout = duration("executionTimeout", annotation.executionTimeout());
+		if (executionTimeout != null) {
+			definition = definition.executionTimeout(executionTimeout);
+		}
+		return (annotation.transactional()) ? definition.inTransaction() : definition;
+	}
+
+	/**
+	 * The type that the annotation names, or else the class of the payload.
+	 */
+	private static String type(JobHandler annotation, JobHandlerMethod handler) {
+		Class<?> payload = ResolvableType.forType(handler.payloadType()).toClass();
+		String ofPayload = PayloadType.of(payload).jobType();
+		String type = annotation.value();
+		if (type.isEmpty() && ofPayload == null) {
+			throw new StartupException(handler + " names no job type",
+					"name it with @JobHandler(\"…\"), or annotate the class of its payload with @JobType", null);
+		}
+		// a subclass may serve another job type than the one that it inherits
+		if (!type.isEmpty() && payload.isAnnotationPresent(JobType.class) && !type.equals(ofPayload)
+				&& annotation.event().length == 0) {
+			throw new StartupException("%s is for job type '%s', but %s belongs to '%s'".formatted(handler, type,
+					payload.getName(), ofPayload), "leave the name out of @JobHandler, or use another payload class",
+					null);
+		}
+		return (!type.isEmpty()) ? type : String.valueOf(ofPayload);
+	}
+
+	private static HandlerRetention retention(JobHandler annotation) {
+		return new HandlerRetention(duration("succeededRetention", annotation.succeededRetention()),
+				duration("failedRetention", annotation.failedRetention()),
+				duration("cancelledRetention", annotation.cancelledRetention()));
+	}
+
+	private static @Nullable Duration duration(String field, String text) {
+		return (StringUtils.hasLength(text)) ? Bounds.duration(field, text) : null;
+	}
+
+}

@@ -1,0 +1,148 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.handler.Handler;
+import dev.workhorse.handler.JobContext;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.Nullness;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A handler method on a bean. The bean is asked for at every attempt, so that lazy and
+ * scoped beans are created no earlier than their first job.
+ */
+final class JobHandlerMethod implements Handler<Object> {
+
+	private final BeanFactory beanFactory;
+
+	private final String beanName;
+
+	private final Method method;
+
+	private final JobHandlerSignature signature;
+
+	private final @Nullable PayloadValidation validation;
+
+	/** The method to call on a bean of a class, which for a proxy is another one. */
+	private final Map<Class<?>, Method> invocable = new ConcurrentHashMap<>();
+
+	JobHandlerMethod(BeanFactory beanFactory, String beanName, Class<?> beanClass, Method method) {
+		this.beanFactory = beanFactory;
+		this.beanName = beanName;
+		this.method = method;
+		this.signature = JobHandlerSignature.of(method, beanClass, toString());
+		if (BatchHandlerMethod.itemType(this.signature.payloadType()) != null) {
+			BatchHandlerMethod.checkSignature(method, this.signature, toString());
+		}
+		int payload = this.signature.payloadIndex();
+		this.validation = (payload >= 0)
+				? PayloadValidation.of(method.getParameterAnnotations()[payload], beanFactory, toString()) : null;
+	}
+
+	Type payloadType() {
+		Type parameter = this.signature.payloadType();
+		return Objects.requireNonNullElse(BatchHandlerMethod.itemType(parameter), parameter);
+	}
+
+	boolean takesBatch() {
+		return BatchHandlerMethod.itemType(this.signature.payloadType()) != null;
+	}
+
+	boolean takesEvent() {
+		return this.signature.takesEvent();
+	}
+
+	/**
+	 * Whether the method takes a payload that must be there.
+	 */
+	boolean requiresPayload() {
+		int payload = this.signature.payloadIndex();
+		return payload >= 0
+				&& Nullness.forMethodParameter(new MethodParameter(this.method, payload)) != Nullness.NULLABLE;
+	}
+
+	/**
+	 * Check that the method can be called on the bean.
+	 * @param type the type of the bean, possibly a proxy
+	 */
+	void checkInvocable(Class<?> type) {
+		invocable(type);
+	}
+
+	@Override
+	public @Nullable Object handle(@Nullable Object payload, JobContext context) throws Exception {
+		validate(payload);
+		return call(this.signature.arguments(payload, context));
+	}
+
+	void validate(@Nullable Object payload) {
+		if (this.validation != null) {
+			this.validation.check(payload);
+		}
+	}
+
+	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
+		Object bean = this.beanFactory.getBean(this.beanName);
+		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
+		try {
+			return KotlinFunctions.call(target, bean, arguments);
+		}
+		catch (InvocationTargetException ex) {
+			throw unwrap(ex.getTargetException());
+		}
+		catch (UndeclaredThrowableException ex) {
+			throw unwrap(ex);
+		}
+	}
+
+	private static Exception unwrap(Throwable thrown) {
+		Throwable cause = (thrown instanceof UndeclaredThrowableException && thrown.getCause() != null)
+				? thrown.getCause() : thrown;
+		if (cause instanceof Error error) {
+			throw error;
+		}
+		return (cause instanceof Exception exception) ? exception : new UndeclaredThrowableException(cause);
+	}
+
+	private Method invocable(Class<?> type) {
+		JobHandlerSignature.checkProxy(this.method, type, toString());
+		try {
+			Method selected = AopUtils.selectInvocableMethod(this.method, type);
+			ReflectionUtils.makeAccessible(selected);
+			return selected;
+		}
+		catch (IllegalStateException ex) {
+			throw new StartupException(this + " cannot be called through the proxy around its bean",
+					"declare the method in an interface of the bean, or use class proxies "
+							+ "(spring.aop.proxy-target-class=true) and a non-private method",
+					ex);
+		}
+	}
+
+	@Override
+	public String toString() {
+		String parameters = Arrays.stream(this.method.getParameterTypes())
+			.map(Class::getSimpleName)
+			.collect(Collectors.joining(", "));
+		boolean listener = AnnotatedElementUtils.hasAnnotation(this.method, DurableEventListener.class);
+		return "@%s method %s.%s(%s) of bean '%s'".formatted((listener) ? "DurableEventListener" : "JobHandler",
+				this.method.getDeclaringClass().getName(), this.method.getName(), parameters, this.beanName);
+	}
+
+}

@@ -1,0 +1,172 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.handler.EventMetadata;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.recurring.Occurrence;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.SpringProxy;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The parameters of a handler method.
+ *
+ * @param payloadType what the payload is read as; any type if the method takes none
+ * @param payloadIndex the position of the payload among the arguments, or -1
+ * @param parameters the types of all parameters, without Kotlin's continuation
+ */
+record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> parameters) {
+
+	/** What a method may take besides the payload. */
+	private static final Map<Class<?>, Function<JobContext, @Nullable Object>> FROM_CONTEXT = Map.of(JobContext.class,
+			(context) -> context, EventMetadata.class, JobContext::event, Occurrence.class, JobContext::occurrence);
+
+	private static final String[] ASYNCHRONOUS = { "java.util.concurrent.CompletionStage",
+			"org.reactivestreams.Publisher", "kotlinx.coroutines.flow.Flow", "kotlinx.coroutines.Job" };
+
+	/** The annotations whose methods Spring calls on another thread. */
+	private static final String[] ASYNC = { "org.springframework.scheduling.annotation.Async",
+			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous" };
+
+	private static final String TOO_EARLY = ", so the job would count as done before its work is finished";
+
+	private static final String COROUTINES = "kotlinx.coroutines.BuildersKt";
+
+	static JobHandlerSignature of(Method method, Class<?> beanClass, String description) {
+		check(method, description);
+		checkAsync(method, beanClass, description);
+		List<Class<?>> parameters = List.of(method.getParameterTypes());
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			parameters = parameters.subList(0, parameters.size() - 1);
+		}
+		int payloadIndex = -1;
+		Type payloadType = Object.class;
+		for (int i = 0; i < parameters.size(); i++) {
+			Class<?> parameter = parameters.get(i);
+			if (isFromContext(parameter)) {
+				reject(parameters.indexOf(parameter) < i,
+						"%s takes the %s twice".formatted(description, parameter.getSimpleName()), "keep one of them");
+				continue;
+			}
+			reject(payloadIndex >= 0, description + " takes more than one payload",
+					"declare at most one payload, JobContext, EventMetadata and Occurrence; combine several "
+							+ "values in one record");
+			payloadIndex = i;
+			payloadType = payloadType(method, i, beanClass, description);
+		}
+		return new JobHandlerSignature(payloadType, payloadIndex, parameters);
+	}
+
+	/**
+	 * Whether a parameter of this type is no payload.
+	 */
+	static boolean isFromContext(Type type) {
+		return type instanceof Class<?> parameter && FROM_CONTEXT.containsKey(parameter);
+	}
+
+	private static void check(Method method, String description) {
+		reject(Modifier.isStatic(method.getModifiers()), description + " is static", "make it an instance method");
+		reject(KotlinDetector.isSuspendingFunction(method)
+				&& !ClassUtils.isPresent(COROUTINES, JobHandlerSignature.class.getClassLoader()),
+				description + " is a suspending function, but Kotlin's coroutines library is missing",
+				"add the dependency org.jetbrains.kotlinx:kotlinx-coroutines-reactor");
+		Class<?> returned = KotlinFunctions.valueType(method);
+		reject(isAsynchronous(returned), description + " returns " + returned.getName() + TOO_EARLY,
+				"wait for the work in the method and return its result; a handler may block");
+	}
+
+	/**
+	 * Looks where Spring looks: at the method and at the class of the bean, and at what
+	 * these override, extend and implement.
+	 */
+	private static void checkAsync(Method method, Class<?> beanClass, String description) {
+		for (String name : ASYNC) {
+			String annotation = " @" + ClassUtils.getShortName(name);
+			reject(isAnnotated(method, name), description + " is" + annotation + TOO_EARLY,
+					"remove the annotation; a handler may block");
+			reject(isAnnotated(beanClass, name), description + " belongs to a class that is" + annotation + TOO_EARLY,
+					"annotate the other methods of the class instead; a handler may block");
+		}
+	}
+
+	private static boolean isAnnotated(AnnotatedElement element, String annotation) {
+		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
+	}
+
+	private static boolean isAsynchronous(Class<?> type) {
+		if (Future.class.isAssignableFrom(type) || Flow.Publisher.class.isAssignableFrom(type)) {
+			return true;
+		}
+		for (String name : ASYNCHRONOUS) {
+			ClassLoader classLoader = JobHandlerSignature.class.getClassLoader();
+			if (ClassUtils.isPresent(name, classLoader)
+					&& ClassUtils.resolveClassName(name, classLoader).isAssignableFrom(type)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static Type payloadType(Method method, int index, Class<?> beanClass, String description) {
+		Type declared = method.getGenericParameterTypes()[index];
+		if (declared instanceof Class<?>) {
+			return declared;
+		}
+		Type resolved = GenericTypeResolver.resolveType(declared, beanClass);
+		reject(hasVariable(ResolvableType.forType(resolved)),
+				description + " takes a payload of the unresolved generic type " + declared.getTypeName(),
+				"declare a concrete type");
+		return resolved;
+	}
+
+	private static boolean hasVariable(ResolvableType type) {
+		return type.getType() instanceof TypeVariable<?>
+				|| Arrays.stream(type.getGenerics()).anyMatch((generic) -> hasVariable(generic))
+				|| (type.isArray() && hasVariable(type.getComponentType()));
+	}
+
+	static void checkProxy(Method method, Class<?> type, String description) {
+		boolean byClass = SpringProxy.class.isAssignableFrom(type) && method.getDeclaringClass().isAssignableFrom(type);
+		reject(byClass && Modifier.isFinal(method.getModifiers()),
+				description + " is final, so the proxy around its bean cannot delegate it",
+				"remove the final modifier");
+	}
+
+	private static void reject(boolean condition, String description, String action) {
+		if (condition) {
+			throw new StartupException(description, action, null);
+		}
+	}
+
+	boolean takesEvent() {
+		return this.parameters.contains(EventMetadata.class);
+	}
+
+	@Nullable Object[] arguments(@Nullable Object payload, JobContext context) {
+		@Nullable Object[] arguments = new Object[this.parameters.size()];
+		for (int i = 0; i < arguments.length; i++) {
+			Function<JobContext, @Nullable Object> value = FROM_CONTEXT.get(this.parameters.get(i));
+			arguments[i] = (value != null) ? value.apply(context) : payload;
+		}
+		return arguments;
+	}
+
+}

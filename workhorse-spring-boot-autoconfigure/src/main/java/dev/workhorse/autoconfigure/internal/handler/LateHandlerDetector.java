@@ -1,0 +1,56 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+
+/**
+ * Warns about handlers that appear only when a bean is created after startup.
+ */
+final class LateHandlerDetector implements BeanPostProcessor {
+
+	private static final Logger logger = LoggerFactory.getLogger(LateHandlerDetector.class);
+
+	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable Map<String, Integer> registered;
+
+	/**
+	 * Start checking new beans.
+	 * @param registered the number of registered handlers by bean name
+	 */
+	void expect(Map<String, Integer> registered) {
+		this.registered = Map.copyOf(registered);
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String beanName) {
+		Map<String, Integer> registered = this.registered;
+		if (registered == null || !this.checked.add(bean.getClass())) {
+			return bean;
+		}
+		String name = (ScopedProxyUtils.isScopedTarget(beanName)) ? ScopedProxyUtils.getOriginalBeanName(beanName)
+				: beanName;
+		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		try {
+			if (JobHandlerBeans.handlerMethods(type).size() > registered.getOrDefault(name, 0)) {
+				logger.warn("Bean '{}' has handlers that will not run, because its class was not known at startup. "
+						+ "Declare it as {}, or make it an eager singleton", name, type.getName());
+			}
+		}
+		catch (StartupException ex) {
+			logger.warn("Bean '{}': {}", name, ex.getMessage());
+		}
+		return bean;
+	}
+
+}

@@ -1,0 +1,69 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.util.stream.Collectors;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.handler.PermanentFailureException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ObjectUtils;
+import org.springframework.validation.BeanPropertyBindingResult;
+import org.springframework.validation.BindingResult;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
+import org.springframework.validation.SmartValidator;
+import org.springframework.validation.Validator;
+import org.springframework.validation.annotation.ValidationAnnotationUtils;
+
+/**
+ * Validates the payload of a handler whose parameter is annotated with {@code @Valid} or
+ * {@code @Validated}, as Spring does for controllers and messaging listeners. A payload
+ * that is not valid will never be, so its job is not tried again.
+ *
+ * @param validator the application's validator
+ * @param hints what the annotation says, such as validation groups
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record PayloadValidation(Validator validator, Object[] hints) {
+
+	static @Nullable PayloadValidation of(Annotation[] annotations, BeanFactory beanFactory, String description) {
+		for (Annotation annotation : annotations) {
+			Object[] hints = ValidationAnnotationUtils.determineValidationHints(annotation);
+			if (hints != null) {
+				Validator validator = beanFactory.getBeanProvider(Validator.class).getIfUnique();
+				if (validator == null) {
+					throw new StartupException(
+							description + " requires payload validation, but there is no single Validator bean",
+							"add spring-boot-starter-validation, or remove the annotation", null);
+				}
+				return new PayloadValidation(validator, hints);
+			}
+		}
+		return null;
+	}
+
+	void check(@Nullable Object payload) {
+		if (payload == null) {
+			return;
+		}
+		BindingResult result = new BeanPropertyBindingResult(payload, "payload");
+		if (this.validator instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
+			smart.validate(payload, result, this.hints);
+		}
+		else {
+			this.validator.validate(payload, result);
+		}
+		if (result.hasErrors()) {
+			throw new PermanentFailureException("The payload is not valid: "
+					+ result.getAllErrors().stream().map(PayloadValidation::text).collect(Collectors.joining("; ")));
+		}
+	}
+
+	private static String text(ObjectError error) {
+		String subject = (error instanceof FieldError field) ? field.getField() : "it";
+		return subject + " " + ((error.getDefaultMessage() != null) ? error.getDefaultMessage() : error.getCode());
+	}
+
+}

@@ -1,0 +1,188 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.payload.TypeIds;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.TokenBuffer;
+
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ResolvableType;
+
+/**
+ * The codec on the application's own Jackson 3 mapper. A payload that is a tree of
+ * Jackson 2 is left to Jackson 2, since Jackson 3 would write it as an object with the
+ * tree's getters.
+ */
+final class Jackson3PayloadCodec implements PayloadCodec {
+
+	/** Parses all JSON that Workhorse accepts. */
+	private static final JsonFactory STORED = JsonFactory.builder()
+		.streamReadConstraints(
+				StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNestingDepth(1_000).build())
+		.build();
+
+	private final JsonMapper mapper;
+
+	private final JsonMapper orderKeeping;
+
+	private final PayloadCodec jackson2 = new Jackson2PayloadCodec();
+
+	/**
+	 * Create a codec on a copy of a mapper.
+	 * @param mapper the mapper to copy
+	 */
+	Jackson3PayloadCodec(JsonMapper mapper) {
+		this.mapper = mapper.rebuild()
+			.deactivateDefaultTyping()
+			// a NaN written as the text "NaN" would slip through the check of the payload
+			.disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
+			// other versions of the type wrote what is stored
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_IGNORED_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+			// a generic application event tells Spring its type, which is no part of its
+			// content
+			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
+			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+					adjustsToOwnZone(mapper.deserializationConfig()))
+			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes())
+				.setDeserializerModifier(new Jackson3Decimals()))
+			.addHandler(new Jackson3Spellings())
+			.build();
+		this.orderKeeping = this.mapper.rebuild()
+			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+			.build();
+	}
+
+	private static boolean adjustsToOwnZone(DeserializationConfig config) {
+		return config.hasExplicitTimeZone() && config.isEnabled(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
+	}
+
+	@Override
+	public String write(@Nullable Object value) {
+		if (value instanceof JsonNode) {
+			return this.jackson2.write(value);
+		}
+		try {
+			return this.mapper.writeValueAsString(value);
+		}
+		catch (JacksonException ex) {
+			throw unwritable(value, ex);
+		}
+	}
+
+	@Override
+	public void writeTo(@Nullable Object value, Writer target) throws IOException {
+		if (value instanceof JsonNode) {
+			this.jackson2.writeTo(value, target);
+			return;
+		}
+		try {
+			this.mapper.writeValue(target, value);
+		}
+		catch (JacksonException ex) {
+			throw unwritable(value, ex);
+		}
+	}
+
+	private static PayloadException unwritable(@Nullable Object value, JacksonException ex) {
+		if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
+			return new PayloadTooDeepException(value.getClass(), ex);
+		}
+		return new PayloadException("Cannot write %s as JSON; give it properties that Jackson can write"
+			.formatted((value != null) ? value.getClass().getName() : "null"), ex);
+	}
+
+	@Override
+	public List<String> writeEquivalents(Object value) {
+		if (value instanceof JsonNode) {
+			return this.jackson2.writeEquivalents(value);
+		}
+		ObjectWriter writer = this.mapper.writer();
+		return List.of(writeMarkingSets(writer, value),
+				writeMarkingSets(writer.withAttribute(Jackson3ErasedTypes.OMIT, true), value));
+	}
+
+	private static String writeMarkingSets(ObjectWriter writer, Object value) {
+		StringWriter json = new StringWriter();
+		try (JsonGenerator generator = new Jackson3SetMarker(writer.createGenerator(json))) {
+			writer.writeValue(generator, value);
+		}
+		catch (JacksonException ex) {
+			throw new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
+				.formatted(value.getClass().getName()), ex);
+		}
+		return json.toString();
+	}
+
+	@Override
+	public @Nullable Object read(String json, Type type) {
+		return TypeIds.read(json, type, (plain) -> read(this.mapper, plain, type));
+	}
+
+	@Override
+	public @Nullable Object readInOrder(String json, Type type) {
+		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
+	}
+
+	private @Nullable Object read(JsonMapper mapper, String json, Type type) {
+		if (type instanceof Class<?> declared && JsonNode.class.isAssignableFrom(declared)) {
+			return this.jackson2.read(json, type);
+		}
+		try {
+			return readStored(mapper, json, mapper.constructType(type));
+		}
+		catch (JacksonException ex) {
+			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
+				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
+		}
+	}
+
+	private static @Nullable Object readStored(JsonMapper mapper, String json, JavaType type) {
+		try {
+			return mapper.readValue(json, type);
+		}
+		catch (JacksonException ex) {
+			if (!(NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException)) {
+				throw ex;
+			}
+			// a copy of a mapper cannot be given other parser limits
+			try (JsonParser parser = STORED.createParser(ObjectReadContext.empty(), json);
+					TokenBuffer tokens = TokenBuffer.forBuffering(parser, ObjectReadContext.empty())) {
+				parser.nextToken();
+				tokens.copyCurrentStructure(parser);
+				return mapper.readValue(tokens, type);
+			}
+		}
+	}
+
+}

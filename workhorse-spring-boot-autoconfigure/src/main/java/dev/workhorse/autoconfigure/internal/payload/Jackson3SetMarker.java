@@ -1,0 +1,37 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.util.Set;
+
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+
+/**
+ * Starts the array of each {@link Set} with {@link PayloadCodec#SET_MARKER}.
+ */
+final class Jackson3SetMarker extends JsonGeneratorDelegate {
+
+	Jackson3SetMarker(JsonGenerator generator) {
+		super(generator, false);
+	}
+
+	@Override
+	public JsonGenerator writeStartArray(@Nullable Object value) {
+		super.writeStartArray(value);
+		mark(value);
+		return this;
+	}
+
+	@Override
+	public JsonGenerator writeStartArray(@Nullable Object value, int size) {
+		return writeStartArray(value);
+	}
+
+	private void mark(@Nullable Object value) {
+		if (value instanceof Set) {
+			writeString(PayloadCodec.SET_MARKER);
+		}
+	}
+
+}

@@ -1,0 +1,114 @@
+package dev.workhorse.autoconfigure.internal.properties;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.workhorse.autoconfigure.internal.PropertyWarnings;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Warns about {@code workhorse.*} properties that Spring Boot ignores or reads in a
+ * surprising way. The value of an unknown property is never shown: it may be a secret.
+ */
+public final class PropertyCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(PropertyCheck.class);
+
+	/** Set by the test starter, or by Kubernetes for a service named workhorse. */
+	private static final Pattern FOREIGN = Pattern.compile("workhorse\\.(test\\.|(.*\\.)?(port\\b|service\\.host)).*");
+
+	private static final Pattern BARE_NUMBER = Pattern.compile("\\+?0*[1-9]\\d*");
+
+	private static final Pattern QUEUE_SETTING = Pattern.compile("workhorse\\.worker\\.queues\\.([^.\\[]+)\\.([^.]+)");
+
+	private final List<IterableConfigurationPropertySource> sources = new ArrayList<>();
+
+	private final Set<String> warnings = new TreeSet<>();
+
+	private final Binder binder;
+
+	private final KnownProperties known;
+
+	public PropertyCheck(Environment environment) {
+		this.binder = Binder.get(environment);
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+			if (source instanceof IterableConfigurationPropertySource iterable) {
+				this.sources.add(iterable);
+			}
+		}
+		this.known = new KnownProperties(
+				this.sources.stream().flatMap(IterableConfigurationPropertySource::stream).toList());
+	}
+
+	public PropertyWarnings run() {
+		for (IterableConfigurationPropertySource source : this.sources) {
+			source.stream().filter(KnownProperties.ROOT::isAncestorOf).forEach((name) -> checkName(source, name));
+			if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> written) {
+				Arrays.stream(written.getPropertyNames()).forEach(this::checkQueueName);
+			}
+		}
+		this.known.durations().forEach(this::checkUnit);
+		this.warnings.forEach(logger::warn);
+		return new PropertyWarnings(List.copyOf(this.warnings));
+	}
+
+	private void checkName(ConfigurationPropertySource source, ConfigurationPropertyName name) {
+		if (this.known.contains(name) || FOREIGN.matcher(name.toString()).matches()) {
+			return;
+		}
+		// WORKHORSE_WORKER_POLL_INTERVAL is listed as poll.interval, but binds.
+		String origin = origin(source, name);
+		if (origin == null || this.known.names().stream().anyMatch((other) -> origin.equals(origin(source, other)))) {
+			return;
+		}
+		String warning = "Unknown property '%s' is ignored (%s). Did you mean '%s'?".formatted(name, origin,
+				this.known.nearest(name));
+		if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource
+				&& KnownProperties.QUEUES.isAncestorOf(name)) {
+			warning += " Set a queue whose name contains '.', '-' or '_' in a file or in SPRING_APPLICATION_JSON.";
+		}
+		this.warnings.add(warning);
+	}
+
+	private static @Nullable String origin(ConfigurationPropertySource source, ConfigurationPropertyName name) {
+		ConfigurationProperty property = source.getConfigurationProperty(name);
+		return (property != null) ? String.valueOf(property.getOrigin()) : null;
+	}
+
+	private void checkQueueName(String property) {
+		Matcher setting = QUEUE_SETTING.matcher(property);
+		if (setting.matches() && !setting.group(1).matches("[\\w-]+")) {
+			this.warnings.add("Spring Boot removes special characters from the queue name in '%s'. Write '%s[%s].%s'."
+				.formatted(property, KnownProperties.QUEUES, setting.group(1), setting.group(2)));
+		}
+	}
+
+	private void checkUnit(ConfigurationPropertyName name) {
+		this.binder.bind(name, Bindable.of(Object.class)).ifBound((value) -> {
+			if (BARE_NUMBER.matcher(value.toString()).matches()) {
+				this.warnings
+					.add("Property '%1$s' has no unit and is read as %2$s milliseconds. Write %2$sms, %2$ss or %2$sd."
+						.formatted(name, value));
+			}
+		});
+	}
+
+}

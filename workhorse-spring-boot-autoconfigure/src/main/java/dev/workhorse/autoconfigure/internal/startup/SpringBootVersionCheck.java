@@ -1,0 +1,50 @@
+package dev.workhorse.autoconfigure.internal.startup;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+
+/**
+ * Says that Workhorse needs Spring Boot 4: as a warning, and as the likely cause if the
+ * start fails. Uses only classes that Spring Boot 3 has, too.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class SpringBootVersionCheck
+		implements ApplicationContextInitializer<ConfigurableApplicationContext>, FailureAnalyzer {
+
+	private static final Logger logger = LoggerFactory.getLogger(SpringBootVersionCheck.class);
+
+	private static final String ACTION = "Upgrade the application to Spring Boot 4.0 or later.";
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		String problem = problem(SpringBootVersion.getVersion());
+		if (problem != null) {
+			logger.warn("{} {}", problem, ACTION);
+		}
+	}
+
+	@Override
+	public @Nullable FailureAnalysis analyze(Throwable failure) {
+		String problem = problem(SpringBootVersion.getVersion());
+		return (problem != null) ? new FailureAnalysis(
+				problem + " Startup failed with " + NestedExceptionUtils.getMostSpecificCause(failure), ACTION, failure)
+				: null;
+	}
+
+	static @Nullable String problem(@Nullable String version) {
+		return (version != null && version.matches("[123]\\..*"))
+				? "Workhorse needs Spring Boot 4, but this application runs on Spring Boot %s.".formatted(version)
+				: null;
+	}
+
+}

@@ -1,0 +1,233 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import dev.workhorse.JobKey;
+import dev.workhorse.JobType;
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurring;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.TestDatabase;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for placeholders, lazy beans, and events during startup and shutdown.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class AnnotatedBeansIntegrationTests {
+
+	@AutoClose
+	private final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.database.dataSource());
+
+	private final ApplicationContextRunner application = TestJobStore.application(this.database);
+
+	@Test
+	void annotationsResolvePlaceholdersAndExpressions(CapturedOutput output) {
+		this.application.withUserConfiguration(Configured.class)
+			.withPropertyValues("q=mail", "ttl=90d", "workhorse.retention.failed=30")
+			.run((context) -> {
+				context.publishEvent(new Notice("a"));
+				assertThat(this.jdbc.queryForList("select type from workhorse.job where queue = 'mail'", String.class))
+					.containsExactly("mail.listener");
+				context.getBean(Queue.class).enqueue(new Invoice(1));
+				assertThat(this.jdbc.queryForObject(
+						"select round(extract(epoch from key_expires_at - created_at) / 86400) from workhorse.job where type = 'invoice'",
+						Integer.class))
+					.isEqualTo(90);
+				assertThat(context.getBean(RecurringJobs.class).list(null, 10).items()).singleElement()
+					.satisfies((job) -> {
+						assertThat(job.name()).isEqualTo("mail.report");
+						assertThat(job.recurrence().every()).hasMinutes(15);
+					});
+				context.getBean(Conductor.class).emit("mail.sent", Map.of("template", "${name}"));
+				Awaitility.await()
+					.untilAsserted(() -> assertThat(this.jdbc
+						.queryForList("select queue from workhorse.job where type = 'subscriber'", String.class))
+						.containsExactly("MAIL"));
+				assertThat(output).contains("'${name}'\" is used as written", "read as 30 milliseconds");
+				assertThat(context.getBean(HealthIndicator.class).health().getDetails().get("propertyWarnings"))
+					.asString()
+					.contains("workhorse.retention.failed");
+			});
+	}
+
+	@Test
+	void missingPropertyFailsTheStart() {
+		this.application.withUserConfiguration(Configured.class)
+			.withPropertyValues("q=mail")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Configured.invoice", "'ttl' must be resolvable", "${ttl}"));
+	}
+
+	@Test
+	void durableListenersHearWhatEventListenersHear(CapturedOutput output) {
+		Listeners listeners = new Listeners();
+		this.application.withBean(Listeners.class, () -> listeners)
+			.withBean(Publisher.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(this.jdbc.queryForList("select payload ->> 'text' from workhorse.job order by created_at",
+				String.class))
+			.containsExactly("instantiated", "destroyed")
+			.isEqualTo(listeners.heard);
+		assertThat(output).contains("Durable listener 'notice' missed an event");
+	}
+
+	@Test
+	void handlersOfLazyBeansAreFoundOrReported(CapturedOutput output) {
+		this.application.withUserConfiguration(LazyBeans.class).run((context) -> {
+			for (String type : List.of("lazy", "prototype")) {
+				UUID job = context.getBean(Queue.class).enqueue(type, Map.of());
+				assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(JobState.SUCCEEDED);
+			}
+			assertThat(context.getBeanFactory().containsSingleton("withoutHandlers")).isFalse();
+			assertThat(output).doesNotContain("handlers that will not run");
+			context.getBean("indirect");
+			assertThat(output).contains("Bean 'indirect' has handlers that will not run");
+		});
+	}
+
+	record Notice(String text) {
+	}
+
+	@JobType(value = "invoice", ttl = "${ttl}")
+	record Invoice(@JobKey int id) {
+	}
+
+	static class Configured {
+
+		@DurableEventListener(id = "${q}.listener", queue = "${q}", retryPolicy = "fixed:${delay:10s}",
+				executionTimeout = "#{2 + 3}m")
+		void listen(Notice notice) {
+		}
+
+		@JobHandler(failedRetention = "90d")
+		void invoice(Invoice invoice) {
+		}
+
+		@JobHandler("${q}.report")
+		@Recurring(every = "#{3 * 5}m")
+		void report() {
+		}
+
+		@JobHandler(value = "subscriber", event = "${q}.sent", eventQueue = "#{'${q}'.toUpperCase()}",
+				filter = "/template = '${name}'")
+		void subscribe() {
+		}
+
+	}
+
+	static class Listeners {
+
+		final List<String> heard = new ArrayList<>();
+
+		@EventListener
+		void plain(Notice notice) {
+			this.heard.add(notice.text());
+		}
+
+		@DurableEventListener(id = "notice")
+		void durable(Notice notice) {
+		}
+
+	}
+
+	record Publisher(
+			ApplicationEventPublisher events) implements InitializingBean, SmartInitializingSingleton, DisposableBean {
+
+		@Override
+		public void afterPropertiesSet() {
+			this.events.publishEvent(new Notice("too early"));
+		}
+
+		@Override
+		public void afterSingletonsInstantiated() {
+			this.events.publishEvent(new Notice("instantiated"));
+		}
+
+		@Override
+		public void destroy() {
+			this.events.publishEvent(new Notice("destroyed"));
+		}
+
+	}
+
+	static class LazyBeans {
+
+		@Bean
+		@Lazy
+		Mailer lazy() {
+			return new LazyMailer();
+		}
+
+		@Bean
+		@Scope("prototype")
+		Mailer prototype() {
+			return new PrototypeMailer();
+		}
+
+		@Bean
+		@Lazy
+		CharSequence withoutHandlers() {
+			return UUID.randomUUID().toString();
+		}
+
+		@Bean
+		@Lazy
+		Mailer indirect() {
+			Supplier<Mailer> factory = LazyMailer::new;
+			return factory.get();
+		}
+
+	}
+
+	interface Mailer {
+
+	}
+
+	static class LazyMailer implements Mailer {
+
+		@JobHandler("lazy")
+		void send() {
+		}
+
+	}
+
+	static class PrototypeMailer implements Mailer {
+
+		@JobHandler("prototype")
+		void send() {
+		}
+
+	}
+
+}

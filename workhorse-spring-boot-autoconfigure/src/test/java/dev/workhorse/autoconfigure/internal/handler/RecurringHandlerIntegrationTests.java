@@ -1,0 +1,218 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.recurring.Occurrence;
+import dev.workhorse.recurring.Recurring;
+import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestDatabase;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for handler methods that recur.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class RecurringHandlerIntegrationTests {
+
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private static ApplicationContextRunner application() {
+		return TestJobStore.application(database);
+	}
+
+	@Test
+	void methodRunsAgainAndAgainAndGetsTheOccurrence() {
+		application().withUserConfiguration(Shop.class).run((context) -> {
+			List<Occurrence> seen = context.getBean(Shop.class).seen;
+			Polling.await("three runs").until(() -> seen.size() >= 3);
+			assertThat(seen.get(1).previous()).isEqualTo(seen.get(0).planned());
+			assertThat(seen).extracting(Occurrence::name).containsOnly("tick");
+		});
+	}
+
+	@Test
+	void attributesAndPlaceholdersAreDeclared(CapturedOutput output) {
+		application().withUserConfiguration(Shop.class)
+			.withPropertyValues("shop.zone=America/New_York", "shop.off=-")
+			.run((context) -> {
+				RecurringJobs recurringJobs = context.getBean(RecurringJobs.class);
+				RecurringJob report = recurringJobs.find("nightly").orElseThrow();
+				assertThat(report.type()).isEqualTo("report");
+				assertThat(report.queue()).isEqualTo("reports");
+				assertThat(report.recurrence().cron()).isEqualTo("0 0 3 * * *");
+				assertThat(report.recurrence().zone()).isEqualTo(ZoneId.of("America/New_York"));
+				assertThat(report.recurrence().overlap()).isTrue();
+				assertThat(report.recurrence().catchUp()).isFalse();
+				assertThat(recurringJobs.find("weekly").orElseThrow().recurrence().every())
+					.isEqualTo(Duration.ofDays(7));
+				assertThat(recurringJobs.find("off")).isEmpty();
+			});
+		assertThat(output).contains("Recurring job 'without a zone' runs next at ")
+			.doesNotContain("Recurring job 'nightly' runs");
+	}
+
+	@Test
+	void zoneOfThePropertiesIsTheDefault(CapturedOutput output) {
+		application().withUserConfiguration(Shop.class)
+			.withPropertyValues("workhorse.recurring.zone=Asia/Tokyo")
+			.run((context) -> assertThat(
+					context.getBean(RecurringJobs.class).find("without a zone").orElseThrow().recurrence().zone())
+				.isEqualTo(ZoneId.of("Asia/Tokyo")));
+		assertThat(output).doesNotContain("runs next at");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { BadCron.class, Never.class, BadZone.class, BadInterval.class, Neither.class, Both.class,
+			WithPayload.class, Twice.class, InTwoHandlers.class })
+	void badInputEndsTheStart(Class<?> configuration) {
+		application().withUserConfiguration(configuration)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining(configuration.getAnnotation(Says.class).value()));
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface Says {
+
+		String value();
+
+	}
+
+	static class Shop {
+
+		final List<Occurrence> seen = new CopyOnWriteArrayList<>();
+
+		@JobHandler("tick")
+		@Recurring(every = "PT1S")
+		void tick(Occurrence occurrence) {
+			this.seen.add(occurrence);
+		}
+
+		@JobHandler("report")
+		@Recurring(name = "nightly", cron = "0 0 3 * * *", zone = "${shop.zone:UTC}", queue = "reports", overlap = true,
+				catchUp = false)
+		@Recurring(name = "weekly", every = "P7D")
+		@Recurring(name = "off", cron = "${shop.off:-}")
+		@Recurring(name = "without a zone", cron = "0 0 4 * * *")
+		void report(@Nullable String title) {
+		}
+
+	}
+
+	@Says("'0 0 25 * * *', whose hours '25' cannot be read")
+	static class BadCron {
+
+		@JobHandler("bad")
+		@Recurring(cron = "0 0 25 * * *")
+		void handle() {
+		}
+
+	}
+
+	@Says("'0 0 0 30 2 *', which never fires")
+	static class Never {
+
+		@JobHandler("bad")
+		@Recurring(cron = "0 0 0 30 2 *")
+		void handle() {
+		}
+
+	}
+
+	@Says("'zone' must be a time zone such as Europe/Berlin")
+	static class BadZone {
+
+		@JobHandler("bad")
+		@Recurring(cron = "@daily", zone = "Europe/Munich")
+		void handle() {
+		}
+
+	}
+
+	@Says("'every' must be a duration such as 15m, 90d or PT1H but was '15'")
+	static class BadInterval {
+
+		@JobHandler("bad")
+		@Recurring(every = "15")
+		void handle() {
+		}
+
+	}
+
+	@Says("exactly one of 'cron' and 'every'")
+	static class Neither {
+
+		@JobHandler("bad")
+		@Recurring
+		void handle() {
+		}
+
+	}
+
+	@Says("exactly one of 'cron' and 'every'")
+	static class Both {
+
+		@JobHandler("bad")
+		@Recurring(cron = "@daily", every = "PT1S")
+		void handle() {
+		}
+
+	}
+
+	@Says("requires a payload, but @Recurring provides none")
+	static class WithPayload {
+
+		@JobHandler("bad")
+		@Recurring(cron = "@daily")
+		void handle(String payload) {
+		}
+
+	}
+
+	@Says("'bad' twice")
+	static class Twice {
+
+		@JobHandler("bad")
+		@Recurring(cron = "@daily")
+		@Recurring(cron = "@hourly")
+		void handle() {
+		}
+
+	}
+
+	@Says("Two handlers declare recurring job 'same'")
+	static class InTwoHandlers {
+
+		@JobHandler("one")
+		@Recurring(name = "same", cron = "@daily")
+		void one() {
+		}
+
+		@JobHandler("two")
+		@Recurring(name = "same", cron = "@hourly")
+		void two() {
+		}
+
+	}
+
+}

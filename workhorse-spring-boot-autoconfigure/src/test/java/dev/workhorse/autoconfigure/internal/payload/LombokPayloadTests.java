@@ -1,0 +1,116 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import javax.tools.ToolProvider;
+
+import dev.workhorse.internal.json.RoundTripCheck;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests payloads that Lombok generates. They are compiled here, so that neither the build
+ * nor an IDE needs Lombok's processor.
+ */
+@ParameterizedClass
+@ValueSource(ints = { 2, 3 })
+@ExtendWith(OutputCaptureExtension.class)
+class LombokPayloadTests {
+
+	private static final String SOURCE = """
+			import java.util.Set;
+			import lombok.*;
+			import lombok.experimental.Accessors;
+			import lombok.extern.jackson.Jacksonized;
+
+			public class Payloads {
+				@Data @NoArgsConstructor @AllArgsConstructor
+				public static class Bean { private String eMail; private boolean isActive; }
+
+				@Value @Builder @Jacksonized
+				public static class Built { String name; @Singular Set<String> tags; }
+
+				@Value @Builder
+				public static class Unreadable { String name; int count; }
+
+				@Data @Accessors(fluent = true)
+				public static class Fluent { private long id; }
+
+				public static Object bean = new Bean("a@example.com", true);
+				public static Object built = Built.builder().name("tea").tag("b").tag("a").build();
+				public static Object unreadable = Unreadable.builder().name("tea").build();
+				public static Object fluent = new Fluent().id(1);
+			}
+			""";
+
+	@AutoClose
+	private static URLClassLoader compiled;
+
+	private final PayloadCodec codec;
+
+	LombokPayloadTests(int jackson) {
+		this.codec = (jackson == 2) ? new Jackson2PayloadCodec() : new Jackson3PayloadCodec(new JsonMapper());
+	}
+
+	@BeforeAll
+	static void compile(@TempDir Path directory) throws IOException {
+		Files.writeString(directory.resolve("lombok.config"), """
+				lombok.jacksonized.jacksonVersion += 2
+				lombok.jacksonized.jacksonVersion += 3
+				""");
+		Path source = Files.writeString(directory.resolve("Payloads.java"), SOURCE);
+		assertThat(ToolProvider.getSystemJavaCompiler()
+			.run(null, null, null, "-processor", "lombok.launch.AnnotationProcessorHider$AnnotationProcessor", "-cp",
+					System.getProperty("java.class.path"), "-d", directory.toString(), source.toString()))
+			.isZero();
+		compiled = new URLClassLoader(new URL[] { directory.toUri().toURL() },
+				LombokPayloadTests.class.getClassLoader());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "bean", "built" })
+	void payloadArrivesWithoutAWarning(String name, CapturedOutput output) throws Exception {
+		Object payload = checked(name);
+		assertThat(this.codec.read(this.codec.write(payload), payload.getClass())).isEqualTo(payload);
+		assertThat(output).doesNotContain("read back");
+	}
+
+	@Test
+	void builderThatJacksonDoesNotKnowIsReported(CapturedOutput output) throws Exception {
+		checked("unreadable");
+		assertThat(output).contains("Unreadable cannot be read back", "@Jacksonized", "jacksonVersion += 3");
+	}
+
+	@Test
+	void fluentAccessorsAreRefused() {
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> checked("fluent"))
+			.withMessageContaining("Fluent.id");
+	}
+
+	private Object checked(String name) throws ReflectiveOperationException {
+		Object payload = compiled.loadClass("Payloads").getField(name).get(null);
+		new RoundTripCheck(this.codec).checkPayload(payload, this.codec.write(payload));
+		return payload;
+	}
+
+}
