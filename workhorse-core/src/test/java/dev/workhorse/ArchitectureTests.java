@@ -67,6 +67,16 @@ class ArchitectureTests {
 		.allowEmptyShould(true);
 
 	@ArchTest
+	static final ArchRule onlyEntryPointsSeeOperations = classes().that()
+		.resideInAPackage("dev.workhorse.internal.operations..")
+		.should()
+		.onlyHaveDependentClassesThat()
+		.resideInAnyPackage("dev.workhorse.internal.operations..", "dev.workhorse.internal.workflow..",
+				"dev.workhorse.runtime..")
+		.because(
+				"accepting and running jobs must not depend on the operator's tools; move shared code to a package below both");
+
+	@ArchTest
 	static final ArchRule coreDoesNotKnowBoot = noClasses().should()
 		.dependOnClassesThat()
 		.resideInAPackage("org.springframework.boot..")

@@ -30,6 +30,7 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.legacy.ReleasedRequests;
 import dev.workhorse.internal.sql.TimeOrderedIds;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.payload.PayloadCodec;
@@ -114,7 +115,8 @@ public final class RequestReader {
 
 	private RequestKey heldKey(EnqueueKey key, @Nullable Object source, JobDefinition job,
 			Function<EnqueueKey, RequestKey> stored) {
-		return stored.apply((this.released != null) ? this.released.heldKey(key, source, job.payload(), stored) : key);
+		return stored.apply((this.released != null)
+				? this.released.heldKey(key, source, job.payload(), stored.andThen(RequestKey::digest)) : key);
 	}
 
 	private JobDefinition withResource(JobDefinition job, @Nullable KeyOrigin origin) {
@@ -159,7 +161,7 @@ public final class RequestReader {
 	private JobRequest request(@Nullable Object payload, JobDefinition job, @Nullable RequestKey key,
 			@Nullable RequestContent content) {
 		this.jobs.checkRoundTrip(payload, job,
-				() -> key != null && this.released != null && this.released.holdsEmptyPayload(key));
+				() -> key != null && this.released != null && this.released.holdsEmptyPayload(key.digest()));
 		return new JobRequest(this.ids.next(), job, key, content, null, null);
 	}
 

@@ -25,7 +25,7 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.json.RoundTripCheck;
-import dev.workhorse.internal.key.ReceivedTimes;
+import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;

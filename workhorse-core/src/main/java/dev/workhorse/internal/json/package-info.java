@@ -1,5 +1,6 @@
 /**
- * Checking, canonicalising and comparing JSON.
+ * Checks, canonicalizes and compares JSON, and converts queue limits to their stored
+ * form.
  */
 @NullMarked
 package dev.workhorse.internal.json;

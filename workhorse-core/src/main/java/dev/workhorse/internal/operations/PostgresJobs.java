@@ -12,8 +12,22 @@ import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.operations.bulk.BulkSelection;
+import dev.workhorse.internal.operations.bulk.BulkSteps;
+import dev.workhorse.internal.operations.control.JobControl;
+import dev.workhorse.internal.operations.control.KeyControl;
+import dev.workhorse.internal.operations.control.LingeringHandlerControl;
+import dev.workhorse.internal.operations.control.QueueControl;
+import dev.workhorse.internal.operations.control.QueueOverrides;
+import dev.workhorse.internal.operations.control.SubscriptionControl;
+import dev.workhorse.internal.operations.query.DeadLetters;
+import dev.workhorse.internal.operations.query.JobCounts;
+import dev.workhorse.internal.operations.query.JobQueries;
+import dev.workhorse.internal.operations.query.KeyQueries;
+import dev.workhorse.internal.operations.recovery.Dismissals;
+import dev.workhorse.internal.operations.recovery.Redrives;
+import dev.workhorse.internal.operations.recovery.Retries;
 import dev.workhorse.internal.search.JobScanner;
-import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
@@ -43,24 +57,24 @@ import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-
 /**
  * {@link Jobs} on PostgreSQL.
  */
 public final class PostgresJobs extends JobQueries {
 
-	private static final SqlStatement PAUSE_QUEUE = SqlStatement.load(PostgresJobs.class, "pause-queue.sql");
+	private final JobControl jobControl;
 
-	private static final SqlStatement RESUME_QUEUE = SqlStatement.load(PostgresJobs.class, "resume-queue.sql");
+	private final QueueControl queueControl;
 
-	private static final SqlStatement END_SUBSCRIPTION = SqlStatement.load(PostgresJobs.class, "end-subscription.sql");
+	private final SubscriptionControl subscriptionControl;
 
-	private final WakeUps wakeUps;
+	private final KeyControl keyControl;
 
-	private final KeyControl keys;
+	private final KeyQueries keys;
 
 	private final DeadLetters deadLetters;
+
+	private final Dismissals dismissals;
 
 	private final Retries retries;
 
@@ -89,9 +103,13 @@ public final class PostgresJobs extends JobQueries {
 	 */
 	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity) {
 		super(transaction);
-		this.wakeUps = wakeUps;
-		this.keys = new KeyControl(transaction, hasher);
+		this.jobControl = new JobControl(transaction, wakeUps);
+		this.queueControl = new QueueControl(transaction, wakeUps);
+		this.subscriptionControl = new SubscriptionControl(transaction);
+		this.keyControl = new KeyControl(transaction, hasher);
+		this.keys = new KeyQueries(transaction, hasher);
 		this.deadLetters = new DeadLetters(transaction);
+		this.dismissals = new Dismissals(transaction);
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.overrides = new QueueOverrides(transaction, wakeUps);
 		this.scanner = new JobScanner(transaction, hasher);
@@ -168,12 +186,12 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public boolean release(String scope, String key, Audit audit) {
-		return this.keys.release(null, new EnqueueKey(scope, key), audit);
+		return this.keyControl.release(null, new EnqueueKey(scope, key), audit);
 	}
 
 	@Override
 	public boolean releaseKeyOf(UUID jobId, Audit audit) {
-		return this.keys.release(jobId, null, audit);
+		return this.keyControl.release(jobId, null, audit);
 	}
 
 	@Override
@@ -184,34 +202,17 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public CancelOutcome cancel(UUID jobId, Audit audit) {
-		return cancel(jobId, audit, false);
+		return this.jobControl.cancel(jobId, audit, false);
 	}
 
 	@Override
 	public CancelOutcome cancelAndInterrupt(UUID jobId, Audit audit) {
-		return cancel(jobId, audit, true);
-	}
-
-	private CancelOutcome cancel(UUID jobId, Audit audit, boolean interrupt) {
-		String details = AuditValues.json(audit).put("interrupt", interrupt).toString();
-		CancelOutcome outcome = this.transaction.write("cancel a job", (session) -> {
-			session.begin();
-			return new JobRemoval(session.jdbc(), details).cancel(jobId);
-		});
-		if (outcome == CancelOutcome.REQUESTED) {
-			this.transaction
-				.afterCommit(() -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, interrupt)));
-			recall();
-		}
-		return outcome;
+		return this.jobControl.cancel(jobId, audit, true);
 	}
 
 	@Override
 	public boolean runNow(UUID jobId, Audit audit) {
-		List<String> queues = this.transaction.write("run a job now",
-				(session) -> DueTimes.runNow(session.jdbc(), jobId, audit));
-		queues.forEach(this::wake);
-		return !queues.isEmpty();
+		return this.jobControl.runNow(jobId, audit);
 	}
 
 	@Override
@@ -249,45 +250,19 @@ public final class PostgresJobs extends JobQueries {
 		return this.overrides.override(queue, limits, audit);
 	}
 
-	private void recall() {
-		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
-	}
-
-	private void wake(String queue) {
-		this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0));
-	}
-
 	@Override
 	public long purge(String queue, Audit audit) {
-		Bounds.name("queue", queue);
-		String details = AuditValues.json(audit).toString();
-		long all = 0;
-		long removed = JobRemoval.PURGED_AT_ONCE;
-		while (removed == JobRemoval.PURGED_AT_ONCE) {
-			removed = this.transaction.write("purge a queue",
-					(session) -> new JobRemoval(session.jdbc(), details).purgeNext(queue));
-			all += removed;
-			recall();
-		}
-		return all;
+		return this.queueControl.purge(queue, audit);
 	}
 
 	@Override
 	public boolean pause(String queue, Audit audit) {
-		boolean paused = this.transaction.change("pause a queue", PAUSE_QUEUE,
-				AuditValues.of(audit).addValue("queue", Bounds.name("queue", queue)));
-		recall();
-		return paused;
+		return this.queueControl.pause(queue, audit);
 	}
 
 	@Override
 	public boolean resume(String queue) {
-		boolean resumed = this.transaction.change("resume a queue", RESUME_QUEUE,
-				new MapSqlParameterSource("queue", Bounds.name("queue", queue)));
-		if (resumed) {
-			wake(queue);
-		}
-		return resumed;
+		return this.queueControl.resume(queue);
 	}
 
 	@Override
@@ -302,10 +277,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public boolean endSubscription(String event, String type, Audit audit) {
-		return this.transaction.change("end a subscription", END_SUBSCRIPTION,
-				AuditValues.of(audit)
-					.addValue("event", Bounds.name("event", event))
-					.addValue("type", Bounds.name("type", type)));
+		return this.subscriptionControl.end(event, type, audit);
 	}
 
 	@Override
@@ -345,12 +317,12 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public boolean dismiss(UUID jobId, Audit audit) {
-		return this.deadLetters.dismiss(jobId, audit);
+		return this.dismissals.dismiss(jobId, audit);
 	}
 
 	@Override
 	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
-		return this.deadLetters.dismissAll(filter, audit, dryRun);
+		return this.dismissals.dismissAll(filter, audit, dryRun);
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 /**
- * Reading the store for people: jobs, keys and counts.
+ * Implements {@code Jobs}, the API for operators. {@code PostgresJobs} delegates each
+ * call to {@code query}, {@code control}, {@code bulk} or {@code recovery}.
  */
 @NullMarked
 package dev.workhorse.internal.operations;

@@ -20,7 +20,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.JobReader;
-import dev.workhorse.internal.operations.AuditValues;
+import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;

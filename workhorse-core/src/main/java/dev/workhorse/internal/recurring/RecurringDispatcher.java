@@ -15,7 +15,6 @@ import dev.workhorse.internal.accept.Occurrences;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.operations.RecoveredOccurrences;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs.RecurringDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;

@@ -11,7 +11,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.internal.accept.PostgresQueue;
 import dev.workhorse.internal.link.LinkQueries;
-import dev.workhorse.internal.operations.MemberCancellation;
+import dev.workhorse.internal.operations.control.MemberCancellation;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;

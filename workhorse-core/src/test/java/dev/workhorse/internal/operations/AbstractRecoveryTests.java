@@ -22,27 +22,27 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs jobs on the test's thread against a provider that is down until the test repairs
  * it. Jobs get one attempt unless they ask for more.
  */
-abstract class AbstractRecoveryTests {
+public abstract class AbstractRecoveryTests {
 
-	static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+	protected static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
-	static final Audit ADA = new Audit("ada", "provider is back");
+	protected static final Audit ADA = new Audit("ada", "provider is back");
 
-	static final DeadLetterFilter ALL = DeadLetterFilter.all();
+	protected static final DeadLetterFilter ALL = DeadLetterFilter.all();
 
-	final List<String> effects = new CopyOnWriteArrayList<>();
+	protected final List<String> effects = new CopyOnWriteArrayList<>();
 
-	final Jobs jobs;
+	protected final Jobs jobs;
 
-	final Workhorse node;
+	protected final Workhorse node;
 
-	volatile boolean down = true;
+	protected volatile boolean down = true;
 
 	private final List<HandlerDefinition> handlers = new CopyOnWriteArrayList<>();
 
 	private final CoreDatabase store;
 
-	AbstractRecoveryTests(CoreDatabase store) {
+	protected AbstractRecoveryTests(CoreDatabase store) {
 		this.store = store;
 		this.node = store.builder().manual().maxAttempts(1).handlers(() -> this.handlers).build();
 		this.jobs = this.node.jobs();
@@ -51,7 +51,7 @@ abstract class AbstractRecoveryTests {
 	}
 
 	@AfterEach
-	void checkAndEmptyTheStore() {
+	protected void checkAndEmptyTheStore() {
 		this.node.stop(Duration.ZERO);
 		try {
 			this.store.checkInvariants();
@@ -63,61 +63,61 @@ abstract class AbstractRecoveryTests {
 		}
 	}
 
-	final void handle(String type, Handler<String> handler) {
+	protected final void handle(String type, Handler<String> handler) {
 		handle(HandlerDefinition.of(type, String.class, handler));
 	}
 
-	final void handle(HandlerDefinition handler) {
+	protected final void handle(HandlerDefinition handler) {
 		this.handlers.add(handler);
 	}
 
-	final String call(String effect) {
+	protected final String call(String effect) {
 		if (this.down) {
 			throw new IllegalStateException("The provider is down");
 		}
 		return effect(effect);
 	}
 
-	final String effect(String effect) {
+	protected final String effect(String effect) {
 		this.effects.add(effect);
 		return effect;
 	}
 
-	final UUID enqueueAndRun(String type) {
+	protected final UUID enqueueAndRun(String type) {
 		UUID job = this.node.queue().enqueue(type, type);
 		runDue();
 		return job;
 	}
 
-	final void runDue() {
+	protected final void runDue() {
 		this.node.start();
 		for (int runs = 0; this.node.runNext().isPresent(); runs++) {
 			assertThat(runs).isLessThan(100);
 		}
 	}
 
-	final void advanceAndRun(Duration time) {
+	protected final void advanceAndRun(Duration time) {
 		this.store.clock().advance(time);
 		runDue();
 	}
 
-	final void repairAndRun() {
+	protected final void repairAndRun() {
 		this.down = false;
 		runDue();
 	}
 
-	final JobDetails job(UUID id) {
+	protected final JobDetails job(UUID id) {
 		return this.jobs.find(id).orElseThrow();
 	}
 
 	/**
 	 * The two ways to recover dead letters.
 	 */
-	enum Recovery {
+	public enum Recovery {
 
 		RETRY, REDRIVE;
 
-		UUID one(Jobs jobs, UUID job) {
+		public UUID one(Jobs jobs, UUID job) {
 			String request = UUID.randomUUID().toString();
 			if (this == REDRIVE) {
 				return jobs.redrive(job, request, ADA).jobId();
@@ -129,7 +129,7 @@ abstract class AbstractRecoveryTests {
 		/**
 		 * Recover all dead letters, and check that a dry run predicts their number.
 		 */
-		long all(Jobs jobs) {
+		public long all(Jobs jobs) {
 			long predicted = all(jobs, true);
 			assertThat(all(jobs, false)).as("jobs that the dry run counted").isEqualTo(predicted);
 			return predicted;

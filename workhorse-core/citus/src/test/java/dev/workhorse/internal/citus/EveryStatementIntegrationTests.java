@@ -113,7 +113,7 @@ class EveryStatementIntegrationTests {
 	void writesWaitForMovesEvenInsideFunctionsAndReadsDoNot() {
 		assertThat(call("durable/may-write-step.sql")).startsWith("with writes");
 		assertThat(call("sql/try-lock.sql")).startsWith("with writes");
-		assertThat(call("operations/find-job.sql")).startsWith("select");
+		assertThat(call("operations/query/find-job.sql")).startsWith("select");
 		// it ends the transactions that a move waits for
 		assertThat(call("worker/attempt/end-transactions.sql")).startsWith("select");
 	}

@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import dev.workhorse.internal.key.ReceivedTimes;
+import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.durable.Suspension;
-import dev.workhorse.internal.key.ReceivedTimes;
+import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.PayloadCodec;

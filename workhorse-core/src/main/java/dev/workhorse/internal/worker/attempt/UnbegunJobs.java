@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.internal.durable.Lease;
-import dev.workhorse.internal.operations.JobRemoval;
+import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.observation.AttemptOutcome;

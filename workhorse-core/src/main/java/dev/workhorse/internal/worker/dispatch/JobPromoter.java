@@ -12,10 +12,10 @@ import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.internal.durable.CancelChildren;
+import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.operations.LimitsJson;
-import dev.workhorse.internal.operations.RecoveredOccurrences;
+import dev.workhorse.internal.recurring.RecoveredOccurrences;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.internal.operations.LimitsJson;
+import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.workhorse.internal.operations.LimitsJson;
+import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.wakeup.WakeUps;
 

@@ -1,0 +1,69 @@
+package dev.workhorse.internal.json;
+
+import java.time.Duration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.operations.QueueLimits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of {@link QueueLimits}.
+ */
+public final class LimitsJson {
+
+	private static final ObjectMapper mapper = JsonMapper.builder().build();
+
+	private LimitsJson() {
+	}
+
+	public static ObjectNode write(QueueLimits limits) {
+		ObjectNode json = mapper.createObjectNode()
+			.put("concurrency", limits.concurrency())
+			.put("totalConcurrency", limits.totalConcurrency())
+			.put("concurrencyPerKey", limits.concurrencyPerKey());
+		put(json, "rate", limits.rate());
+		put(json, "ratePerKey", limits.ratePerKey());
+		return json;
+	}
+
+	private static void put(ObjectNode json, String name, QueueLimits.@Nullable Rate rate) {
+		if (rate != null) {
+			json.putObject(name).put("starts", rate.starts()).put("period", rate.period().toString());
+		}
+	}
+
+	public static QueueLimits read(JsonNode json) {
+		QueueLimits limits = QueueLimits.none();
+		if (json.hasNonNull("concurrency")) {
+			limits = limits.withConcurrency(json.get("concurrency").asInt());
+		}
+		if (json.hasNonNull("totalConcurrency")) {
+			limits = limits.withTotalConcurrency(json.get("totalConcurrency").asInt());
+		}
+		if (json.hasNonNull("concurrencyPerKey")) {
+			limits = limits.withConcurrencyPerKey(json.get("concurrencyPerKey").asInt());
+		}
+		if (json.hasNonNull("rate")) {
+			limits = limits.withRate(json.at("/rate/starts").asInt(), Duration.parse(json.at("/rate/period").asText()));
+		}
+		if (json.hasNonNull("ratePerKey")) {
+			limits = limits.withRatePerKey(json.at("/ratePerKey/starts").asInt(),
+					Duration.parse(json.at("/ratePerKey/period").asText()));
+		}
+		return limits;
+	}
+
+	public static JsonNode parse(@Nullable String json) {
+		try {
+			return (json != null) ? mapper.readTree(json) : mapper.missingNode();
+		}
+		catch (JsonProcessingException ex) {
+			throw new IllegalStateException("Could not parse stored JSON", ex);
+		}
+	}
+
+}

@@ -1,0 +1,101 @@
+package dev.workhorse.internal.legacy;
+
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+import dev.workhorse.EnqueueKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The times with an offset that the handler on this thread has received. Earlier releases
+ * delivered them in UTC, and so stored other keys for the requests that contain them.
+ */
+public final class ReceivedTimes {
+
+	private static final int MAX_TIMES = 10_000;
+
+	private static final Pattern TIME = Pattern
+		.compile("(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d)([\\d:.]*+)([+-]\\d\\d:\\d\\d)");
+
+	private static final ThreadLocal<@Nullable Set<OffsetDateTime>> OF_THREAD = new ThreadLocal<>();
+
+	private ReceivedTimes() {
+	}
+
+	public static void begin() {
+		OF_THREAD.set(new HashSet<>());
+	}
+
+	public static void end() {
+		OF_THREAD.remove();
+	}
+
+	/**
+	 * Remember the times in JSON that the handler is about to receive.
+	 * @return the same JSON
+	 */
+	public static String note(String json) {
+		Set<OffsetDateTime> received = OF_THREAD.get();
+		if (received != null && mayHaveOffset(json)) {
+			TIME.matcher(json)
+				.results()
+				.limit(MAX_TIMES - received.size())
+				.map(ReceivedTimes::parse)
+				.filter(Objects::nonNull)
+				.forEach(received::add);
+		}
+		return json;
+	}
+
+	/**
+	 * Look for the sign and colon of {@code +01:00}, which is far cheaper than the
+	 * pattern.
+	 */
+	private static boolean mayHaveOffset(String json) {
+		for (int colon = json.indexOf(':', 3); colon >= 0; colon = json.indexOf(':', colon + 1)) {
+			char sign = json.charAt(colon - 3);
+			if (sign == '+' || sign == '-') {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Return a key with the received times in it converted to UTC.
+	 */
+	public static EnqueueKey inUtc(EnqueueKey key) {
+		Set<OffsetDateTime> received = OF_THREAD.get();
+		if (received == null || received.isEmpty()) {
+			return key;
+		}
+		String value = TIME.matcher(key.value()).replaceAll((match) -> {
+			OffsetDateTime time = parse(match);
+			if (time == null || !received.contains(time)) {
+				return match.group();
+			}
+			// keep the seconds as the handler formatted them
+			return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime().truncatedTo(ChronoUnit.MINUTES)
+					+ match.group(2) + "Z";
+		});
+		return new EnqueueKey(key.scope(), value, key.owner());
+	}
+
+	private static @Nullable OffsetDateTime parse(MatchResult match) {
+		try {
+			return OffsetDateTime.parse(match.group());
+		}
+		catch (DateTimeParseException ex) {
+			// the text only looks like a time
+			return null;
+		}
+	}
+
+}

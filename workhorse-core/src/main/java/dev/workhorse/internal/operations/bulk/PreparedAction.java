@@ -1,0 +1,44 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.UUID;
+
+import dev.workhorse.Labeled;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * A row of {@code bulk_action}.
+ *
+ * @param id the id
+ * @param kind the kind of action
+ * @param runAt the time to reschedule to
+ * @param total the number of selected jobs
+ * @param relatives the number of jobs that change with them
+ * @param applied the number of changed jobs
+ * @param skipped the number of jobs that were left alone
+ */
+record PreparedAction(UUID id, BulkAction.Kind kind, @Nullable Instant runAt, long total, long relatives, long applied,
+		long skipped) implements BulkProgress {
+	static PreparedAction read(ResultSet row, int index) throws SQLException {
+		return new PreparedAction(row.getObject("id", UUID.class),
+				Labeled.of(BulkAction.Kind.class, row.getString("kind")), SqlValues.instantOrNull(row, "run_at"),
+				row.getLong("total"), row.getLong("relatives"), row.getLong("applied"), row.getLong("skipped"));
+	}
+
+	boolean isOnDeadLetters() {
+		return this.kind == BulkAction.Kind.RETRY || this.kind == BulkAction.Kind.DISMISS;
+	}
+
+	MapSqlParameterSource values() {
+		return new MapSqlParameterSource("id", this.id).addValue("kind", this.kind.label())
+			.addValue("run_at", SqlValues.utc(this.runAt), Types.TIMESTAMP_WITH_TIMEZONE);
+	}
+}

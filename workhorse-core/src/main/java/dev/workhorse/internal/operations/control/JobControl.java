@@ -1,0 +1,48 @@
+package dev.workhorse.internal.operations.control;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.removal.JobRemoval;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.CancelOutcome;
+
+/**
+ * Cancels a job, or runs it now.
+ */
+public final class JobControl {
+
+	private final CallerTransaction transaction;
+
+	private final WakeUps wakeUps;
+
+	public JobControl(CallerTransaction transaction, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.wakeUps = wakeUps;
+	}
+
+	public CancelOutcome cancel(UUID jobId, Audit audit, boolean interrupt) {
+		String details = AuditValues.json(audit).put("interrupt", interrupt).toString();
+		CancelOutcome outcome = this.transaction.write("cancel a job", (session) -> {
+			session.begin();
+			return new JobRemoval(session.jdbc(), details).cancel(jobId);
+		});
+		if (outcome == CancelOutcome.REQUESTED) {
+			this.transaction
+				.afterCommit(() -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, interrupt)));
+			this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
+		}
+		return outcome;
+	}
+
+	public boolean runNow(UUID jobId, Audit audit) {
+		List<String> queues = this.transaction.write("run a job now",
+				(session) -> DueTimes.runNow(session.jdbc(), jobId, audit));
+		queues.forEach((queue) -> this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0)));
+		return !queues.isEmpty();
+	}
+
+}

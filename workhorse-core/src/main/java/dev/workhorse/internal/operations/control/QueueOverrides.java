@@ -1,0 +1,97 @@
+package dev.workhorse.internal.operations.control;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.json.LimitsJson;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reads and changes the overrides of queue limits. Nodes read them with each poll.
+ */
+public final class QueueOverrides {
+
+	private static final SqlStatement FIND_QUEUE_LIMITS = SqlStatement.load(QueueOverrides.class,
+			"find-queue-limits.sql");
+
+	private static final SqlStatement OVERRIDE_QUEUE_LIMITS = SqlStatement.load(QueueOverrides.class,
+			"override-queue-limits.sql");
+
+	private static final SqlStatement LIST_OVERRIDDEN_QUEUES = SqlStatement.load(QueueOverrides.class,
+			"list-overridden-queues.sql");
+
+	private final CallerTransaction transaction;
+
+	private final WakeUps wakeUps;
+
+	public QueueOverrides(CallerTransaction transaction, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.wakeUps = wakeUps;
+	}
+
+	public QueueTuning find(String queue) {
+		return this.transaction
+			.query(FIND_QUEUE_LIMITS, new MapSqlParameterSource("queue", Bounds.name("queue", queue)), Tuning::read)
+			.get(0);
+	}
+
+	public List<String> queues() {
+		return this.transaction.query(LIST_OVERRIDDEN_QUEUES, new MapSqlParameterSource(),
+				(row, index) -> row.getString("queue"));
+	}
+
+	public boolean override(String queue, QueueLimits limits, Audit audit) {
+		Integer perKey = limits.concurrencyPerKey();
+		if (perKey != null && perKey > 1 && find(queue).isOrdered()) {
+			throw new InvalidRequestException("concurrencyPerKey", "1 or unset in an ordered queue", perKey.toString());
+		}
+		String json = (limits.equals(QueueLimits.none())) ? null : LimitsJson.write(limits).toString();
+		boolean changed = this.transaction.change("override the limits of a queue", OVERRIDE_QUEUE_LIMITS,
+				AuditValues.of(audit)
+					.addValue("queue", Bounds.name("queue", queue))
+					.addValue("limits", json, Types.VARCHAR));
+		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
+		return changed;
+	}
+
+	private record Tuning(QueueLimits configured, boolean isOrdered, QueueLimits override,
+			List<QueueTuning.Change> changes) implements QueueTuning {
+		static Tuning read(ResultSet row, int index) throws SQLException {
+			JsonNode configured = LimitsJson.parse(row.getString("configured"));
+			List<QueueTuning.Change> changes = new ArrayList<>();
+			for (JsonNode change : LimitsJson.parse(row.getString("changes"))) {
+				changes.add(new StoredChange(OffsetDateTime.parse(change.path("at").asText()).toInstant(),
+						new Audit(change.path("by").asText(), change.path("reason").asText()),
+						LimitsJson.read(change.path("limits"))));
+			}
+			return new Tuning(LimitsJson.read(configured), configured.path("ordered").asBoolean(),
+					LimitsJson.read(LimitsJson.parse(row.getString("limits"))), List.copyOf(changes));
+		}
+
+		@Override
+		public QueueLimits effective() {
+			QueueLimits limits = this.override.orElse(this.configured);
+			return (this.isOrdered) ? limits.withConcurrencyPerKey(1) : limits;
+		}
+	}
+
+	private record StoredChange(Instant at, Audit audit, QueueLimits limits) implements QueueTuning.Change {
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Page;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Lists and groups dead letters.
+ */
+public final class DeadLetters {
+
+	private static final SqlStatement LIST_DEAD_LETTERS = SqlStatement.load(DeadLetters.class, "list-dead-letters.sql");
+
+	private static final SqlStatement GROUP_DEAD_LETTERS = SqlStatement.load(DeadLetters.class,
+			"group-dead-letters.sql");
+
+	private static final SqlStatement FIND_UNCOUNTED_LETTER = SqlStatement.load(DeadLetters.class,
+			"find-uncounted-letter.sql");
+
+	private final CallerTransaction transaction;
+
+	public DeadLetters(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int most) {
+		MapSqlParameterSource values = filtered(Listed.values(after, most), filter);
+		return Listed.page(this.transaction.query(LIST_DEAD_LETTERS, values, DeadLetters::listed), most);
+	}
+
+	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
+		return this.transaction.query(GROUP_DEAD_LETTERS,
+				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", false),
+				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
+						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
+						row.getObject("latest_id", UUID.class), row.getString("error_message")));
+	}
+
+	public Excerpt<ErrorGroup> byError(DeadLetterFilter filter) {
+		List<ErrorGroup> groups = this.transaction.query(GROUP_DEAD_LETTERS,
+				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", true),
+				ErrorGroups::deadLetters);
+		return new Excerpt<>(groups, groups.size() >= Bounds.MAX_PAGE || areCountsCapped(filter));
+	}
+
+	public boolean areCountsCapped(DeadLetterFilter filter) {
+		MapSqlParameterSource values = filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter);
+		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> row.getString("job_id"))
+			.isEmpty();
+	}
+
+	public static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {
+		return values.addValue("queue", filter.queue(), Types.VARCHAR)
+			.addValue("type", filter.type(), Types.VARCHAR)
+			.addValue("error_type", filter.errorType(), Types.VARCHAR)
+			.addValue("failed_from", SqlValues.utc(filter.failedFrom()), Types.TIMESTAMP_WITH_TIMEZONE)
+			.addValue("failed_until", SqlValues.utc(filter.failedUntil()), Types.TIMESTAMP_WITH_TIMEZONE);
+	}
+
+	private static Listed<DeadLetter> listed(ResultSet row, int index) throws SQLException {
+		DeadLetter letter = new DeadLetter(row.getObject("id", UUID.class), row.getString("queue"),
+				row.getString("type"), SqlValues.texts(row, "tags"), row.getInt("attempt"),
+				SqlValues.instant(row, "finished_at"), row.getString("error_type"), row.getString("error_message"),
+				row.getObject("redrive_of", UUID.class), redrivenAs(row), row.getObject("successor_id", UUID.class));
+		return Listed.of(row, letter, letter.failedAt(), letter.id());
+	}
+
+	static List<UUID> redrivenAs(ResultSet row) throws SQLException {
+		return List.of((UUID[]) row.getArray("redriven_as").getArray());
+	}
+
+}

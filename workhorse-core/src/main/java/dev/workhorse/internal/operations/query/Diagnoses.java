@@ -1,0 +1,95 @@
+package dev.workhorse.internal.operations.query;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.ChildJob;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.FailedAttempt;
+import dev.workhorse.operations.JobDiagnosis;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStep;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueTuning;
+import dev.workhorse.operations.TimelineEntry;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Assembles the {@link JobDiagnosis} of a job.
+ */
+final class Diagnoses {
+
+	private static final SqlStatement LOCATE_JOB = SqlStatement.load(Diagnoses.class, "locate-job.sql");
+
+	private static final SqlStatement LIST_CHILDREN = SqlStatement.load(Diagnoses.class, "list-children.sql");
+
+	private static final int MAX_CHILDREN = 20;
+
+	private static final int MAX_FAILURES = 25;
+
+	private static final int MAX_ENTRIES = 100;
+
+	private final CallerTransaction transaction;
+
+	private final Function<String, QueueTuning> limits;
+
+	Diagnoses(CallerTransaction transaction, Function<String, QueueTuning> limits) {
+		this.transaction = transaction;
+		this.limits = limits;
+	}
+
+	Optional<JobDiagnosis> find(UUID jobId) {
+		return this.transaction
+			.query(LOCATE_JOB, new MapSqlParameterSource("id", jobId),
+					(row, index) -> new Location(row.getString("queue"), row.getString("node")))
+			.stream()
+			.findFirst()
+			.map((location) -> diagnose(jobId, location));
+	}
+
+	private JobDiagnosis diagnose(UUID jobId, Location location) {
+		List<Child> children = children(jobId);
+		Map<JobState, Long> counts = new EnumMap<>(JobState.class);
+		children.forEach((child) -> counts.put(child.state(), child.inSameState()));
+		boolean fewChildren = counts.values().stream().mapToLong(Long::longValue).sum() <= MAX_CHILDREN;
+		List<ChildJob> shown = List.copyOf(children.subList(0, Math.min(MAX_CHILDREN, children.size())));
+		JobHistory history = new JobHistory(this.transaction, jobId);
+		return new Diagnosis(location.node(),
+				JobHolds.find(this.transaction, jobId, this.limits.apply(location.queue())),
+				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
+				new Excerpt<>(shown, !fewChildren), history.latestSteps(MAX_ENTRIES, fewChildren),
+				history.latestEntries(MAX_ENTRIES, fewChildren));
+	}
+
+	private List<Child> children(UUID jobId) {
+		return this.transaction.query(LIST_CHILDREN,
+				new MapSqlParameterSource("id", jobId).addValue("looked", Jobs.COUNT_LIMIT)
+					.addValue("most", MAX_CHILDREN),
+				(row, index) -> new Child(row.getObject("id", UUID.class), row.getString("child_name"),
+						JobState.of(row.getString("state")), row.getString("error_type"),
+						row.getString("error_message"), row.getLong("jobs")));
+	}
+
+	private record Location(String queue, @Nullable String node) {
+	}
+
+	private record Child(UUID id, String name, JobState state, @Nullable String errorType,
+			@Nullable String errorMessage, long inSameState) implements ChildJob {
+	}
+
+	private record Diagnosis(@Nullable String node, List<JobHold> holds, Excerpt<FailedAttempt> failedAttempts,
+			Map<JobState, Long> childCounts, Excerpt<ChildJob> children, Excerpt<JobStep> steps,
+			Excerpt<TimelineEntry> timeline) implements JobDiagnosis {
+	}
+
+}

@@ -1,0 +1,70 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobActivity;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Groups failing jobs by type, error and root cause.
+ */
+final class ErrorGroups {
+
+	private static final SqlStatement GROUP_RETRYING_JOBS = SqlStatement.load(ErrorGroups.class,
+			"group-retrying-jobs.sql");
+
+	private ErrorGroups() {
+	}
+
+	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
+		List<Row> rows = transaction.query(GROUP_RETRYING_JOBS, new MapSqlParameterSource("looked", Listed.LOOKED),
+				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row)),
+						row.getBoolean("capped")));
+		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));
+	}
+
+	static ErrorGroup deadLetters(ResultSet row, int index) throws SQLException {
+		return group(row, null, List.of());
+	}
+
+	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> curve)
+			throws SQLException {
+		return new Group(row.getString("type"), row.getString("error_name"), row.getString("error_type"),
+				row.getString("cause"), row.getString("error_message"), row.getLong("jobs"),
+				row.getInt("highest_attempt"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
+				row.getObject("latest_id", UUID.class), nextAttemptAt, curve);
+	}
+
+	private static List<Long> curve(ResultSet row) throws SQLException {
+		Integer[] minutesAgo = (Integer[]) row.getArray("minutes_ago").getArray();
+		Long[] failures = (Long[]) row.getArray("failures").getArray();
+		long[] curve = new long[JobActivity.MINUTES];
+		for (int i = 0; i < minutesAgo.length; i++) {
+			if (minutesAgo[i] < curve.length) {
+				curve[curve.length - 1 - minutesAgo[i]] = failures[i];
+			}
+		}
+		return LongStream.of(curve).boxed().toList();
+	}
+
+	private record Row(ErrorGroup group, boolean capped) {
+	}
+
+	private record Group(String type, @Nullable String errorName, @Nullable String errorType, @Nullable String cause,
+			@Nullable String errorMessage, long jobs, int highestAttempt, Instant firstAt, Instant latestAt,
+			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts) implements ErrorGroup {
+	}
+
+}

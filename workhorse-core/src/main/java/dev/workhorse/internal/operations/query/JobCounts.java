@@ -1,0 +1,186 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.operations.DeadLetterCount;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStatistics;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueCount;
+import dev.workhorse.operations.UnhandledType;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.support.DataAccessUtils;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Counts jobs and keys. Statistics are taken by whichever node first finds the stored
+ * ones too old, and read by all others.
+ */
+public final class JobCounts {
+
+	private static final SqlStatement COUNT_LIVE_JOBS = SqlStatement.load(JobCounts.class, "count-live-jobs.sql");
+
+	private static final SqlStatement LIST_UNHANDLED_TYPES = SqlStatement.load(JobCounts.class,
+			"list-unhandled-types.sql");
+
+	private static final SqlStatement FIND_OLDEST_READY = SqlStatement.load(JobCounts.class, "find-oldest-ready.sql");
+
+	private static final SqlStatement COUNT_LIVE_KEYS = SqlStatement.load(JobCounts.class, "count-live-keys.sql");
+
+	private static final SqlStatement COUNT_DEAD_LETTERS = SqlStatement.load(JobCounts.class, "count-dead-letters.sql");
+
+	private static final SqlStatement COUNT_LIVING_NODES = SqlStatement.load(JobCounts.class, "count-living-nodes.sql");
+
+	private static final SqlStatement COUNT_RETRYING_JOBS = SqlStatement.load(JobCounts.class,
+			"count-retrying-jobs.sql");
+
+	private static final SqlStatement FIND_STATISTICS = SqlStatement.load(JobCounts.class, "find-statistics.sql");
+
+	private static final SqlStatement STORE_STATISTICS = SqlStatement.load(JobCounts.class, "store-statistics.sql");
+
+	/** What is counted, by its name in the stored statistics. */
+	private static final Map<String, SqlStatement> COUNTS = Map.of("jobs", COUNT_LIVE_JOBS, "unhandled",
+			LIST_UNHANDLED_TYPES, "oldestReady", FIND_OLDEST_READY, "keys", COUNT_LIVE_KEYS, "deadLetters",
+			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVING_NODES, "retrying", COUNT_RETRYING_JOBS);
+
+	private static final JobStatistics NONE = new JobStatistics(Instant.EPOCH, List.of(), Map.of(), Map.of(), List.of(),
+			List.of(), 0);
+
+	private static final ObjectMapper mapper = JsonMapper.builder().build();
+
+	private final CallerTransaction transaction;
+
+	public JobCounts(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	/**
+	 * Count now, and nothing else.
+	 * @param name what to count, as it is called in the stored statistics
+	 */
+	public JobStatistics only(String name) {
+		return read(Instant.EPOCH, this.transaction.execute((session) -> count(session, Set.of(name))));
+	}
+
+	private ObjectNode count(Session session, Set<String> names) {
+		MapSqlParameterSource limits = new MapSqlParameterSource("most", Jobs.COUNT_LIMIT).addValue("looked",
+				Listed.LOOKED);
+		ObjectNode content = mapper.createObjectNode();
+		COUNTS.forEach((name, statement) -> {
+			if (names.contains(name)) {
+				content.set(name,
+						mapper.valueToTree(session.jdbc().query(statement, limits, new ColumnMapRowMapper())));
+			}
+		});
+		return content;
+	}
+
+	private static JobStatistics read(Instant takenAt, JsonNode content) {
+		List<QueueCount> jobs = content.path("jobs")
+			.valueStream()
+			.map((row) -> new QueueCount(text(row, "queue"), JobState.of(text(row, "state")), row.get("jobs").asLong()))
+			.toList();
+		Map<String, Instant> oldest = new TreeMap<>();
+		content.path("oldestReady")
+			.forEach((row) -> oldest.put(text(row, "queue"), Instant.parse(text(row, "ready_since"))));
+		Map<String, Long> keys = new TreeMap<>();
+		content.path("keys").forEach((row) -> keys.put(text(row, "key_mode"), row.get("keys").asLong()));
+		List<UnhandledType> unhandled = content.path("unhandled")
+			.valueStream()
+			.map((row) -> new UnhandledType(text(row, "queue"), text(row, "type"), row.get("jobs").asLong()))
+			.toList();
+		List<DeadLetterCount> deadLetters = content.path("deadLetters")
+			.valueStream()
+			.map((row) -> new DeadLetterCount(text(row, "queue"), text(row, "type"), row.get("jobs").asLong()))
+			.toList();
+		long nodes = content.path("nodes").path(0).path("nodes").asLong();
+		return new JobStatistics(takenAt, jobs, oldest, keys, unhandled, deadLetters, nodes);
+	}
+
+	private static String text(JsonNode row, String column) {
+		return row.get(column).asText();
+	}
+
+	public JobStatistics statistics(Duration maxAge) {
+		Stored stored = current(maxAge);
+		return (stored != null) ? stored.statistics() : NONE;
+	}
+
+	public Map<String, Long> retrying(Duration maxAge) {
+		Stored stored = current(maxAge);
+		return (stored != null) ? stored.retrying() : Map.of();
+	}
+
+	private @Nullable Stored current(Duration maxAge) {
+		Stored stored = this.transaction.execute((session) -> find(session, maxAge));
+		if (stored == null || !stored.fresh()) {
+			stored = this.transaction.write("refresh statistics", (session) -> take(session, maxAge));
+		}
+		return stored;
+	}
+
+	private @Nullable Stored find(Session session, Duration maxAge) {
+		return DataAccessUtils.singleResult(session.jdbc()
+			.query(FIND_STATISTICS, new MapSqlParameterSource("max_age_ms", maxAge.toMillis()), Stored::read));
+	}
+
+	/**
+	 * Count unless another node is at it, or has just done so.
+	 */
+	private @Nullable Stored take(Session session, Duration maxAge) {
+		session.begin();
+		boolean alone = session.jdbc().tryLock("statistics");
+		Stored stored = find(session, maxAge);
+		if (!alone || (stored != null && stored.fresh())) {
+			return stored;
+		}
+		String content = count(session, COUNTS.keySet()).toString();
+		return session.jdbc()
+			.query(STORE_STATISTICS, new MapSqlParameterSource("content", content), Stored::read)
+			.get(0);
+	}
+
+	/**
+	 * Statistics as they are stored.
+	 *
+	 * @param statistics the statistics
+	 * @param retrying the jobs that are being retried, by type
+	 * @param fresh whether they are young enough
+	 */
+	private record Stored(JobStatistics statistics, Map<String, Long> retrying, boolean fresh) {
+
+		static Stored read(ResultSet row, int index) throws SQLException {
+			try {
+				JsonNode content = mapper.readTree(row.getString("content"));
+				Map<String, Long> retrying = new TreeMap<>();
+				content.path("retrying")
+					.forEach((count) -> retrying.put(text(count, "type"), count.get("jobs").asLong()));
+				return new Stored(JobCounts.read(SqlValues.instant(row, "taken_at"), content), retrying,
+						row.getBoolean("fresh"));
+			}
+			catch (JsonProcessingException ex) {
+				throw new SQLException(ex);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,223 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.DeclaredSubscription;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobDetails.AttemptError;
+import dev.workhorse.operations.JobDiagnosis;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobStep;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.LiveKey;
+import dev.workhorse.operations.Page;
+import dev.workhorse.operations.PausedQueue;
+import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.operations.WorkerNode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * The part of {@link Jobs} that looks at what is stored and changes nothing.
+ */
+public abstract class JobQueries implements Jobs {
+
+	private static final SqlStatement FIND_JOB = SqlStatement.load(JobQueries.class, "find-job.sql");
+
+	private static final SqlStatement FIND_ATTEMPT_ERRORS = SqlStatement.load(JobQueries.class,
+			"find-attempt-errors.sql");
+
+	private static final SqlStatement LIST_JOBS = SqlStatement.load(JobQueries.class, "list-jobs.sql");
+
+	private static final SqlStatement LIST_LIVE_JOBS = SqlStatement.load(JobQueries.class, "list-live-jobs.sql");
+
+	private static final SqlStatement LIST_TAGGED_JOBS = SqlStatement.load(JobQueries.class, "list-tagged-jobs.sql");
+
+	private static final SqlStatement COUNT_FINISHED_JOBS = SqlStatement.load(JobQueries.class,
+			"count-finished-jobs.sql");
+
+	private static final SqlStatement LIST_LIVE_KEYS = SqlStatement.load(JobQueries.class, "list-live-keys.sql");
+
+	private static final SqlStatement LIST_WORKERS = SqlStatement.load(JobQueries.class, "list-workers.sql");
+
+	private static final SqlStatement LIST_PAUSED_QUEUES = SqlStatement.load(JobQueries.class,
+			"list-paused-queues.sql");
+
+	private static final SqlStatement LIST_SUBSCRIPTIONS = SqlStatement.load(JobQueries.class,
+			"list-subscriptions.sql");
+
+	private final CallerTransaction transaction;
+
+	protected JobQueries(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	@Override
+	public Optional<JobDetails> find(UUID jobId) {
+		List<AttemptError> errors = new ArrayList<>();
+		MapSqlParameterSource id = new MapSqlParameterSource("id", jobId);
+		List<JobDetails> found = this.transaction.query(FIND_JOB, id, (row, index) -> FoundJob.read(row, errors));
+		// after the job: what made it fail is stored together with its end
+		errors.addAll(this.transaction.query(FIND_ATTEMPT_ERRORS, id,
+				(row, index) -> new AttemptError(row.getInt("attempt"), SqlValues.instant(row, "at"),
+						row.getString("kind"), row.getString("type"), row.getString("message"),
+						row.getString("stack"))));
+		return found.stream().findFirst();
+	}
+
+	@Override
+	public List<TimelineEntry> timeline(UUID jobId) {
+		return new ArrayList<>(new JobHistory(this.transaction, jobId).latestEntries(Integer.MAX_VALUE, true).items());
+	}
+
+	@Override
+	public Excerpt<TimelineEntry> recentTimeline(UUID jobId) {
+		return new JobHistory(this.transaction, jobId).latestEntries(Bounds.MAX_PAGE, true);
+	}
+
+	@Override
+	public List<JobStep> steps(UUID jobId) {
+		return new JobHistory(this.transaction, jobId).firstSteps(Bounds.MAX_PAGE);
+	}
+
+	@Override
+	public Optional<JobDiagnosis> diagnose(UUID jobId) {
+		return new Diagnoses(this.transaction, this::limits).find(jobId);
+	}
+
+	@Override
+	public Excerpt<ErrorGroup> retryingByError() {
+		return ErrorGroups.retrying(this.transaction);
+	}
+
+	@Override
+	public Page<JobSummary> list(JobFilter filter, @Nullable String after, int most) {
+		JobState state = filter.state();
+		SqlStatement statement = (state != null && !state.isFinished()) ? LIST_LIVE_JOBS : LIST_JOBS;
+		MapSqlParameterSource values = Listed.values(after, most)
+			.addValue("queue", filter.queue(), Types.VARCHAR)
+			.addValue("type", filter.type(), Types.VARCHAR)
+			.addValue("tag", filter.tag(), Types.VARCHAR)
+			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
+			.addValue("from", firstId(filter.acceptedFrom()), Types.OTHER)
+			.addValue("until", firstId(filter.acceptedUntil()), Types.OTHER);
+		List<Listed<JobSummary>> rows = this.transaction.query(statement, values, ListedJob::read);
+		if (filter.tag() != null && rows.size() < most) {
+			// few of the latest jobs have the tag, so all that do can be read
+			rows = this.transaction.query(LIST_TAGGED_JOBS, values, ListedJob::read);
+		}
+		return Listed.page(rows, most);
+	}
+
+	/**
+	 * The lowest id of a job that was accepted at a time: ids begin with it.
+	 */
+	private static @Nullable UUID firstId(@Nullable Instant at) {
+		return (at != null) ? new UUID(at.toEpochMilli() << 16, 0) : null;
+	}
+
+	@Override
+	public Map<JobState, Long> countFinished() {
+		Map<JobState, Long> counts = new EnumMap<>(JobState.class);
+		this.transaction
+			.query(COUNT_FINISHED_JOBS, new MapSqlParameterSource("most", COUNT_LIMIT),
+					(row, index) -> Map.entry(JobState.of(row.getString("state")), row.getLong("jobs")))
+			.forEach((count) -> counts.put(count.getKey(), count.getValue()));
+		return counts;
+	}
+
+	@Override
+	public Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int most) {
+		MapSqlParameterSource values = Listed.values(after, most)
+			.addValue("scope", (scope != null) ? Bounds.name("scope", scope) : null, Types.VARCHAR);
+		return Listed.page(this.transaction.query(LIST_LIVE_KEYS, values, (row, index) -> {
+			LiveKey key = KeyQueries.liveKey(row, index);
+			return Listed.of(row, key, SqlValues.instant(row, "until"), key.jobId());
+		}), most);
+	}
+
+	@Override
+	public List<WorkerNode> workers() {
+		return this.transaction.query(LIST_WORKERS, new MapSqlParameterSource(),
+				(row, index) -> new WorkerNode(row.getObject("id", UUID.class), row.getString("name"),
+						SqlValues.texts(row, "queues"), SqlValues.texts(row, "types"), row.getInt("slots"),
+						SqlValues.instant(row, "started_at"), SqlValues.instant(row, "alive_until"),
+						row.getBoolean("alive")));
+	}
+
+	@Override
+	public List<PausedQueue> pausedQueues() {
+		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(),
+				(row, index) -> new PausedQueue(row.getString("queue"), SqlValues.instant(row, "paused_at"),
+						row.getString("paused_by"), row.getString("reason")));
+	}
+
+	@Override
+	public List<DeclaredSubscription> subscriptions() {
+		return this.transaction.query(LIST_SUBSCRIPTIONS, new MapSqlParameterSource(),
+				(row, index) -> new DeclaredSubscription(row.getString("event"), row.getString("type"),
+						row.getString("queue"), row.getString("filter"), SqlValues.texts(row, "payload_fields"),
+						SqlValues.instant(row, "declared_at"), SqlValues.instantOrNull(row, "ended_at"),
+						row.getString("ended_by"), row.getString("end_reason")));
+	}
+
+	/**
+	 * A job as a list has it.
+	 */
+	private record ListedJob(UUID id, String queue, String type, JobState state, int priority, int attempt,
+			List<String> tags, Instant createdAt, @Nullable Instant runAt,
+			@Nullable Instant finishedAt) implements JobSummary {
+
+		static Listed<JobSummary> read(ResultSet row, int index) throws SQLException {
+			JobSummary job = new ListedJob(row.getObject("id", UUID.class), row.getString("queue"),
+					row.getString("type"), JobState.of(row.getString("state")), row.getInt("priority"),
+					row.getInt("attempt"), SqlValues.texts(row, "tags"), SqlValues.instant(row, "created_at"),
+					SqlValues.instantOrNull(row, "run_at"), SqlValues.instantOrNull(row, "finished_at"));
+			return Listed.of(row, job, job.createdAt(), job.id());
+		}
+
+	}
+
+	/**
+	 * A job as it was found.
+	 */
+	private record FoundJob(UUID id, String queue, String type, JobState state, int priority, int attempt,
+			int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
+			@Nullable Instant finishedAt, String payload, @Nullable String result, @Nullable UUID redriveOf,
+			List<UUID> redrivenAs, @Nullable UUID newerJob, @Nullable LiveKey key, @Nullable UUID parentId,
+			@Nullable String progress, boolean isDismissed, List<AttemptError> errors) implements JobDetails {
+
+		static FoundJob read(ResultSet row, List<AttemptError> errors) throws SQLException {
+			return new FoundJob(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"),
+					JobState.of(row.getString("state")), row.getInt("priority"), row.getInt("attempt"),
+					row.getInt("max_attempts"), SqlValues.texts(row, "tags"), SqlValues.instant(row, "created_at"),
+					SqlValues.instantOrNull(row, "run_at"), SqlValues.instantOrNull(row, "started_at"),
+					SqlValues.instantOrNull(row, "finished_at"), row.getString("payload"), row.getString("result"),
+					row.getObject("redrive_of", UUID.class), DeadLetters.redrivenAs(row),
+					row.getObject("newer_id", UUID.class),
+					(row.getObject("key_hash") != null) ? KeyQueries.liveKey(row, 0) : null,
+					row.getObject("parent_id", UUID.class), row.getString("progress"), row.getBoolean("dismissed"),
+					errors);
+		}
+
+	}
+
+}

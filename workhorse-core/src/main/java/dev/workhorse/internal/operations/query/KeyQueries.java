@@ -1,0 +1,149 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.EnqueueOutcome;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.KeyMode;
+import dev.workhorse.NonReplaceableReason;
+import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.KeyExplanation;
+import dev.workhorse.operations.KeyExplanation.Forecast;
+import dev.workhorse.operations.KeyExplanation.Holder;
+import dev.workhorse.operations.LiveKey;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Explains and finds keys for operators.
+ */
+public final class KeyQueries {
+
+	private static final SqlStatement EXPLAIN_KEY = SqlStatement.load(KeyQueries.class, "explain-key.sql");
+
+	private static final SqlStatement FIND_KEY_HOLDERS = SqlStatement.load(KeyQueries.class, "find-key-holders.sql");
+
+	private static final SqlStatement FIND_KEYS = SqlStatement.load(KeyQueries.class, "find-keys.sql");
+
+	private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{12,64}");
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	public KeyQueries(CallerTransaction transaction, KeyHasher hasher) {
+		this.transaction = transaction;
+		this.hasher = hasher;
+	}
+
+	public KeyExplanation explain(EnqueueKey key) {
+		KeyDigest digest = this.hasher.digest(KeySpace.ENQUEUE, key);
+		return this.transaction
+			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
+					(row, index) -> explain(key, digest, holder(row), row.getBoolean("unstarted")))
+			.stream()
+			.findFirst()
+			.orElseGet(() -> explain(key, digest, null, false));
+	}
+
+	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Holder holder,
+			boolean unstarted) {
+		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
+		for (KeyMode mode : KeyMode.values()) {
+			forecasts.put(mode, forecast(mode, holder, unstarted));
+		}
+		return new KeyExplanation(key.scope(), key.preview(), digest.text(), holder, forecasts);
+	}
+
+	private static Holder holder(ResultSet row) throws SQLException {
+		return new Holder(row.getObject("id", UUID.class), row.getString("key_mode"),
+				JobState.of(row.getString("state")), SqlValues.instant(row, "created_at"),
+				SqlValues.instant(row, "key_expires_at"), row.getBoolean("live"));
+	}
+
+	private static Forecast forecast(KeyMode mode, @Nullable Holder holder, boolean unstarted) {
+		boolean sameMode = holder != null && mode.label().equals(holder.mode());
+		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && unstarted;
+		if (holder == null || !(holder.live() || pending)) {
+			return new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
+		}
+		if (mode == KeyMode.DEBOUNCE) {
+			String answer = debounced(sameMode, unstarted, holder.live());
+			return new Forecast(answer, answer);
+		}
+		EnqueueOutcome repeat = (mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED;
+		return new Forecast((sameMode) ? repeat.label() : "conflict", "conflict");
+	}
+
+	private static String debounced(boolean sameMode, boolean unstarted, boolean live) {
+		if (!sameMode) {
+			return nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+		}
+		if (!unstarted) {
+			return nonReplaceable(NonReplaceableReason.NOT_PENDING);
+		}
+		return (live) ? EnqueueOutcome.REPLACED.label() : nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
+	}
+
+	private static String nonReplaceable(NonReplaceableReason reason) {
+		return EnqueueOutcome.NON_REPLACEABLE.label() + "/" + reason.label();
+	}
+
+	/**
+	 * The enqueue key of a scope and the dedupe keys of a job type, as far as they are
+	 * held.
+	 */
+	public List<LiveKey> find(String place, String key, Collection<String> queues) {
+		EnqueueKey scoped = new EnqueueKey(place, key);
+		List<byte[]> hashes = new ArrayList<>();
+		hashes.add(this.hasher.digest(KeySpace.ENQUEUE, scoped).bytes());
+		queues.forEach((queue) -> hashes.add(this.hasher.dedupe(place, queue, scoped).bytes()));
+		return this.transaction.query(FIND_KEYS,
+				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyQueries::liveKey);
+	}
+
+	public boolean isHeldBy(UUID jobId, EnqueueKey key) {
+		Object[] hashes = { this.hasher.digest(KeySpace.ENQUEUE, key).bytes() };
+		return this.transaction
+			.query(FIND_KEYS, new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes)), KeyQueries::liveKey)
+			.stream()
+			.anyMatch((held) -> held.jobId().equals(jobId));
+	}
+
+	/**
+	 * The held keys with a digest, two at the most.
+	 */
+	public List<LiveKey> find(@Nullable String scope, String digest) {
+		if (!DIGEST.matcher(digest).matches()) {
+			throw new InvalidRequestException("digest", "12 to 64 lower-case hex characters", "something else");
+		}
+		return this.transaction.query(FIND_KEY_HOLDERS,
+				new MapSqlParameterSource("digest", digest).addValue("scope", scope, Types.VARCHAR),
+				KeyQueries::liveKey);
+	}
+
+	static LiveKey liveKey(ResultSet row, int index) throws SQLException {
+		return new LiveKey(row.getString("key_scope"), row.getString("key_preview"),
+				KeyDigest.text(row.getBytes("key_hash")), row.getString("key_mode"), row.getObject("id", UUID.class),
+				SqlValues.instantOrNull(row, "key_expires_at"));
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.workhorse.internal.recurring;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Keeps retried and redriven occurrences from running concurrently with their schedule.
+ * They are held, and released one at a time while the schedule is idle.
+ * <p>
+ * A held job waits behind itself ({@code after_id} is its own id), so neither a promoter
+ * of any version nor "run now" starts it. Its run has no concurrency key meanwhile: in an
+ * ordered queue it would block the very job that it waits for.
+ */
+public final class RecoveredOccurrences {
+
+	private static final SqlStatement HOLD_OCCURRENCES = SqlStatement
+		.load(RecoveredOccurrences.class, "hold-occurrences.sql")
+		.plannedAnew();
+
+	private static final SqlStatement RELEASE_OCCURRENCES = SqlStatement.load(RecoveredOccurrences.class,
+			"release-occurrences.sql");
+
+	private static final String RELEASE = "release of occurrences";
+
+	private RecoveredOccurrences() {
+	}
+
+	/**
+	 * Hold the occurrences among jobs that the current transaction has recovered.
+	 */
+	public static void hold(SchemaJdbc jdbc, List<UUID> jobIds) {
+		jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)));
+	}
+
+	/**
+	 * Release the next held occurrence of each idle schedule.
+	 * @return the queues of the released jobs
+	 */
+	public static List<String> release(SchemaJdbc jdbc) {
+		return jdbc.inTransaction(() -> jdbc.tryLock(RELEASE)
+				? jdbc.query(RELEASE_OCCURRENCES, new MapSqlParameterSource(), (row, index) -> row.getString("queue"))
+				: List.<String>of());
+	}
+
+	/**
+	 * Prevent releases until the current transaction ends, so that it can start new
+	 * occurrences.
+	 */
+	public static void holdOffReleases(SchemaJdbc jdbc) {
+		jdbc.holdOff(RELEASE);
+	}
+
+}

@@ -1,0 +1,32 @@
+package dev.workhorse.internal.sql;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.operations.Audit;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Turns an {@link Audit} into the parameters of statements.
+ */
+public final class AuditValues {
+
+	private AuditValues() {
+	}
+
+	/**
+	 * The parameters {@code by}, {@code reason} and {@code details}, which has both.
+	 */
+	public static MapSqlParameterSource of(Audit audit) {
+		return new MapSqlParameterSource("by", audit.by()).addValue("reason", audit.reason())
+			.addValue("details", json(audit).toString());
+	}
+
+	/**
+	 * The form in which it is stored.
+	 */
+	public static ObjectNode json(Audit audit) {
+		return JsonNodeFactory.instance.objectNode().put("by", audit.by()).put("reason", audit.reason());
+	}
+
+}

@@ -1,0 +1,114 @@
+package dev.workhorse.internal.operations.recovery;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.operations.AbstractRecoveryTests;
+import dev.workhorse.internal.recurring.Dispatchers;
+import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.recurring.Recurrence;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A recovered occurrence never runs concurrently with its schedule. Each run takes 25
+ * minutes of an hourly schedule.
+ */
+class RecoverOccurrencesIntegrationTests extends AbstractRecoveryTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	private static final Recurrence HOURLY = Recurrence.every(Duration.ofHours(1));
+
+	private RuntimeException failure = new PermanentFailureException("The provider is down");
+
+	RecoverOccurrencesIntegrationTests() {
+		super(database);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void occurrencesRecoverOneAtATimeOldestFirst(Recovery recovery) {
+		failThreeTimes(HOURLY);
+		pass(20);
+		assertThat(recovery.all(this.jobs)).isEqualTo(3);
+		repairAndRun();
+		// The occurrence of 04:00 comes due during the second one and is skipped.
+		pass(25, 15, 10, 25, 25);
+		assertThat(this.effects).containsExactly("begin 1", "end 1", "begin 2", "end 2", "begin 3", "end 3", "begin 5");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void waitsForTheCurrentOccurrenceWhateverOperatorsDo(Recovery recovery) {
+		List<UUID> dead = failThreeTimes(HOURLY);
+		this.down = false;
+		pass(60);
+		this.jobs.cancel(recovery.one(this.jobs, dead.get(0)), ADA);
+		this.jobs.runNow(recovery.one(this.jobs, dead.get(1)), ADA);
+		runDue();
+		this.node.recurringJobs().remove("report");
+		pass(1, 24, 25);
+		assertThat(this.effects).containsExactly("begin 4", "end 4", "begin 2", "end 2");
+	}
+
+	@Test
+	void occurrenceInBackoffGivesWayAndContinuesLater() {
+		failThreeTimes(HOURLY);
+		this.failure = new RetryLaterException("Busy", Duration.ofMinutes(70));
+		Recovery.RETRY.all(this.jobs);
+		runDue();
+		this.down = false;
+		pass(60, 10, 15, 25);
+		assertThat(this.effects).containsExactly("begin 4", "end 4", "begin 1", "end 1", "begin 2");
+	}
+
+	@Test
+	void occurrencesThatMayOverlapRecoverTogether() {
+		failThreeTimes(HOURLY.overlap(true));
+		Recovery.RETRY.all(this.jobs);
+		repairAndRun();
+		assertThat(this.effects).containsExactly("begin 1", "begin 2", "begin 3");
+	}
+
+	private List<UUID> failThreeTimes(Recurrence recurrence) {
+		handle(HandlerDefinition.of("report", String.class, (payload, job) -> {
+			if (this.down) {
+				throw this.failure;
+			}
+			long hour = Duration.between(START, Objects.requireNonNull(job.occurrence()).planned()).toHours();
+			job.checkpoint("begin", String.class, () -> effect("begin " + hour));
+			job.sleep("work", Duration.ofMinutes(25));
+			return effect("end " + hour);
+		}).maxAttempts(2));
+		this.node.recurringJobs().put("report", "report", "1", recurrence);
+		pass(60, 60, 60);
+		return this.jobs.deadLetters(ALL, null, 10)
+			.items()
+			.stream()
+			.sorted(Comparator.comparing(DeadLetter::failedAt))
+			.map(DeadLetter::id)
+			.toList();
+	}
+
+	private void pass(int... minutes) {
+		for (int step : minutes) {
+			database.clock().advance(Duration.ofMinutes(step));
+			new Dispatchers(database).run();
+			runDue();
+		}
+	}
+
+}
