@@ -26,7 +26,8 @@ import org.springframework.util.StringUtils;
 /**
  * One statement, read from a {@code .sql} resource beside the class that runs it and
  * prepared for one schema. Parameters are named ({@code :job_id}). As in psql, a line
- * {@code \ir file} includes a part.
+ * {@code \ir file} includes a part, relative to the file that has the line. A part can
+ * include others.
  */
 public final class SqlStatement {
 
@@ -35,7 +36,7 @@ public final class SqlStatement {
 
 	private static final Pattern COMMENT = Pattern.compile("--[^\n]*");
 
-	private static final Pattern INCLUDE = Pattern.compile("(?m)^\\\\ir (\\S+)$");
+	private static final Pattern INCLUDE = Pattern.compile("(?m)^ *\\\\ir (\\S+)$");
 
 	private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
@@ -88,10 +89,16 @@ public final class SqlStatement {
 	 * Read the statement at a location on the class path.
 	 */
 	public static SqlStatement read(String path) {
-		String whole = INCLUDE.matcher(resource(path))
-			.replaceAll((include) -> Matcher
-				.quoteReplacement(resource(StringUtils.applyRelativePath(path, include.group(1)))));
+		String whole = withParts(path);
 		return new SqlStatement(path, COMMENT.matcher(whole).replaceAll("").strip(), false, false);
+	}
+
+	private static String withParts(String path) {
+		return INCLUDE.matcher(resource(path)).replaceAll((include) -> {
+			// A class loader does not resolve ".." inside a jar.
+			String part = StringUtils.cleanPath(StringUtils.applyRelativePath(path, include.group(1)));
+			return Matcher.quoteReplacement(withParts(part));
+		});
 	}
 
 	private static String resource(String path) {
