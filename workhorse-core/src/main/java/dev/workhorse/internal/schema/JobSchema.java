@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
 public final class JobSchema {
 
 	/** The version of the schema this code works with. */
-	public static final int VERSION = 2;
+	public static final int VERSION = 3;
 
 	private static final Logger logger = LoggerFactory.getLogger(JobSchema.class);
 

@@ -40,6 +40,10 @@ public final class SchemaScripts {
 				sql.append('\n').append(read(file, schema));
 			}
 		}
+		return withPlainIndexes(sql);
+	}
+
+	static String withPlainIndexes(CharSequence sql) {
 		return CONCURRENTLY.matcher(sql).replaceAll("index");
 	}
 

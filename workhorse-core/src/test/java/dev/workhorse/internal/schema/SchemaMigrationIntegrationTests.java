@@ -55,10 +55,10 @@ class SchemaMigrationIntegrationTests {
 		prepare(this.database.dataSource(), "workhorse");
 		this.jdbc
 			.execute("create or replace function workhorse.schema_version() returns integer language sql immutable "
-					+ "as 'select 3'; alter table workhorse.job add column added_by_version_3 text");
+					+ "as 'select 99'; alter table workhorse.job add column added_later text");
 		List<Map<String, Object>> before = changes();
 		prepare(this.database.dataSource(), "workhorse");
-		assertThat(this.jdbc.queryForObject("select workhorse.schema_version()", Integer.class)).isEqualTo(3);
+		assertThat(this.jdbc.queryForObject("select workhorse.schema_version()", Integer.class)).isEqualTo(99);
 		assertThat(changes()).isEqualTo(before);
 		assertThat(Workhorse.builder(this.database.dataSource()).build().queue().enqueue("type", 1)).isNotNull();
 	}

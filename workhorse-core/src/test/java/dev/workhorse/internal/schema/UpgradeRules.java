@@ -17,14 +17,14 @@ final class UpgradeRules {
 	/** These concern nothing that is in use. */
 	private static final Pattern HARMLESS = Pattern.compile(
 			"create (table(?!.* references )|domain|type|view|function|or replace function|sequence) .*|comment on .*"
-					+ "|select \\S+\\.copy_grants\\(.*");
+					+ "|drop function (?!.* cascade).*" + "|select \\S+\\.copy_grants\\(.*");
 
 	/** These need a table for themselves, but only for a moment. */
 	private static final Pattern BRIEF = Pattern.compile("alter table " + NAME + " ("
 			+ "add column (if not exists )?[a-z_]+ [a-z\\[\\]]+( not null)?( default ('[^']*'|\\d+|true|false))?"
 			+ "|alter column [a-z_]+ (set default [^,]+|drop default|drop not null)"
 			+ "|add constraint [a-z_]+ (check|foreign key) .* not valid" + "|validate constraint [a-z_]+"
-			+ "|drop constraint [a-z_]+|set \\(.*\\))|create trigger .*" + "|alter index " + NAME
+			+ "|drop constraint [a-z_]+|set \\(.*\\))|create (trigger|or replace view) .*" + "|alter index " + NAME
 			+ " set \\(deduplicate_items = \\w+\\)");
 
 	private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("--[^\\n]*|(?:'[^']*')+|(\\$[a-z]*\\$).*?\\1",

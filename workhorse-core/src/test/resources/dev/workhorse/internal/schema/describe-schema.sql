@@ -1,4 +1,4 @@
--- Describes the schema as text. Columns are sorted by name, because their position depends on the path of upgrades.
+-- Describes all but the functions as text. Columns are sorted by name, as their position depends on the upgrades.
 with relation as (
   select pg_class.oid, pg_class.relname, pg_class.relkind, pg_class.reloptions
   from pg_class
@@ -47,13 +47,5 @@ line as (
   from pg_type
   left join pg_constraint on contypid = pg_type.oid
   where typnamespace = 'workhorse'::regnamespace and typtype = 'd'
-  union all
-  select '~' || proname, 5, pg_get_function_arguments(oid), E'\nfunction ' || proname || '(' || pg_get_function_arguments(oid) || ') returns '
-    || pg_get_function_result(oid) || ' ' || provolatile::text
-    || coalesce(' set ' || array_to_string(proconfig, ', '), '') || ' as '
-    -- Liquibase strips the comments of a body, and a first start keeps them.
-    || regexp_replace(trim(prosrc), E'\n *(--[^\n]*)?(?=\n)| +(--[^\n]*)?(?=\n)', '', 'g')
-  from pg_proc
-  where pronamespace = 'workhorse'::regnamespace
 )
 select string_agg(text, E'\n' order by owner collate "C", part, name collate "C") || E'\n' from line

@@ -47,7 +47,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 				.containsEntry("wakeUp", "listening")
 				.containsEntry("unhandledTypes", List.of())
 				.containsEntry("unreadablePayloads", Map.of())
-				.containsEntry("schemaVersion", 2)
+				.containsEntry("schemaVersion", 3)
 				.containsEntry("queues", Map.of("default", 0))
 				.containsEntry("types", workhorse.workerStatus().types());
 			assertThat(Duration.parse((String) details.get("sinceLastPoll"))).isLessThan(Duration.ofMinutes(1));

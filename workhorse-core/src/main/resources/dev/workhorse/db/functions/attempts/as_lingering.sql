@@ -1,0 +1,15 @@
+-- Builds the row of lingering_handler for a running job. The statement that ends the attempt inserts it.
+create function workhorse.as_lingering(of_job uuid, cause text, since timestamptz)
+returns setof workhorse.lingering_handler
+language sql stable
+as $$
+select
+  job_run.job_id, job_run.fence, job_run.worker, job_run.queue, job_run.type, job_run.concurrency_key,
+  (select job.key_hash from workhorse.job where job.id = coalesce(job_run.next_id, of_job)),
+  (select job.occurrence ->> 'name' from workhorse.job where job.id = of_job),
+  cause, since
+from workhorse.job_run
+where job_run.job_id = of_job
+  and job_run.worker is not null
+limit 1
+$$;

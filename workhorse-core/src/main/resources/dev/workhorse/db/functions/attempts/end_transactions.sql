@@ -1,0 +1,25 @@
+-- Ends the sessions whose transactions have one of the given marks, which frees their locks. Returns one row for each:
+-- false if the database user may not end it.
+create function workhorse.end_transactions(marks bigint[]) returns setof boolean
+language plpgsql volatile strict
+as $$
+declare
+  holder integer;
+begin
+  for holder in
+    select pg_locks.pid
+    from pg_catalog.pg_locks
+    where pg_locks.locktype = 'advisory'
+      and pg_locks.objsubid = 1
+      and pg_locks.database = (select oid from pg_catalog.pg_database where datname = current_database())
+      and (cast(pg_locks.classid as bigint) << 32 | cast(pg_locks.objid as bigint)) = any (marks)
+  loop
+    begin
+      perform pg_terminate_backend(holder);
+      return next true;
+    exception when insufficient_privilege then
+      return next false;
+    end;
+  end loop;
+end
+$$;

@@ -1,0 +1,26 @@
+-- Finds the next job of an ordered key that has no running job: the started one, or else the one with the first place.
+-- Its state does not matter, so no job overtakes one that is due and not yet promoted.
+create function workhorse.first_in_order(of_queue text, of_key text)
+returns table (row_id tid, state text, type text)
+language sql stable
+as $$
+select job_run.ctid, cast(job_run.state as text), job_run.type
+from workhorse.job_run
+where job_run.queue = of_queue
+  and job_run.concurrency_key = of_key
+  and octet_length(job_run.concurrency_key) > 0
+  and job_run.state <> 'running'
+  -- a job must not block the one that it waits for, if that one has yet to get its turn
+  and (
+    job_run.after_id is null
+    or (
+      select before.queue = of_queue and before.concurrency_key is not null
+        and not before.holds_key and before.worker is null
+      from workhorse.job_run as before
+      where before.job_id = job_run.after_id
+    ) is not true
+  )
+order by
+  not job_run.holds_key, greatest(job_run.run_at, job_run.placed_at), coalesce(job_run.place_id, job_run.job_id)
+limit 1
+$$;

@@ -1,0 +1,42 @@
+-- Locks as many jobs of each key as it has capacity for, down to the lowest priority at which the key was found.
+create function workhorse.lock_jobs_by_priority(
+  claim workhorse.key_claim, keys text[], ranks integer[], held_back uuid[]
+)
+returns tid[]
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  moment timestamptz := workhorse.clock();
+begin
+  return array(
+    with recursive level (rank) as (
+      select first.rank from workhorse.next_rank(claim.queue, -32768) as first
+      union all
+      select next.rank from level cross join workhorse.next_rank(claim.queue, level.rank) as next
+    )
+    select jobs.row_id
+    from (select key, max(rank) as rank from unnest(keys, ranks) as given (key, rank) group by key) as locked
+    cross join workhorse.key_capacity(claim, locked.key, moment) as capacity
+    cross join lateral (
+      select job.row_id
+      from level
+      cross join lateral (
+        select ready.row_id
+        from workhorse.ready_by_key as ready
+        where ready.queue = claim.queue and ready.rank = level.rank and ready.key = locked.key
+          and ready.type = any (claim.types)
+          and ready.job_id <> all (held_back)
+        order by ready.run_at, ready.job_id
+        limit capacity.jobs
+        for no key update skip locked
+      ) as job
+      where level.rank <= locked.rank
+      limit greatest(0, capacity.jobs)
+    ) as jobs
+  );
+end
+$$;

@@ -1,0 +1,11 @@
+-- Returns the simple class name of an error's root cause, or null. Nodes of schema version 1 name it only in the stack.
+create function workhorse.error_cause(error jsonb) returns text
+language sql immutable
+as $$
+  select workhorse.simple_name(coalesce(
+    error ->> 'cause',
+    case when pg_catalog.strpos(error ->> 'stack', pg_catalog.chr(10) || 'Caused by: ') > 0 then
+      pg_catalog.split_part(pg_catalog.split_part(error ->> 'stack', pg_catalog.chr(10) || 'Caused by: ', -1), ':', 1)
+    end
+  ))
+$$;

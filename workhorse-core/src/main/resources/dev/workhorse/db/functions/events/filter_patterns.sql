@@ -1,0 +1,35 @@
+-- Returns JSON values of which every payload that matches a filter contains at least one. There can be several, because
+-- a number in a pointer names either a member or an array element. Depth counts the parts of the pointers from 1.
+create function workhorse.filter_patterns(filter jsonb, depth integer) returns jsonb[]
+language plpgsql immutable
+as $$
+declare
+  max_patterns constant integer := 32;
+  objects jsonb[] := array['{}'];
+  arrays jsonb[] := array['[]'];
+  branch record;
+  nested jsonb[];
+begin
+  for branch in
+    select (workhorse.pointer_path(key))[depth] as part, jsonb_object_agg(key, value) as filter
+    from jsonb_each(filter)
+    group by 1
+  loop
+    if branch.part is null then
+      return array(select value from jsonb_each(branch.filter));
+    end if;
+    nested := workhorse.filter_patterns(branch.filter, depth + 1);
+    -- Leaving a condition out only widens the search.
+    continue when cardinality(objects) * cardinality(nested) > max_patterns;
+    objects := array(
+      select base || jsonb_build_object(branch.part, added) from unnest(objects) as base, unnest(nested) as added
+    );
+    arrays := array(
+      select base || jsonb_build_array(added)
+      from unnest(arrays) as base, unnest(nested) as added
+      where branch.part ~ '^\s*[-+]?\d+$'
+    );
+  end loop;
+  return objects || arrays;
+end
+$$;

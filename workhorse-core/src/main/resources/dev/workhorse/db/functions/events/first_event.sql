@@ -1,0 +1,40 @@
+-- Returns the first event since a time that matches a filter and that the job has not received yet, or null. Tries a
+-- few events in order first, which is cheaper if there are few or if most of them match.
+create function workhorse.first_event(of_job uuid, of_event text, filter jsonb, since timestamptz) returns uuid
+language plpgsql stable
+set enable_seqscan = off
+set enable_bitmapscan = off
+set enable_sort = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  max_tried constant integer := 8;
+  -- The index holds only scalars, so it cannot find a pattern without one.
+  scalar constant jsonpath := 'strict $.** ? (@.type() != "object" && @.type() != "array")';
+  tried integer := 0;
+  candidate record;
+  patterns jsonb[];
+begin
+  for candidate in
+    select event.id, event.payload
+    from workhorse.event
+    where event.name = of_event
+      and event.emitted_at >= since
+      and event.id not in (select * from workhorse.received_events(of_job))
+    order by event.emitted_at, event.id
+  loop
+    if workhorse.matches(candidate.payload, filter) then
+      return candidate.id;
+    end if;
+    tried := tried + 1;
+    if tried = max_tried then
+      patterns := array(select jsonb_build_object(of_event, unnest(workhorse.filter_patterns(filter, 1))));
+      if (select bool_and(jsonb_path_exists(pattern, scalar)) from unnest(patterns) as pattern) then
+        return workhorse.first_event_by_values(of_job, of_event, filter, since, patterns);
+      end if;
+    end if;
+  end loop;
+  return null;
+end
+$$;

@@ -1,0 +1,39 @@
+-- Returns the jobs with an open wait that an event matches. For each set of pointers in use, it builds the one filter
+-- that the payload satisfies and looks that up.
+create function workhorse.jobs_awaiting(of_event text, payload jsonb, emitted_at timestamptz) returns setof uuid
+language plpgsql stable rows 1
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  pointers jsonb;
+  satisfied jsonb;
+begin
+  select workhorse.filter_pointers(wait.filter) into pointers
+  from workhorse.job_wait as wait
+  where wait.kind = 'event' and wait.ended_at is null and wait.event = of_event
+  order by 1
+  limit 1;
+  while pointers is not null loop
+    select coalesce(jsonb_object_agg(pointer, payload #> workhorse.pointer_path(pointer)), '{}') into satisfied
+    from jsonb_array_elements_text(pointers) as pointer;
+    satisfied := workhorse.without_type_ids(satisfied);
+    return query
+      select wait.job_id
+      from workhorse.job_wait as wait
+      where wait.kind = 'event' and wait.ended_at is null and wait.event = of_event
+        and workhorse.filter_pointers(wait.filter) = pointers
+        and jsonb_hash_extended(wait.filter, 0) = jsonb_hash_extended(satisfied, 0)
+        and wait.emitted_from <= emitted_at
+        and workhorse.matches(payload, wait.filter);
+    select workhorse.filter_pointers(wait.filter) into pointers
+    from workhorse.job_wait as wait
+    where wait.kind = 'event' and wait.ended_at is null and wait.event = of_event
+      and workhorse.filter_pointers(wait.filter) > pointers
+    order by 1
+    limit 1;
+  end loop;
+end
+$$;

@@ -1,0 +1,14 @@
+-- Filters compare values without the members that TypeIds adds, because older nodes write the same values without them.
+create function workhorse.without_type_ids(value jsonb) returns jsonb
+language plpgsql immutable strict
+as $$
+declare
+  member constant text := E'"@workhorse:(?:[^"\\\\]|\\\\.)*": "(?:[^"\\\\]|\\\\.)*"';
+  written constant text := cast(value as text);
+begin
+  if strpos(written, '"@workhorse:') = 0 then
+    return value;
+  end if;
+  return regexp_replace(regexp_replace(written, ', ' || member, '', 'g'), '[{]' || member || '(, )?', '{', 'g');
+end
+$$;

@@ -1,0 +1,25 @@
+-- Logs the starts of a claim, given by their concurrency keys, for the rates that apply. Nodes of schema version 1 call
+-- it too, so both versions share one rate during an upgrade.
+create function workhorse.count_starts(
+  of_queue text, keys text[], starts integer, period_ms bigint, starts_per_key integer, period_per_key_ms bigint
+)
+returns void
+language plpgsql volatile
+set enable_seqscan = off
+as $$
+declare
+  moment timestamptz := workhorse.clock();
+begin
+  if starts is not null and cardinality(keys) > 0 then
+    insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+    select
+      of_queue, '', greatest(moment, last.at), coalesce(last.total, 0), cardinality(keys),
+      moment + period_ms * interval '1 millisecond'
+    from (select) as always
+    left join workhorse.last_start(of_queue, '') as last on true;
+  end if;
+  if starts_per_key is not null and cardinality(keys) > 0 then
+    perform workhorse.log_starts(of_queue, keys, period_per_key_ms);
+  end if;
+end
+$$;

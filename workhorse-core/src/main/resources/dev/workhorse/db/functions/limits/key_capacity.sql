@@ -1,0 +1,28 @@
+-- Tells how many more jobs of a concurrency key may start, and when to ask again if its rate is used up.
+create function workhorse.key_capacity(claim workhorse.key_claim, of_key text, moment timestamptz)
+returns table (jobs bigint, rate_free_at timestamptz)
+language sql stable
+as $$
+select
+  least(
+    claim.max_jobs,
+    claim.max_starts - coalesce(recent.count, 0),
+    case when claim.max_running is not null then
+      claim.max_running - coalesce(cardinality(array_positions(
+        (select workhorse.lingering_keys(claim.queue) from workhorse.lingering_handler limit 1), of_key
+      )), 0) - (
+        select count(*)
+        from (
+          select
+          from workhorse.job_run
+          where job_run.queue = claim.queue and job_run.concurrency_key = of_key and job_run.state = 'running'
+          limit claim.max_running
+        ) as running
+      )
+    end
+  ),
+  case when recent.count >= claim.max_starts then recent.fewer_at end
+from (select) as always
+left join workhorse.recent_starts(claim.queue, of_key, claim.span_ms, moment) as recent on true
+offset 0
+$$;

@@ -1,0 +1,33 @@
+-- Locks a queue until the transaction ends, and tells how many more of its jobs may start. If its rate is used up, it
+-- also tells when to ask again. In a volatile function each query sees what was committed before it, so the count
+-- includes every claim that held the lock before.
+create function workhorse.lock_queue(of_queue text, max_running integer, max_starts integer, span_ms bigint)
+returns workhorse.capacity
+language plpgsql volatile
+set enable_seqscan = off
+set jit = off
+as $$
+declare
+  moment timestamptz;
+  jobs integer;
+  started integer;
+  rate_free_at timestamptz;
+begin
+  perform pg_advisory_xact_lock(workhorse.limit_lock(of_queue, null));
+  if max_running is not null then
+    select max_running - count(*) - case
+      when exists (select from workhorse.lingering_handler) then cardinality(workhorse.lingering_keys(of_queue)) else 0
+    end
+    into jobs
+    from (
+      select from workhorse.job_run where job_run.queue = of_queue and job_run.state = 'running' limit max_running
+    ) as running;
+  end if;
+  if max_starts is not null then
+    moment := workhorse.clock();
+    select recent.count, case when recent.count >= max_starts then recent.fewer_at end into started, rate_free_at
+    from workhorse.recent_starts(of_queue, '', span_ms, moment) as recent;
+  end if;
+  return (greatest(0, least(jobs, max_starts - coalesce(started, 0))), rate_free_at);
+end
+$$;

@@ -1,0 +1,16 @@
+-- Logs one start for each of the given keys. The caller has locked them.
+create function workhorse.log_starts(of_queue text, keys text[], span_ms bigint) returns void
+language plpgsql volatile
+set enable_seqscan = off
+as $$
+declare
+  moment timestamptz := workhorse.clock();
+begin
+  insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+  select
+    of_queue, started.key, greatest(moment, last.at), coalesce(last.total, 0), started.count,
+    moment + span_ms * interval '1 millisecond'
+  from (select key, count(*) from unnest(keys) as key where key is not null group by key) as started
+  left join lateral workhorse.last_start(of_queue, started.key) as last on true;
+end
+$$;

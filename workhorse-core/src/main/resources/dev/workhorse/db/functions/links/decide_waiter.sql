@@ -1,0 +1,52 @@
+-- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. Returns which, or 'locked'.
+create function workhorse.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
+language plpgsql
+as $$
+declare
+  own_key text;
+  cause record;
+begin
+  select concurrency_key into own_key from workhorse.job where id = of_waiter for no key update skip locked;
+  if found then
+    perform from workhorse.job_run where job_id = of_waiter for update skip locked;
+  end if;
+  if not found then
+    return 'locked';
+  end if;
+  if overdue then
+    perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'deadline-passed', 'message', 'The deadline passed while the job waited for its prerequisites'
+    ), moment);
+    return 'failed';
+  end if;
+
+  select workhorse.stand_in(job_id) as job_id, ended into cause
+  from workhorse.job_link
+  where waiter_id = of_waiter and ended is not null and kind = 'after'
+  order by ended = 'cancelled', place
+  limit 1;
+  if cause.ended = 'cancelled' then
+    perform workhorse.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
+      'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
+    ), moment);
+    return 'cancelled';
+  elsif found then
+    perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'prerequisite-failed', 'message', format(case cause.ended
+        when 'failed' then 'Prerequisite %s failed; retry it to retry this job too'
+        else 'Prerequisite %s was removed; enqueue both jobs again'
+      end, cause.job_id)
+    ), moment);
+    return 'failed';
+  end if;
+
+  update workhorse.job_run
+  set state = case when run_at > moment then 'scheduled' else 'ready' end,
+      after_id = null, concurrency_key = own_key, run_at = greatest(run_at, moment), placed_at = moment
+  where job_id = of_waiter;
+  if own_key is not null then
+    update workhorse.job set due_at = greatest(workhorse.first_due_at(job), moment) where id = of_waiter;
+  end if;
+  return 'released';
+end
+$$;

@@ -1,0 +1,18 @@
+-- Returns the job that a link leads to now, and its state, which is null if the job is gone.
+create function workhorse.link_target(of_job uuid) returns table (id uuid, state text)
+language sql stable
+as $$
+  select target.id, coalesce(
+    case
+      when target.id = of_job then replace(linked.ended, 'superseded', 'cancelled')
+      else (select replace(state, 'superseded', 'cancelled') from workhorse.job_outcome where job_id = target.id)
+    end,
+    (select cast(state as text) from workhorse.job_run where job_id = target.id)
+  )
+  from (select (select state from workhorse.job_outcome where job_id = of_job) as ended offset 0) as linked
+  cross join lateral (
+    select case when linked.ended in ('failed', 'superseded') then workhorse.stand_in(of_job) else of_job end as id
+    offset 0
+  ) as target
+  offset 0
+$$;

@@ -1,0 +1,19 @@
+-- Removes the next links of a waiter whose job is gone, and at last the waiter. Returns how many links it removed.
+create function workhorse.remove_waiter(of_waiter uuid, moment timestamptz, max_links integer) returns integer
+language plpgsql
+as $$
+declare
+  removed integer;
+begin
+  delete from workhorse.job_link
+  where waiter_id = of_waiter
+    and place < (select min(place) from workhorse.job_link where waiter_id = of_waiter) + max_links;
+  get diagnostics removed = row_count;
+  if removed < max_links then
+    delete from workhorse.job_waiter where job_id = of_waiter;
+  else
+    update workhorse.job_waiter set check_at = moment where job_id = of_waiter;
+  end if;
+  return removed;
+end
+$$;

@@ -1,0 +1,28 @@
+-- Returns a job and the jobs that it stands in for.
+create function workhorse.stands_for(of_job uuid) returns uuid[]
+language plpgsql stable strict
+set enable_seqscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+begin
+  return array(
+    with recursive line (id) as (
+      select of_job
+      union
+      select earlier.id
+      from line
+      cross join lateral (
+        select job.redrive_of as id from workhorse.job where job.id = line.id and job.redrive_of is not null
+        union all
+        select job.id
+        from workhorse.job
+        where job.newer_id = line.id
+          and (select state = 'superseded' from workhorse.job_outcome where job_id = job.id)
+        offset 0
+      ) as earlier
+    )
+    select line.id from line
+  );
+end
+$$;

@@ -1,0 +1,36 @@
+-- Decides which jobs are counted, and again under their locks which are changed.
+create function workhorse.bulk_action_applies(kind text, of_job uuid, new_run_at timestamptz) returns boolean
+language plpgsql stable
+set enable_seqscan = off
+as $$
+declare
+  run workhorse.job_run;
+begin
+  if kind in ('retry', 'dismiss') then
+    return (select state = 'failed' and not dismissed from workhorse.job_outcome where job_id = of_job) is true
+      and workhorse.successor(of_job) is null
+      and (
+        kind = 'dismiss'
+        or coalesce(workhorse.recovery_obstacle(of_job, true), workhorse.child_obstacle(of_job, of_job, false)) is null
+      );
+  end if;
+  select * into run from workhorse.job_run where job_id = of_job;
+  if not found then
+    return false;
+  elsif kind = 'cancel' then
+    return true;
+  elsif kind = 'purge' then
+    return run.state <> 'running' or run.ahead;
+  elsif kind = 'run-now' then
+    return run.state = 'scheduled' and run.after_id is null;
+  end if;
+  -- A debounced job is due when its window ends, and a job whose key has passed on must not run after the newer one.
+  return run.state in ('scheduled', 'ready') and run.after_id is null and run.schedule is null and (
+    select coalesce(job.key_mode, '') not like '%debounce%'
+      and job.newer_id is null
+      and coalesce(cast(job.options ->> 'deadline' as timestamptz) > new_run_at, true)
+    from workhorse.job
+    where job.id = of_job
+  );
+end
+$$;

@@ -1,0 +1,41 @@
+-- Returns why a retried dead letter would fail again at one of its descendants, or null. Dismissed jobs run only if
+-- the operator names them or a dismissed ancestor.
+create function workhorse.child_obstacle(of_job uuid, named_job uuid, with_dismissed boolean) returns text
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  outcome record;
+begin
+  select error, dismissed into outcome from workhorse.job_outcome where job_id = of_job and concat(state) = 'failed';
+  with_dismissed := with_dismissed or (of_job = named_job and outcome.dismissed);
+  if outcome.dismissed and not with_dismissed then
+    return 'child-dismissed';
+  end if;
+  if exists (
+    select
+    from workhorse.fatal_children(outcome.error) as fatal (name)
+    join workhorse.checkpoint on checkpoint.job_id = of_job and checkpoint.name = fatal.name
+    where (select true from workhorse.job where id = checkpoint.child_id) is null
+      or (select state = 'cancelled' from workhorse.job_outcome where job_id = checkpoint.child_id)
+      or (select true from workhorse.job_event where job_id = checkpoint.child_id and kind = 'redriven' limit 1)
+  ) then
+    return 'child-lost';
+  end if;
+  return (
+    select child.obstacle
+    from (
+      select case
+        when workhorse.blocks_parent(job.id) and workhorse.successor(job.id) is null
+        then workhorse.child_obstacle(job.id, named_job, with_dismissed)
+      end as obstacle
+      from workhorse.job
+      where job.parent_id = of_job
+        and (select dismissed or workhorse.failed_at_child(error) from workhorse.job_outcome where job_id = job.id)
+      offset 0
+    ) as child
+    where child.obstacle is not null
+    limit 1
+  );
+end
+$$;

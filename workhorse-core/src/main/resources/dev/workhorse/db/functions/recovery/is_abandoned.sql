@@ -1,0 +1,21 @@
+-- Returns whether the cancellation of an ancestor would have reached a job if none of the jobs on the way had failed.
+create function workhorse.is_abandoned(of_job uuid) returns boolean
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+begin
+  return coalesce((
+    select case
+      when job.abandoned or parent.state in ('cancelled', 'superseded') then true
+      when parent.state = 'succeeded' then false
+      when (select cancel_request is not null from workhorse.job_run where job_id = job.parent_id) then true
+      when (select true from workhorse.job_event where job_id = job.parent_id and kind = 'purged' limit 1) then true
+      else workhorse.is_abandoned(job.parent_id)
+    end
+    from workhorse.job
+    left join workhorse.job_outcome as parent on parent.job_id = job.parent_id
+    where job.id = of_job
+      and job.cancel_with_parent
+  ), false);
+end
+$$;

@@ -1,0 +1,27 @@
+-- Returns why a dead letter must be neither retried nor redriven, or null. Bulk actions also leave out a job if it is
+-- unknown whether newer content has run: its schedule was removed, or an earlier release erased its key.
+create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  root uuid := (select line.id from workhorse.lineage(of_job) as line order by line.distance desc limit 1);
+begin
+  if workhorse.is_abandoned(of_job) then
+    return 'parent-cancelled';
+  end if;
+  return (
+    select case
+      when schedule.type <> job.type or schedule.payload <> job.payload then 'schedule-changed'
+      when not in_bulk then null
+      when job.occurrence is not null and schedule.name is null then 'possibly-outdated'
+      when job.key_mode in ('dedupe', 'debounce', 'debounce-slot') and job.key_hash is null then 'possibly-outdated'
+    end
+    from workhorse.job
+    join workhorse.job_outcome on job_outcome.job_id = job.id
+    left join workhorse.recurring_job as schedule on schedule.name = job.occurrence ->> 'name'
+    where job.id = root
+      and concat(job_outcome.state) = 'failed'
+  );
+end
+$$;

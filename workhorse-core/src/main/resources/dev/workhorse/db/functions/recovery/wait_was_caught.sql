@@ -1,0 +1,18 @@
+-- Returns whether the handler of a failed job caught the failure of a wait and went on to other steps. The job's error
+-- lists such waits. It has no list if the last attempt did not get that far or ran on a node of schema version 1;
+-- then a step that was stored after the failure counts, unless the error names the wait.
+create function workhorse.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean
+language plpgsql stable
+set enable_seqscan = off
+as $$
+begin
+  return coalesce(
+    error -> 'caughtWaits' @> pg_catalog.to_jsonb(step),
+    pg_catalog.strpos(coalesce(error ->> 'message', ''), '''' || step || '''') = 0
+      and (
+        exists (select from workhorse.checkpoint where job_id = of_job and stored_at > failed_at)
+        or exists (select from workhorse.job_wait where job_id = of_job and kind <> 'child' and since > failed_at)
+      )
+  );
+end
+$$;

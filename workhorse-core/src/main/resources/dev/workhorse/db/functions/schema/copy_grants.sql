@@ -1,0 +1,23 @@
+-- Gives the roles of the application, which are those that may insert into job_run, the same row privileges on a new
+-- table or view. An upgrade calls it in the change set that creates one. Read-only roles get nothing.
+create function workhorse.copy_grants(new_table text) returns void
+language plpgsql
+as $$
+declare
+  granted record;
+begin
+  for granted in
+    with acl as (
+      select entry.grantee, entry.privilege_type
+      from pg_class, aclexplode(coalesce(relacl, acldefault('r', relowner))) as entry
+      where pg_class.oid = to_regclass('${schema}.job_run')
+    )
+    select privilege_type, case grantee when 0 then 'public' else quote_ident(pg_get_userbyid(grantee)) end as role
+    from acl
+    where privilege_type in ('SELECT', 'INSERT', 'UPDATE', 'DELETE')
+      and grantee in (select grantee from acl where privilege_type = 'INSERT')
+  loop
+    execute format('grant %s on ${schema}.%I to %s', granted.privilege_type, new_table, granted.role);
+  end loop;
+end
+$$;

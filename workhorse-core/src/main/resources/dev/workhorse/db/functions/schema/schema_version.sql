@@ -1,0 +1,4 @@
+-- TODO
+create function workhorse.schema_version() returns integer
+language sql immutable
+as 'select 3';

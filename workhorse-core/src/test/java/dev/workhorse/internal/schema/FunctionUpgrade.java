@@ -1,0 +1,70 @@
+package dev.workhorse.internal.schema;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.Assert;
+
+/**
+ * The statements that turn the functions of the last release into those of the source
+ * files.
+ */
+final class FunctionUpgrade {
+
+	/** Not the default name, so that a function which spells that out differs. */
+	static final String SCHEMA = "generating";
+
+	private final List<StoredFunction> released;
+
+	private final Map<FunctionFile, StoredFunction> sources;
+
+	/**
+	 * Compare source files with a release.
+	 * @param jdbc a single connection to a database whose {@link #SCHEMA} has the
+	 * functions of the release, and the types that the files use
+	 */
+	FunctionUpgrade(JdbcTemplate jdbc, List<FunctionFile> files) {
+		this.released = StoredFunction.in(jdbc, SCHEMA);
+		this.sources = StoredFunction.of(files, jdbc, SCHEMA);
+	}
+
+	/**
+	 * Return the statements, to be run in one transaction.
+	 * @param calledByOldNodes the names of the functions that must keep their signatures
+	 */
+	List<String> statements(Set<String> calledByOldNodes) {
+		List<String> statements = new ArrayList<>();
+		for (StoredFunction old : this.released) {
+			if (this.sources.values().stream().noneMatch(old::canBeReplacedBy)) {
+				Assert.state(!calledByOldNodes.contains(old.name()),
+						() -> ("Old nodes call %s%s. Keep its file in db/functions/removed-in-%d, and give a new "
+								+ "function another name or other argument types")
+							.formatted(old.name(), old.signature(), JobSchema.VERSION + 1));
+				statements.add("drop function ${schema}.%s(%s);\n".formatted(old.name(),
+						old.argumentTypes().replace(SCHEMA + ".", "${schema}.")));
+			}
+		}
+		List<FunctionFile> changed = this.sources.keySet()
+			.stream()
+			.filter((file) -> !this.released.contains(this.sources.get(file)))
+			.toList();
+		Set<FunctionFile> visited = new HashSet<>();
+		changed.forEach((file) -> addAfterWhatItNeeds(file, changed, visited, statements));
+		return statements;
+	}
+
+	private void addAfterWhatItNeeds(FunctionFile file, List<FunctionFile> changed, Set<FunctionFile> visited,
+			List<String> statements) {
+		if (visited.add(file)) {
+			changed.stream()
+				.filter(file::needs)
+				.forEach((needed) -> addAfterWhatItNeeds(needed, changed, visited, statements));
+			statements.add(file.createOrReplace());
+		}
+	}
+
+}
