@@ -1,4 +1,7 @@
--- Builds the row of lingering_handler for a running job. The statement that ends the attempt inserts it.
+-- Builds the lingering_handler row for a running job whose attempt is about to end before its handler has returned. The
+-- caller inserts it. Returns no row if the job is not running.
+-- Locks nothing. Indexes: job_run_pk, job_pk.
+-- A function because several statements end such attempts.
 create function workhorse.as_lingering(of_job uuid, cause text, since timestamptz)
 returns setof workhorse.lingering_handler
 language sql stable

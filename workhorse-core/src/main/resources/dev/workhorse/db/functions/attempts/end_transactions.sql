@@ -1,5 +1,7 @@
--- Ends the sessions whose transactions have one of the given marks, which frees their locks. Returns one row for each:
--- false if the database user may not end it.
+-- Ends the sessions whose transactions have one of the given marks (see attempt_mark), which releases their locks.
+-- Returns one row per session: false if the database user may not end it.
+-- Locks nothing.
+-- A function because it must catch the error for one session and continue with the next.
 create function workhorse.end_transactions(marks bigint[]) returns setof boolean
 language plpgsql volatile strict
 as $$

@@ -1,4 +1,8 @@
--- Lists the jobs that must not start before a lingering handler of their key or their schedule has returned.
+-- Returns the jobs that must not start until a lingering handler has returned. Those are the latest or followUp job
+-- that now holds the handler's key, and the jobs of its recurring job unless that allows overlap.
+-- Locks nothing. Indexes: job_key_hash_uq, recurring_job_pk, worker_pk; it scans lingering_handler, which is nearly
+-- always empty.
+-- A function because all claims and the explanation of a waiting job share this rule.
 create function workhorse.held_back_jobs() returns uuid[]
 language plpgsql stable
 as $$

@@ -1,4 +1,6 @@
--- Lists the concurrency key, or null, of each lingering handler of a queue.
+-- Returns the concurrency key, or null, of each lingering handler of a queue, so that limits can count them.
+-- Locks nothing. Index: worker_pk; it scans lingering_handler, which is nearly always empty.
+-- A function because the limits of a queue and of a key share it.
 create function workhorse.lingering_keys(of_queue text) returns text[]
 language plpgsql stable
 as $$

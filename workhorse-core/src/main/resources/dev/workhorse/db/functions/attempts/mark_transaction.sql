@@ -1,5 +1,9 @@
--- Marks the current transaction as one of an attempt, and tells whether the attempt has its lease. An attempt that a
--- test runs on its own thread has no node and gets no mark, because the transaction may be that of the test.
+-- Marks the current transaction as belonging to an attempt, and returns whether the attempt still has its lease. An
+-- attempt that a test runs on its own thread has no worker row and gets no mark, because the transaction may be the
+-- test's.
+-- Takes the attempt's advisory lock in shared mode, and locks no row. Indexes: job_run_pk, worker_pk.
+-- A function because several statements share it, and it needs its own planner settings on the application's
+-- connections.
 create function workhorse.mark_transaction(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,6 +1,8 @@
--- Tells whether an attempt may write a step. The transaction of a transactional handler locks nothing, because it checks
--- its fence again before it commits. Any other takes the weakest lock on the run: that keeps the attempt from ending
--- until the commit, and lets heartbeats, requests to cancel and jobs that follow it pass.
+-- Returns whether an attempt still has its lease and may store a step, and marks the transaction as the attempt's.
+-- Locks the run for key share. That keeps the attempt from ending until the commit, but lets heartbeats and requests to
+-- cancel pass. The transaction of a transactional handler locks no row, because it checks its fence again before it
+-- commits. Index: job_run_pk.
+-- A function because every statement that writes a step must make the same check.
 create function workhorse.may_write_step(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

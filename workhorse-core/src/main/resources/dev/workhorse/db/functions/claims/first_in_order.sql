@@ -1,5 +1,8 @@
--- Finds the next job of an ordered key that has no running job: the started one, or else the one with the first place.
--- Its state does not matter, so no job overtakes one that is due and not yet promoted.
+-- Returns the next job of a key in an ordered queue, among those that are not running: the job that has already had an
+-- attempt, or else the earliest. It returns that job in any state, so no other job overtakes one that is due but not
+-- yet promoted.
+-- Locks nothing. Indexes: job_run_order_idx, job_run_pk.
+-- A function because claims and the explanation of a waiting job must use the same order.
 create function workhorse.first_in_order(of_queue text, of_key text)
 returns table (row_id tid, state text, type text)
 language sql stable

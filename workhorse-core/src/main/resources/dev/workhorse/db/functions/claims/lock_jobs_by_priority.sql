@@ -1,4 +1,9 @@
--- Locks as many jobs of each key as it has capacity for, down to the lowest priority at which the key was found.
+-- Selects the jobs to start for keys that the claim has locked, and returns their ctids. Each key gives as many jobs as
+-- its limits allow, by priority and then due time, down to the lowest priority at which the key was found. Jobs in
+-- held_back are left out.
+-- Locks the runs for no key update, and skips locked ones. Indexes: job_run_turn_idx, job_run_running_idx,
+-- start_log_pk.
+-- A function because its query takes a new snapshot, so it counts the jobs of every claim that held these keys before.
 create function workhorse.lock_jobs_by_priority(
   claim workhorse.key_claim, keys text[], ranks integer[], held_back uuid[]
 )

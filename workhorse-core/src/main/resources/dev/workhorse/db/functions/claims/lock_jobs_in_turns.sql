@@ -1,5 +1,8 @@
--- Locks the next keys, then their jobs. If it gives up behind many full keys, it also tries the keys whose jobs have
--- just ended on the claiming node. Early means that keys are left which may have a job to start.
+-- Selects the jobs of a claim from a queue with limits per key, and returns their ctids. If lock_next_keys gave up
+-- after many keys at their limit, it also tries freed_keys, whose jobs have just ended on this node. early means that
+-- other keys may still have a job to start. The other results are those of lock_next_keys.
+-- Locks the keys, then the runs, and never waits. Indexes: those of the functions that it calls.
+-- A function because the jobs must be counted in a snapshot taken after their keys are locked.
 create function workhorse.lock_jobs_in_turns(
   claim workhorse.key_claim, start workhorse.turn, max_skipped integer, freed_keys text[], held_back uuid[],
   out row_ids tid[], out stop workhorse.turn, out early boolean, out busy boolean, out rate_free_at timestamptz

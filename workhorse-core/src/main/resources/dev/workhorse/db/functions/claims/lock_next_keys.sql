@@ -1,6 +1,10 @@
--- Goes from key to key and locks those that have a job to start, until it has found enough jobs or skipped max_skipped
--- keys. Returns the key and the rank of each job found, where it stopped, whether another claim had locked a key, and
--- when a skipped key's rate allows another start. It counts before it locks, so the caller must count again.
+-- Visits the concurrency keys of a queue in turn, and locks those that have a job to start. It stops when it has found
+-- claim.max_jobs jobs, has skipped max_skipped keys (gave_up), or has seen every key. Returns the key and rank of each
+-- job found, the cursor (stop), whether another claim held a key (busy), and when a key's used-up rate next allows a
+-- start. It counts before it locks, so the caller must count again.
+-- Tries the advisory locks of the keys, and never waits. Indexes: job_run_turn_idx, job_run_order_idx,
+-- job_run_running_idx, start_log_pk.
+-- A function because it needs its own planner settings.
 create function workhorse.lock_next_keys(
   claim workhorse.key_claim, start workhorse.turn, max_skipped integer,
   out keys text[], out ranks integer[], out stop workhorse.turn, out gave_up boolean, out busy boolean,

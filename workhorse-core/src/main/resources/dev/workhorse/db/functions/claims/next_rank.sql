@@ -1,4 +1,7 @@
--- TODO
+-- Returns the next rank after the given one at which a queue has ready jobs with a concurrency key, or no row. A rank
+-- is a negated priority, so this is the next lower priority.
+-- Locks nothing. Index: job_run_turn_idx.
+-- A function because several queries step through the priorities.
 create function workhorse.next_rank(of_queue text, after_rank integer) returns table (rank integer)
 language sql stable
 as $$

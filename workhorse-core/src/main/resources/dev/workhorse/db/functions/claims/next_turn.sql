@@ -1,5 +1,8 @@
--- Moves the cursor with one descent of the index: to the next key, or else to the beginning of the next round or rank.
--- Returns the type of the key's first job, null at a beginning, and no row at the end.
+-- Advances the cursor by which the concurrency keys of a queue take turns. Each rank (negated priority) has two rounds:
+-- the keys after first_key, then the keys up to it. Returns the next key with the type of its first ready job. Returns
+-- a null type when it moves on to the next round or rank, and no row at the end.
+-- Locks nothing. Index: job_run_turn_idx.
+-- A function because it names one step of lock_next_keys, into which PostgreSQL inlines it.
 create function workhorse.next_turn(of_queue text, turn workhorse.turn)
 returns table (rank integer, round integer, key text, first_type text)
 language sql stable

@@ -1,4 +1,7 @@
--- The error of a dead letter, or of a live job that has not got past its last failed attempt.
+-- Returns the error of a failed or superseded job, or of a live job's last failed attempt. Returns no row for other
+-- jobs, or if the live job is suspended or an operator has retried it since.
+-- Locks nothing. Indexes: job_outcome_pk, job_run_pk, job_event_pk.
+-- A function because a search must filter by the error that it shows.
 create function workhorse.current_error(of_job uuid) returns table (error jsonb)
 language sql stable
 as $$

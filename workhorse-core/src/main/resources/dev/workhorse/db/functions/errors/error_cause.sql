@@ -1,4 +1,7 @@
--- Returns the simple class name of an error's root cause, or null. Nodes of schema version 1 name it only in the stack.
+-- Returns the simple class name of an error's root cause, or null. Nodes of schema version 1 store it only in the stack
+-- trace.
+-- Locks nothing.
+-- A function because grouping and filtering must read the same cause.
 create function workhorse.error_cause(error jsonb) returns text
 language sql immutable
 as $$

@@ -1,5 +1,8 @@
--- Returns whether an error goes by a name: its class, its root cause, or both. The full name of a class never matches a
--- cause, so that filters written for earlier releases select the same jobs.
+-- Returns whether an error matches a filter: the full or simple name of its class, the simple name of its root cause,
+-- or both as error_name spells them. A full class name never matches a cause, so filters written for earlier releases
+-- select the same jobs.
+-- Locks nothing.
+-- A function because lists, searches and bulk actions must select the same errors.
 create function workhorse.error_matches(error jsonb, name text) returns boolean
 language plpgsql immutable
 as $$

@@ -1,4 +1,7 @@
--- Returns the name that selects exactly the errors of one class and cause.
+-- Returns the name of a group of errors, as "<class> caused by <cause>" or "<class> without a cause". As a filter, it
+-- selects exactly that group.
+-- Locks nothing.
+-- A function because the statements that group errors and error_matches must spell it alike.
 create function workhorse.error_name(class_name text, cause text) returns text
 language sql immutable
 as $$

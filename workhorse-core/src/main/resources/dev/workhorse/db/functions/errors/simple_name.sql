@@ -1,4 +1,6 @@
--- TODO
+-- Returns the name of a Java class without its package and enclosing classes.
+-- Locks nothing.
+-- A function because error_cause and error_matches share it.
 create function workhorse.simple_name(class_name text) returns text
 language sql immutable
 as $$

@@ -1,5 +1,7 @@
--- Returns JSON values of which every payload that matches a filter contains at least one. There can be several, because
--- a number in a pointer names either a member or an array element. Depth counts the parts of the pointers from 1.
+-- Converts an event filter into JSON values for the @> operator. Every matching payload contains at least one of them.
+-- There can be several, because a number in a pointer names either a member or an array element. Call it with depth 1.
+-- Locks nothing.
+-- A function because it is recursive.
 create function workhorse.filter_patterns(filter jsonb, depth integer) returns jsonb[]
 language plpgsql immutable
 as $$

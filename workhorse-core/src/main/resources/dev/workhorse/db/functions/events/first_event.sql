@@ -1,5 +1,8 @@
--- Returns the first event since a time that matches a filter and that the job has not received yet, or null. Tries a
--- few events in order first, which is cheaper if there are few or if most of them match.
+-- Returns the earliest event of a name since a time that matches a filter and that the job has not yet received, or
+-- null. It tries eight events in order, which is cheapest if there are few or most of them match. Then it calls
+-- first_event_by_values, if the filter has a value that the index can find.
+-- Locks nothing. Indexes: event_name_idx, job_wait_pk.
+-- A function because it chooses between two plans as it runs.
 create function workhorse.first_event(of_job uuid, of_event text, filter jsonb, since timestamptz) returns uuid
 language plpgsql stable
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Does the work of first_event through event_payload_idx, and reads earlier events that await dispatch one by one.
+-- Returns the same event as first_event, but finds it by the values in patterns. The index covers only dispatched
+-- events, so it also reads the earlier ones that await dispatch, one by one.
+-- Locks nothing. Indexes: event_payload_idx, event_pending_idx, job_wait_pk.
+-- A function because it needs bitmap scans, which first_event turns off.
 create function workhorse.first_event_by_values(
   of_job uuid, of_event text, filter jsonb, since timestamptz, patterns jsonb[]
 )

@@ -1,5 +1,8 @@
--- Returns the jobs with an open wait that an event matches. For each set of pointers in use, it builds the one filter
--- that the payload satisfies and looks that up.
+-- Returns the jobs that have an open wait which an event matches. For each set of JSON pointers that waits use, it
+-- builds the only filter that the payload satisfies, and looks up its hash. So its cost does not grow with waits for
+-- other values.
+-- Locks nothing. Index: job_wait_filter_idx.
+-- A function because it loops over the sets of pointers, and needs its own planner settings.
 create function workhorse.jobs_awaiting(of_event text, payload jsonb, emitted_at timestamptz) returns setof uuid
 language plpgsql stable rows 1
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Returns the name of a signal from that of its event, 'workhorse.signal/<job id>/<name>'; otherwise null.
+-- Returns the name of a signal, given the name of its event, "workhorse.signal/<job id>/<name>". Returns null for any
+-- other event.
+-- Locks nothing.
+-- A function because several statements show signals.
 create function workhorse.signal_name(event text) returns text
 language sql immutable
 as $$

@@ -1,5 +1,9 @@
--- Returns whether a suspended attempt still has something to wait for. Starts at the child that was live last time and
--- wraps around, so finished children are read again only when no later child is live. Never waits for a lock.
+-- Returns whether a suspended attempt still has something to wait for. It starts at the child that was live at the last
+-- check and wraps around, so it rereads finished children only when no later one is live. It stores that cursor in
+-- check_from of the job's first wait.
+-- Locks that wait to move the cursor, and leaves the cursor alone if the wait is locked. Indexes: job_wait_pk,
+-- job_run_pk.
+-- A function because it reads and writes for each job that the promoter checks, and needs its own planner settings.
 create function workhorse.still_waits(of_job uuid, of_fence bigint) returns boolean
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Filters compare values without the members that TypeIds adds, because older nodes write the same values without them.
+-- Returns a JSON value without the "@workhorse:" members that TypeIds adds. Filters ignore them, because older nodes
+-- write the same values without them.
+-- Locks nothing.
+-- A function because matches and jobs_awaiting must compare values alike.
 create function workhorse.without_type_ids(value jsonb) returns jsonb
 language plpgsql immutable strict
 as $$

@@ -1,5 +1,8 @@
--- Logs the starts of a claim, given by their concurrency keys, for the rates that apply. Nodes of schema version 1 call
--- it too, so both versions share one rate during an upgrade.
+-- Logs the starts of a claim for the queue's rate and for the rate per key, where those are set. keys has the
+-- concurrency key, or null, of each started job. Nodes of all versions call it, so they share one rate.
+-- Takes no lock itself: the claim has locked the queue or the keys. Index: start_log_pk.
+-- A function because its queries take new snapshots, so they continue the totals of claims that committed while the
+-- caller was locking.
 create function workhorse.count_starts(
   of_queue text, keys text[], starts integer, period_ms bigint, starts_per_key integer, period_per_key_ms bigint
 )

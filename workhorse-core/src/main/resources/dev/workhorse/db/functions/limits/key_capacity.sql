@@ -1,4 +1,7 @@
--- Tells how many more jobs of a concurrency key may start, and when to ask again if its rate is used up.
+-- Returns how many more jobs of a concurrency key may start, which can be negative, and when to try again if its rate
+-- is used up. Lingering handlers count as running. The result can be relied on only while the key is locked.
+-- Locks nothing. Indexes: job_run_running_idx, start_log_pk.
+-- A function because a claim counts both before and after it locks a key.
 create function workhorse.key_capacity(claim workhorse.key_claim, of_key text, moment timestamptz)
 returns table (jobs bigint, rate_free_at timestamptz)
 language sql stable

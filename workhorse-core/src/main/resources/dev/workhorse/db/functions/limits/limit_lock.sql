@@ -1,4 +1,7 @@
--- Names the advisory lock of a concurrency key, or of the queue if the key is null.
+-- Returns the id of the advisory lock for a concurrency key, or for the whole queue if the key is null. Nodes of schema
+-- version 1 compute the same id.
+-- Locks nothing.
+-- A function because all claims must agree on the id.
 create function workhorse.limit_lock(of_queue text, of_key text) returns bigint
 language sql stable
 as $$

@@ -1,6 +1,8 @@
--- Locks a queue until the transaction ends, and tells how many more of its jobs may start. If its rate is used up, it
--- also tells when to ask again. In a volatile function each query sees what was committed before it, so the count
--- includes every claim that held the lock before.
+-- Returns how many more jobs of a queue may start under its concurrency and rate limits. If the rate is used up, it
+-- also returns when to try again. Lingering handlers count as running.
+-- Waits for the queue's advisory lock, and holds it until the transaction ends. Indexes: job_run_running_idx,
+-- start_log_pk.
+-- A function because its queries take new snapshots after the wait, so they count the jobs of every earlier claim.
 create function workhorse.lock_queue(of_queue text, max_running integer, max_starts integer, span_ms bigint)
 returns workhorse.capacity
 language plpgsql volatile

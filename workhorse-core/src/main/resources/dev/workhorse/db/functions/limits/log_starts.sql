@@ -1,4 +1,7 @@
--- Logs one start for each of the given keys. The caller has locked them.
+-- Logs one start for each element of keys that is not null, in one row per key.
+-- Takes no lock itself: the caller must have locked the keys. Index: start_log_pk.
+-- A function because its query takes a new snapshot, so it continues the totals of claims that committed while the
+-- caller was locking.
 create function workhorse.log_starts(of_queue text, keys text[], span_ms bigint) returns void
 language plpgsql volatile
 set enable_seqscan = off

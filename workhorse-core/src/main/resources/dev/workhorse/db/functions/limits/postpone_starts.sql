@@ -1,5 +1,8 @@
--- Moves the starts since a time to this moment, for a queue and some of its keys, because their handlers began late.
--- Takes the locks that claims take, so the log stays in the order of its numbers.
+-- Moves the starts logged since a time to now, for a queue and the given keys. A node calls it when handlers began
+-- later than their claim, so that the rate limits the real starts.
+-- Waits for the advisory locks of the queue and then of the keys, as held by claims, so the log's times stay in the
+-- order of its totals. Index: start_log_pk.
+-- A function because its update must see the starts that were logged during the wait.
 create function workhorse.postpone_starts(of_queue text, keys text[], since timestamptz) returns void
 language plpgsql volatile
 set enable_seqscan = off

@@ -1,5 +1,8 @@
--- Counts the starts within a span before a moment, and tells when the first of them leaves the span. Returns no row if
--- there are none, or if the span is null.
+-- Counts the starts of a concurrency key within span_ms before a moment, and returns when the oldest of them stops
+-- counting. An empty key means the whole queue. It subtracts running totals, so it reads only two rows. Returns no row
+-- if there are no starts or the span is null.
+-- Locks nothing. Index: start_log_pk.
+-- A function because claims and the reports on limits must count alike.
 create function workhorse.recent_starts(of_queue text, of_key text, span_ms bigint, moment timestamptz)
 returns table (count bigint, fewer_at timestamptz)
 language sql stable

@@ -1,4 +1,8 @@
--- Takes one step for a held waiter: decides it, watches one of its live prerequisites, or leaves it due.
+-- Checks one waiter that is still held, and stores its progress. The verdict is "watching" if it now watches a live
+-- prerequisite. It is "reading" or "locked" if the waiter stays due, because links remain or a row was locked.
+-- Otherwise it comes from decide_waiter.
+-- The caller has locked the waiter. The functions that it calls skip locked jobs and runs. Index: job_waiter_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.check_waiter(
   waiter workhorse.job_waiter, deadline timestamptz, moment timestamptz, max_links integer,
   out links integer, out verdict text, out wake_queue text

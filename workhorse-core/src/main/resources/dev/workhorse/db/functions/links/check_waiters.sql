@@ -1,4 +1,8 @@
--- Checks the waiters that are due. One call runs at a time, so no notice is taken while a waiter starts to watch its job.
+-- Checks up to max_waiters waiters that are due, within a budget of max_links links, and returns a verdict for each. A
+-- waiter is a dependent job or a group's callback. Only this function releases one.
+-- Waits for the schema's advisory lock on links, so no notice is taken while a waiter starts to watch its job. Then
+-- locks the waiters, and skips locked ones. Indexes: job_waiter_check_idx, job_pk, job_run_pk.
+-- A function because each step must see the writes of the last, and one call cannot leave the lock with a frozen node.
 create function workhorse.check_waiters(max_waiters integer, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql

@@ -1,4 +1,7 @@
--- Returns the job that a link leads to now, and its state, which is null if the job is gone.
+-- Returns the job that a link to a prerequisite leads to now (see stand_in), and its state, which is null if the job
+-- was removed. A superseded job that nothing took over from counts as cancelled.
+-- Locks nothing. Indexes: job_outcome_pk, job_run_pk.
+-- A function because checks and views of links must see the same state.
 create function workhorse.link_target(of_job uuid) returns table (id uuid, state text)
 language sql stable
 as $$

@@ -1,5 +1,9 @@
--- Returns those of some jobs that have a waiter which is live or a dead letter. It is volatile, so once the jobs are
--- locked it sees every link to them.
+-- Returns those of the given jobs that retention must keep, because a live job or a dead letter depends on them or on a
+-- job that they took over from.
+-- Takes no lock itself: the caller has locked the jobs. Indexes: job_link_job_idx, job_waiter_pk, job_pk, job_run_pk,
+-- job_outcome_pk.
+-- A function because its query takes a new snapshot, so it sees links that were committed before the caller got its
+-- locks.
 create function workhorse.needed_by_waiters(jobs uuid[]) returns setof uuid
 language plpgsql volatile strict
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Triggers cover every statement that ends or removes a job, including those of nodes of schema version 1.
+-- Adds a link_notice when the run of a watched job is deleted, so that check_waiters looks at the jobs that wait for
+-- it.
+-- Locks no existing row.
+-- A function because as a trigger it covers every statement that ends a job, including those of old nodes.
 create function workhorse.notice_end() returns trigger
 language plpgsql
 as $$

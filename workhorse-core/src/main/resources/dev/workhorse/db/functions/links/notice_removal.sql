@@ -1,4 +1,6 @@
--- TODO
+-- Makes the job_waiter row of a deleted dependent or callback due, so that check_waiters removes it and its links.
+-- Locks that row, and waits for it. Index: job_waiter_pk.
+-- A function because as a trigger it covers every statement that removes a job, including those of old nodes.
 create function workhorse.notice_removal() returns trigger
 language plpgsql
 set enable_seqscan = off

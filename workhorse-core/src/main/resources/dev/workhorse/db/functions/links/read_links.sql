@@ -1,5 +1,7 @@
--- Reads the links after a cursor. Returns the last live job among them, and the place up to which all have ended.
--- Only unsuccessful jobs cause a write.
+-- Reads up to max_links links of a waiter after the position after_place. Returns how many it read, the position up to
+-- which all jobs have ended (checked), and the last live job. It notes in job_link which jobs ended without success.
+-- Locks only those links, so successful jobs cause no write. Indexes: job_link_pk, job_outcome_pk, job_run_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.read_links(
   of_waiter uuid, after_place integer, max_links integer, out links integer, out checked integer, out live_id uuid
 )

@@ -1,4 +1,7 @@
--- Removes the next links of a waiter whose job is gone, and at last the waiter. Returns how many links it removed.
+-- Deletes up to max_links links of a waiter whose job was removed, and returns how many. It deletes the waiter once no
+-- links remain, and otherwise leaves it due.
+-- The caller has locked the waiter. Locks the links. Indexes: job_link_pk, job_waiter_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.remove_waiter(of_waiter uuid, moment timestamptz, max_links integer) returns integer
 language plpgsql
 as $$

@@ -1,5 +1,9 @@
--- Looks again at failed prerequisites, which an operator may have retried or redriven. Returns one that is live. If a
--- required one is being recovered, it returns that: it has no run to watch yet, so the check is repeated.
+-- Rechecks the unsuccessful prerequisites of a waiter, which an operator may have retried or redriven, and notes their
+-- new states. Returns one that is live again, or null. It also returns a required one whose row is locked, as during
+-- its recovery; that has no run to watch yet, so the check is repeated.
+-- Locks failed required jobs for share without waiting, and the links that it updates. Indexes:
+-- job_link_unsuccessful_idx, job_link_pk, job_pk, job_outcome_pk, job_run_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.reread_failed_links(of_waiter uuid) returns uuid
 language plpgsql
 as $$

@@ -1,4 +1,7 @@
--- Follows a superseded job to the newer one, and a dead letter to its redrive: one that succeeded, or else the last.
+-- Returns the job that now does the work of a given one, which can be the job itself. It follows a superseded job to
+-- the newer one, and a dead letter to a redrive: one that succeeded, or else the last.
+-- Locks nothing. Indexes: job_outcome_pk, job_pk, job_event_pk.
+-- A function because it is recursive.
 create function workhorse.stand_in(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off

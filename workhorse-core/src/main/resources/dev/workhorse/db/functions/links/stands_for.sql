@@ -1,4 +1,7 @@
--- Returns a job and the jobs that it stands in for.
+-- Returns a job and all earlier jobs whose work it has taken over, by superseding or redriving them. It goes the
+-- opposite way to stand_in.
+-- Locks nothing. Indexes: job_pk, job_newer_idx, job_outcome_pk.
+-- A function because several statements need this recursion, with its own planner settings.
 create function workhorse.stands_for(of_job uuid) returns uuid[]
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,5 +1,7 @@
--- The steps of check_waiters, at the end of this file. They rely on its lock and settings, and never wait for a row.
--- Makes the waiters of ended jobs due for a check. A notice stays until no waiter watches its job.
+-- Makes the waiters of ended jobs due for a check, for up to max_rows notices and waiters. A notice stays until no
+-- waiter watches its job.
+-- Locks the waiters, and skips locked ones. Indexes: link_notice_pk, job_waiter_watched_idx, job_waiter_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.take_link_notices(moment timestamptz, max_rows integer) returns void
 language plpgsql
 as $$

@@ -1,4 +1,8 @@
--- Asks for a notice when a job ends. A claim may skip the row while it is locked, so its queue needs a wake-up.
+-- Marks a live job as watched, so that notice_end reports when it ends. watching is false if its run is locked or gone.
+-- wake_queue names the queue of a ready job, whose workers need a wake-up because a claim may have skipped the locked
+-- run.
+-- Locks the run unless it is already watched, and never waits. Index: job_run_pk.
+-- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.watch_job(of_job uuid, out watching boolean, out wake_queue text)
 language plpgsql
 as $$

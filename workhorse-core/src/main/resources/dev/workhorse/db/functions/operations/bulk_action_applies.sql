@@ -1,4 +1,7 @@
--- Decides which jobs are counted, and again under their locks which are changed.
+-- Returns whether a bulk action of some kind applies to a job in its current state. new_run_at is the target time of a
+-- reschedule, the kind that the last branch handles.
+-- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk.
+-- A function because the same rule selects the jobs, and checks them again once they are locked.
 create function workhorse.bulk_action_applies(kind text, of_job uuid, new_run_at timestamptz) returns boolean
 language plpgsql stable
 set enable_seqscan = off

@@ -1,6 +1,8 @@
--- Returns whether a job and its parent are both dead letters, and the parent cannot continue without this child. A
--- parent that failed at one child also needs the failed children that it had not got to. A caller that asks
--- about many children can pass the parent's error.
+-- Returns whether a job and its parent are both dead letters, and the parent cannot continue without this child. That
+-- is so if the parent waited for it or failed at any of its children, unless the handler caught this child's failure.
+-- When you ask about many children, pass parent_error to read it only once.
+-- Locks nothing. Indexes: job_pk, job_outcome_pk, job_wait_pk.
+-- A function because a retry and the check for its obstacles must agree on the children.
 create function workhorse.blocks_parent(of_job uuid, parent_error jsonb default null) returns boolean
 language plpgsql stable
 set enable_seqscan = off

@@ -1,5 +1,8 @@
--- Returns why a retried dead letter would fail again at one of its descendants, or null. Dismissed jobs run only if
--- the operator names them or a dismissed ancestor.
+-- Returns why a retry of a dead letter would fail again at one of its descendants, or null. child-lost: a child that it
+-- failed at was removed, cancelled or redriven. child-dismissed: a job that it needs was dismissed. Dismissed jobs are
+-- no obstacle with with_dismissed, or from named_job down if the operator named a dismissed job.
+-- Locks nothing. Indexes: job_child_uq, job_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
+-- A function because it is recursive, and single and bulk recovery share it.
 create function workhorse.child_obstacle(of_job uuid, named_job uuid, with_dismissed boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off

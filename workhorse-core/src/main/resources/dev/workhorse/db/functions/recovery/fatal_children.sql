@@ -1,5 +1,7 @@
--- Returns the names of the children whose failure ended an attempt. Nodes of schema version 1 name only the first one,
--- in the message.
+-- Returns the step names of the children whose failure ended an attempt, given its error. Nodes of schema version 1
+-- name only the first one, in the message.
+-- Locks nothing.
+-- A function because it keeps both forms of the error out of child_obstacle.
 create function workhorse.fatal_children(error jsonb) returns setof text
 language sql immutable
 as $$

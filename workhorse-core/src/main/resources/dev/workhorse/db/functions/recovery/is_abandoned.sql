@@ -1,4 +1,7 @@
--- Returns whether the cancellation of an ancestor would have reached a job if none of the jobs on the way had failed.
+-- Returns whether a job was to be cancelled with an ancestor that has since been cancelled, superseded or purged. The
+-- cancellation did not reach the job if it, or a job in between, had already failed.
+-- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
+-- A function because it is recursive, and recovery and retention share it.
 create function workhorse.is_abandoned(of_job uuid) returns boolean
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,5 +1,9 @@
--- Returns why a dead letter must be neither retried nor redriven, or null. Bulk actions also leave out a job if it is
--- unknown whether newer content has run: its schedule was removed, or an earlier release erased its key.
+-- Returns why a dead letter must not be retried or redriven, or null. parent-cancelled: see is_abandoned.
+-- schedule-changed: its recurring job now has another type or payload. possibly-outdated, only in bulk: newer content
+-- may have run, because its recurring job was removed or an earlier release erased its key. The last two are judged by
+-- the root of its ancestors, if that has failed.
+-- Locks nothing. Indexes: job_pk, job_outcome_pk, recurring_job_pk.
+-- A function because single and bulk recovery must refuse the same jobs.
 create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Returns the parent that a job works for. A redrive has none of its own, but works for that of its dead letter.
+-- Returns the parent that a job works for, or null, given the job's parent_id and redrive_of. A redrive has no parent
+-- of its own, and works for the parent of the original dead letter.
+-- Locks nothing. Index: job_pk.
+-- A function because it loops over a chain of redrives.
 create function workhorse.served_parent(parent_id uuid, redrive_of uuid) returns uuid
 language plpgsql stable
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Returns the job that took over the work of a failed job or of a failed ancestor: a newer request or a redrive.
+-- Returns the job that took over the work of a failed or superseded job, or of such an ancestor: a newer request or a
+-- redrive. Returns null if there is none.
+-- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
+-- A function because it is recursive, and recovery, retention and the lists of dead letters share it.
 create function workhorse.successor(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off

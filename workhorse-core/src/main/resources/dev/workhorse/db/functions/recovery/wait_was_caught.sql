@@ -1,6 +1,8 @@
--- Returns whether the handler of a failed job caught the failure of a wait and went on to other steps. The job's error
--- lists such waits. It has no list if the last attempt did not get that far or ran on a node of schema version 1;
--- then a step that was stored after the failure counts, unless the error names the wait.
+-- Returns whether the handler of a failed job caught the failure of a wait and continued. The job's error lists such
+-- waits. It has no list if the last attempt did not get that far, or ran on a node of schema version 1. In that case
+-- the wait counts as caught if a step was stored after failed_at and the error's message does not name the wait.
+-- Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
+-- A function because a retry uses this rule both to choose children and to restart waits.
 create function workhorse.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean
 language plpgsql stable
 set enable_seqscan = off

@@ -1,4 +1,7 @@
--- Tells how many more jobs of a queue may start: 0 if as many run as may, null if its rate is used up. Waits for other claims of the queue, and makes them wait until the transaction ends. Each query sees what was committed before it, and so the count under the lock sees all claims that were made under it.
+-- Returns how many more jobs of a queue may start: 0 at its concurrency limit, and null if its rate is used up. Only
+-- nodes of schema version 1 call it; newer ones call lock_queue.
+-- Waits for the queue's advisory lock, and holds it until the transaction ends. Index: job_run_running_idx.
+-- A function because its queries take new snapshots after the wait, so they count the jobs of every earlier claim.
 create function workhorse.free_seats(of_queue text, most integer, seats integer, starts integer, period_ms bigint)
 returns integer
 language plpgsql volatile

@@ -1,4 +1,7 @@
--- Only nodes of schema version 1 call it. They count the log, and what no newer node has moved there from start_rate.
+-- Returns how many more starts the rate of a concurrency key allows. An empty key means the whole queue. It counts
+-- start_log, and what remains in start_rate from before the upgrade. It serves only nodes of schema version 1.
+-- Locks nothing. Indexes: start_log_pk, start_rate_pk.
+-- A function because free_seats and take_turns share it.
 create function workhorse.free_starts(of_queue text, of_key text, starts integer, period_ms bigint)
 returns integer
 language plpgsql volatile

@@ -1,4 +1,9 @@
--- Goes from key to key of a queue with limits for each concurrency key, and locks jobs that may start, and their keys until the transaction ends. Counts the jobs of a key that run, locks the key if there is room, and counts again: each query sees what was committed before it, and only a claim under the lock of its key makes a job run, so a count may be too high, never too low. Passes over keys and jobs that others have locked. In order, it takes one job of a key: the one that was started before, if there is one, or the first of all priorities, or none if that one has to wait, is locked or is of another type. Whether there is one is only estimated at first, so that a claim may stop early. A session may keep a plan that was made for an empty table, which must not read a full one.
+-- Selects the jobs of a claim from a queue with limits per key, and returns their ctids (places). It visits the keys in
+-- turn, locks those with capacity, and counts their running jobs again. Only nodes of schema version 1 call it; newer
+-- ones call lock_jobs_in_turns.
+-- Tries the advisory locks of the keys, then locks the runs, and never waits. Indexes: job_run_turn_idx,
+-- job_run_running_idx, job_run_holder_idx, job_run_pk.
+-- A function because the jobs must be counted in a snapshot taken after their keys are locked.
 create function workhorse.take_turns(
   of_queue text, known_types text[], most integer, most_passed integer, seats integer, starts integer, period_ms bigint,
   in_order boolean, first_key text, freed_keys text[], inout at_rank integer, inout at_round integer, inout at_key text,

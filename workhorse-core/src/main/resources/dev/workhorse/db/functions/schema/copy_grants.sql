@@ -1,5 +1,8 @@
--- Gives the roles of the application, which are those that may insert into job_run, the same row privileges on a new
--- table or view. An upgrade calls it in the change set that creates one. Read-only roles get nothing.
+-- Grants a new table or view to the application's roles, with the row privileges that they have on job_run. Those are
+-- the roles that may insert into job_run, so read-only roles get nothing. Call it in the change set that creates the
+-- table.
+-- Locks no job data.
+-- A function because each grant is dynamic SQL.
 create function workhorse.copy_grants(new_table text) returns void
 language plpgsql
 as $$

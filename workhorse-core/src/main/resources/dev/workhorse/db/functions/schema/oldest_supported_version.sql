@@ -1,4 +1,6 @@
--- A node that was built for an older version of the schema than this one refuses to start.
+-- Returns the oldest schema version whose nodes can use this schema. Older nodes refuse to start.
+-- Locks nothing.
+-- A function because an upgrade can replace it without locking a table.
 create function workhorse.oldest_supported_version() returns integer
 language sql immutable
 as $$

@@ -1,4 +1,7 @@
--- The one clock that every statement reads; its own function so that tests can move it. A search_path may lead to another clock_timestamp.
+-- Returns the current time, which advances within a transaction. The qualified name keeps a search_path from
+-- substituting another clock.
+-- Locks nothing.
+-- A function because tests replace it to move the time of every statement.
 create function workhorse.clock() returns timestamptz
 language sql volatile
 as $$

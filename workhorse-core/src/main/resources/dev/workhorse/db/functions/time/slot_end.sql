@@ -1,4 +1,7 @@
--- When the slot is over that a time lies in. Slots are counted from the epoch, so that every node has the same.
+-- Returns the end of the fixed time slot that contains a time. Slots are counted from the epoch, so all nodes agree on
+-- them.
+-- Locks nothing.
+-- A function because several statements must compute the same slots.
 create function workhorse.slot_end(at timestamptz, slot_ms bigint) returns timestamptz
 language sql stable
 as $$
