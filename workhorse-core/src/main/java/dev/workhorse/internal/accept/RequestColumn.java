@@ -52,6 +52,8 @@ enum RequestColumn {
 
 	KEY_HASH("bytea", Types.BINARY, key((key) -> key.digest().bytes())),
 
+	SECRET_TAG("bytea", Types.BINARY, key((key) -> key.digest().secretTag())),
+
 	KEY_MODE("text", Types.VARCHAR, key((key) -> key.mode().label())),
 
 	KEY_SCOPE("text", Types.VARCHAR, key(RequestKey::scope)),

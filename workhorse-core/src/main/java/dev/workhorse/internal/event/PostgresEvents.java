@@ -133,6 +133,7 @@ public final class PostgresEvents {
 			.addValue("emitted_by", emittedBy, Types.OTHER)
 			.addValue("retention_ms", this.dedupeRetention.toMillis())
 			.addValue("key_hash", (key != null) ? digests.get(0).bytes() : null, Types.BINARY)
+			.addValue("secret_tag", (key != null) ? digests.get(0).secretTag() : null, Types.BINARY)
 			.addValue("key_preview", (key != null) ? DisplayText.of(key.preview()) : null, Types.VARCHAR)
 			.addValue("key_length", (key != null) ? key.length() : null, Types.SMALLINT);
 		EmitCall call = new EmitCall(event);

@@ -3,6 +3,8 @@ package dev.workhorse.internal.key;
 import java.util.Arrays;
 import java.util.HexFormat;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The 32-byte hash that stands for a key in the database.
  */
@@ -14,9 +16,19 @@ public final class KeyDigest {
 
 	private final SecretCheck secret;
 
-	KeyDigest(byte[] bytes, SecretCheck secret) {
+	private final byte @Nullable [] secretTag;
+
+	KeyDigest(byte[] bytes, SecretCheck secret, byte @Nullable [] secretTag) {
 		this.bytes = bytes;
 		this.secret = secret;
+		this.secretTag = secretTag;
+	}
+
+	/**
+	 * Return the tag that is stored beside the hash to identify the secret.
+	 */
+	public byte @Nullable [] secretTag() {
+		return (this.secretTag != null) ? this.secretTag.clone() : null;
 	}
 
 	public SecretCheck secret() {

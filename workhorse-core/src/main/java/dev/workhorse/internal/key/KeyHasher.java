@@ -31,7 +31,7 @@ public final class KeyHasher {
 	}
 
 	KeyHasher(HashScheme scheme) {
-		this.hash = (text) -> new KeyDigest(scheme.hash(text), SecretCheck.NONE);
+		this.hash = (text) -> new KeyDigest(scheme.hash(text), SecretCheck.NONE, null);
 	}
 
 	/**

@@ -36,6 +36,9 @@ public final class KeySecret {
 
 	private static final byte[] CHECKED_TEXT = "secret".getBytes(StandardCharsets.UTF_8);
 
+	/** A tag is the start of the check value. */
+	private static final int TAG_BYTES = 4;
+
 	private static final String REBIND = ". If the first node after the upgrade from version 0 had the wrong pepper, "
 			+ "run \"update %1$s.key_secret set check_value = ''\" instead, which keeps the old keys";
 
@@ -105,7 +108,7 @@ public final class KeySecret {
 
 	KeyDigest digest(byte[] text) {
 		Known current = current();
-		return new KeyDigest(current.scheme().hash(text), current.check());
+		return new KeyDigest(current.scheme().hash(text), current.check(), current.tag());
 	}
 
 	private Known current() {
@@ -139,7 +142,7 @@ public final class KeySecret {
 		}
 		SecretCheck check = (noted) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
 				: SecretCheck.NONE;
-		Known loaded = new Known(scheme, check, noted, System.nanoTime());
+		Known loaded = new Known(scheme, tag(checkValue), check, noted, System.nanoTime());
 		this.known = loaded;
 		return loaded;
 	}
@@ -185,8 +188,13 @@ public final class KeySecret {
 		return stored;
 	}
 
+	private static byte[] tag(byte[] checkValue) {
+		return Arrays.copyOf(checkValue, TAG_BYTES);
+	}
+
 	private void bind(byte[] checkValue) {
-		MapSqlParameterSource values = new MapSqlParameterSource().addValue("check_value", checkValue, Types.BINARY);
+		MapSqlParameterSource values = new MapSqlParameterSource().addValue("check_value", checkValue, Types.BINARY)
+			.addValue("tag", tag(checkValue), Types.BINARY);
 		this.transaction.execute((session) -> session.jdbc().update(BIND_KEY_SECRET, values));
 	}
 
@@ -194,11 +202,13 @@ public final class KeySecret {
 	 * The secret as this node knows it.
 	 *
 	 * @param scheme hashes with the secret
+	 * @param tag identifies the secret in the rows of keys
 	 * @param check lets statements notice another secret
 	 * @param noted whether the schema tells other nodes that it is in use
 	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
 	 */
-	private record Known(HashScheme scheme, SecretCheck check, boolean noted, long since) {
+	@SuppressWarnings("ArrayRecordComponent")
+	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean noted, long since) {
 
 		boolean isFresh() {
 			return System.nanoTime() - this.since < FRESH.toNanos();

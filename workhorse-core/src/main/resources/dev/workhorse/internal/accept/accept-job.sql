@@ -9,14 +9,14 @@ with accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context, key_exclusive
+    secret_tag, trace_context, key_exclusive
   )
   select
     :id, :queue, :type, cast(:payload as jsonb), :priority, :concurrency_key, cast(:run_at as timestamptz),
     cast(:tags as text[]), cast(:options as jsonb), moment.at,
     :key_hash, :key_mode, :key_scope, :key_preview, :key_length, :key_fingerprint, cast(:key_window_ms as bigint),
-    moment.at + cast(:key_window_ms as bigint) * interval '1 millisecond', cast(:trace_context as jsonb),
-    :follow_up
+    moment.at + cast(:key_window_ms as bigint) * interval '1 millisecond',
+    :secret_tag, cast(:trace_context as jsonb), :follow_up
   from (
     select
       workhorse.clock() as at,

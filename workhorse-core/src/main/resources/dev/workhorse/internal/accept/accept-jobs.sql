@@ -16,13 +16,13 @@ request as materialized (
     cast(:id as uuid[]), cast(:queue as text[]), cast(:type as text[]), cast(:payload as text[]),
     cast(:priority as bigint[]), cast(:concurrency_key as text[]), cast(:run_at as timestamptz[]),
     cast(:tags as text[]), cast(:options as text[]), cast(:trace_context as text[]),
-    cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]),
+    cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]), cast(:secret_tag as bytea[]),
     cast(:key_preview as text[]), cast(:key_length as bigint[]), cast(:key_fingerprint as bytea[]),
     cast(:key_window_ms as bigint[]), cast(:hold_ms as bigint[]), cast(:slot_ms as bigint[]),
     cast(:occurrence as text[]), cast(:follow_up as boolean[])
   ) as given (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context,
-    key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint,
+    key_hash, key_mode, key_scope, secret_tag, key_preview, key_length, key_fingerprint,
     key_window_ms, hold_ms, slot_ms, occurrence, follow_up
   )
 ),
@@ -30,7 +30,7 @@ accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context, occurrence, key_exclusive
+    secret_tag, trace_context, occurrence, key_exclusive
   )
   select
     request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
@@ -41,7 +41,7 @@ accepted as (
     coalesce(
       workhorse.slot_end(moment.at, request.slot_ms), moment.at + make_interval(secs => request.hold_ms / 1000.0)
     ),
-    cast(request.trace_context as jsonb), cast(request.occurrence as jsonb), request.follow_up
+    request.secret_tag, cast(request.trace_context as jsonb), cast(request.occurrence as jsonb), request.follow_up
   from request
   cross join moment
   where cast(:secret_check as bytea) is null

@@ -16,13 +16,13 @@ request as materialized (
     cast(:id as uuid[]), cast(:queue as text[]), cast(:type as text[]), cast(:payload as text[]),
     cast(:priority as bigint[]), cast(:concurrency_key as text[]), cast(:run_at as timestamptz[]),
     cast(:tags as text[]), cast(:options as text[]), cast(:trace_context as text[]),
-    cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]),
+    cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]), cast(:secret_tag as bytea[]),
     cast(:key_preview as text[]), cast(:key_length as bigint[]), cast(:key_fingerprint as bytea[]),
     cast(:key_window_ms as bigint[]), cast(:hold_ms as bigint[]), cast(:slot_ms as bigint[]),
     cast(:max_delay_ms as bigint[]), cast(:preserve as boolean[]), cast(:follow_up as boolean[])
   ) with ordinality as given (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context,
-    key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint,
+    key_hash, key_mode, key_scope, secret_tag, key_preview, key_length, key_fingerprint,
     key_window_ms, hold_ms, slot_ms, max_delay_ms, preserve, follow_up, ord
   )
 ),

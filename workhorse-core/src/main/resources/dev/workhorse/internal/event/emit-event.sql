@@ -15,10 +15,10 @@ held as materialized (
 ),
 emitted as (
   insert into workhorse.event (
-    id, name, payload, emitted_at, key_hash, key_preview, key_length, trace_context, emitted_by
+    id, name, payload, emitted_at, key_hash, key_preview, key_length, secret_tag, trace_context, emitted_by
   )
   select
-    :id, :name, cast(:payload as jsonb), workhorse.clock(), :key_hash, :key_preview, :key_length,
+    :id, :name, cast(:payload as jsonb), workhorse.clock(), :key_hash, :key_preview, :key_length, :secret_tag,
     cast(:trace_context as jsonb), cast(:emitted_by as uuid)
   from bound
   where not exists (select from held)

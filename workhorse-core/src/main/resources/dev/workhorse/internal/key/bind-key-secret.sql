@@ -1,4 +1,7 @@
--- Notes which secret keys are hashed with, unless another node has done so. Locks the one row. Index: key_secret_pk.
+-- Records which secret hashes the keys, unless another node has done so.
+-- Locks: the row of key_secret.
+-- Indexes: key_secret_pk.
 update workhorse.key_secret
-set check_value = :check_value
+set check_value = :check_value,
+    known_tags = case when known_tags is not null then array_append(known_tags, cast(:tag as bytea)) end
 where id = 1 and nullif(check_value, '') is null

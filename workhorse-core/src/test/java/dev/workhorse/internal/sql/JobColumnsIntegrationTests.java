@@ -28,8 +28,9 @@ class JobColumnsIntegrationTests {
 	/** The columns that say which job it is, not what it does. */
 	private static final Set<String> IDENTITY = Set.of("id", "created_at", "key_hash", "key_mode", "key_scope",
 			"key_preview", "key_length", "key_fingerprint", "key_window_ms", "key_expires_at", "key_exclusive",
-			"replacements", "replaced_at", "redrive_of", "redrive_request", "newer_id", "retry_fence", "due_at",
-			"place_id", "parent_id", "child_name", "cancel_with_parent", "abandoned", "depth", "event", "occurrence");
+			"secret_tag", "replacements", "replaced_at", "redrive_of", "redrive_request", "newer_id", "retry_fence",
+			"due_at", "place_id", "parent_id", "child_name", "cancel_with_parent", "abandoned", "depth", "event",
+			"occurrence");
 
 	/** The columns that a statement leaves out, and why. */
 	private static final Map<String, Map<String, String>> LEFT_OUT = Map.of("redrive-job.sql",

@@ -23,7 +23,7 @@ accepted as (
   insert into workhorse.job (
     id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
     key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    trace_context, key_exclusive, due_at
+    secret_tag, trace_context, key_exclusive, due_at
   )
   select
     request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
@@ -32,7 +32,7 @@ accepted as (
     request.key_hash, request.key_mode, request.key_scope, request.key_preview, request.key_length,
     request.key_fingerprint, request.key_window_ms,
     coalesce(workhorse.slot_end(freed.at, request.slot_ms), freed.at + make_interval(secs => request.hold_ms / 1000.0)),
-    cast(request.trace_context as jsonb), request.follow_up,
+    request.secret_tag, cast(request.trace_context as jsonb), request.follow_up,
     case when request.key_mode not in ('debounce', 'debounce-slot') then greatest(
       request.run_at,
       freed.placed_at

@@ -21,6 +21,7 @@ set key_hash = holder.key_hash,
     key_scope = holder.key_scope,
     key_preview = holder.key_preview,
     key_length = holder.key_length,
+    secret_tag = holder.secret_tag,
     key_fingerprint = holder.key_fingerprint,
     key_window_ms = holder.key_window_ms,
     key_expires_at = case when holder.mode <> 'dedupe' then holder.key_expires_at end
