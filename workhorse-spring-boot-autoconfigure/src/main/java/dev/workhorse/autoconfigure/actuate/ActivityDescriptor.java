@@ -18,8 +18,4 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 public record ActivityDescriptor(Instant from, JobActivity.Minutes total, Map<String, JobActivity.Minutes> queues,
 		Map<String, Map<String, Long>> requests) implements OperationResponseBody {
 
-	static ActivityDescriptor of(JobActivity activity) {
-		return new ActivityDescriptor(activity.from(), activity.total(), activity.queues(), activity.requests());
-	}
-
 }

@@ -10,8 +10,4 @@ import dev.workhorse.operations.Jobs;
  */
 public record CountDescriptor(long count, boolean capped) {
 
-	static CountDescriptor of(long count) {
-		return new CountDescriptor(count, count >= Jobs.COUNT_LIMIT);
-	}
-
 }

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.operations.DeadLetter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +44,6 @@ public record DeadLetterDescriptor(UUID id, String queue, String type, List<Stri
 			@Nullable String errorType, @Nullable Object errorMessage, @Nullable UUID redriveOf,
 			List<UUID> redrivenAs) {
 		this(id, queue, type, List.of(), attempt, failedAt, errorType, errorMessage, redriveOf, redrivenAs, null);
-	}
-
-	static DeadLetterDescriptor of(DeadLetter letter, Values values) {
-		return new DeadLetterDescriptor(letter.id(), letter.queue(), letter.type(), letter.tags(), letter.attempt(),
-				letter.failedAt(), letter.errorType(), values.text("error.message", letter.errorMessage()),
-				letter.redriveOf(), letter.redrivenAs(), letter.newerJob());
 	}
 
 }

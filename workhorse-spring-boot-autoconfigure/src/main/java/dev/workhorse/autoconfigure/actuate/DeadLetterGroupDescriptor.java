@@ -3,7 +3,6 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Instant;
 import java.util.UUID;
 
-import dev.workhorse.operations.DeadLetterGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +19,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeadLetterGroupDescriptor(String type, @Nullable String errorType, long jobs, Instant firstAt,
 		Instant latestAt, UUID latestJob, @Nullable Object errorMessage) {
-
-	static DeadLetterGroupDescriptor of(DeadLetterGroup group, Values values) {
-		return new DeadLetterGroupDescriptor(group.type(), group.errorType(), group.jobs(), group.firstAt(),
-				group.latestAt(), group.latestJob(), values.text("error.message", group.errorMessage()));
-	}
 
 }

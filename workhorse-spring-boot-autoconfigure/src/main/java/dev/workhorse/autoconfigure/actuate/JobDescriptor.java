@@ -4,11 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.operations.JobDetails;
-import dev.workhorse.operations.JobDetails.AttemptError;
 import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.LiveKey;
-import dev.workhorse.operations.TimelineEntry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -79,21 +76,6 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 				redriveOf, List.of(), null, null, payload, result, null, null, List.of(), errors, timeline);
 	}
 
-	static JobDescriptor of(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, int maxErrors,
-			Values values) {
-		return new JobDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(), job.attempt(),
-				job.maxAttempts(), job.tags(), job.createdAt(), job.runAt(), job.startedAt(), job.finishedAt(),
-				job.redriveOf(), job.redrivenAs(), job.newerJob(), job.parentId(),
-				values.json("payload", job.payload()), values.json("result", job.result()),
-				values.json("progress", job.progress()), job.key(), steps,
-				job.errors()
-					.stream()
-					.skip(Math.max(0, job.errors().size() - maxErrors))
-					.map((error) -> ErrorDescriptor.of(error, values))
-					.toList(),
-				timeline.stream().map((entry) -> EntryDescriptor.of(entry, values)).toList());
-	}
-
 	/**
 	 * The error of one attempt.
 	 *
@@ -106,11 +88,6 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 	 */
 	public record ErrorDescriptor(int attempt, Instant at, String kind, @Nullable String type, @Nullable Object message,
 			@Nullable Object stack) {
-
-		static ErrorDescriptor of(AttemptError error, Values values) {
-			return new ErrorDescriptor(error.attempt(), error.at(), error.kind(), error.type(),
-					values.text("error.message", error.message()), values.text("error.stack", error.stack()));
-		}
 
 	}
 
@@ -125,13 +102,6 @@ public record JobDescriptor(UUID id, String queue, String type, String state, in
 	 */
 	public record EntryDescriptor(Instant at, String kind, @Nullable Integer attempt, @Nullable String by,
 			@Nullable Object reason) {
-
-		static EntryDescriptor of(TimelineEntry entry, Values values) {
-			// without a person it is the message of an exception, or a count
-			boolean message = entry.by() == null && entry.attempt() != null;
-			return new EntryDescriptor(entry.at(), entry.kind(), entry.attempt(), entry.by(),
-					(message) ? values.text("error.message", entry.reason()) : entry.reason());
-		}
 
 	}
 

@@ -3,8 +3,6 @@ package dev.workhorse.autoconfigure.actuate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.workhorse.operations.Jobs;
@@ -12,7 +10,6 @@ import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.WorkerNode;
-import dev.workhorse.runtime.WorkerStatus;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -56,12 +53,6 @@ public record JobStoreDescriptor(Map<String, Map<String, CountDescriptor>> queue
 		@JsonProperty(access = JsonProperty.Access.READ_ONLY)
 		public Map<String, Integer> inHand() {
 			return this.inFlight;
-		}
-
-		static ThisNodeDescriptor of(WorkerStatus status) {
-			return new ThisNodeDescriptor(status.enabled(), status.working(),
-					(status.listening()) ? "listening" : "polling", new TreeSet<>(status.types()),
-					new TreeMap<>(status.inFlight()));
 		}
 
 	}

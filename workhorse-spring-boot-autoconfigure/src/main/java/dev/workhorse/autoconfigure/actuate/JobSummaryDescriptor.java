@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import dev.workhorse.operations.JobSummary;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +22,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record JobSummaryDescriptor(UUID id, String queue, String type, String state, int priority, int attempt,
 		List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant finishedAt) {
-
-	static JobSummaryDescriptor of(JobSummary job) {
-		return new JobSummaryDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(),
-				job.attempt(), job.tags(), job.createdAt(), job.runAt(), job.finishedAt());
-	}
 
 }

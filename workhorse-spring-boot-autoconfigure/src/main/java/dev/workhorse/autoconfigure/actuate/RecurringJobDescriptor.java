@@ -3,7 +3,6 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +33,5 @@ public record RecurringJobDescriptor(String name, String type, String queue, @Nu
 		@Nullable Duration every, String zone, boolean overlap, boolean catchUp, boolean declared,
 		List<Instant> nextTimes, RecurringJob.@Nullable LastJob lastJob, long skipped, @Nullable Instant skippedAt,
 		@Nullable Instant unsuccessfulSince, RecurringJob.@Nullable Pause pause) implements OperationResponseBody {
-
-	static RecurringJobDescriptor of(RecurringJob job) {
-		return new RecurringJobDescriptor(job.name(), job.type(), job.queue(), job.recurrence().cron(),
-				job.recurrence().every(), Objects.toString(job.recurrence().zone(), "unknown"),
-				job.recurrence().overlap(), job.recurrence().catchUp(), job.isDeclared(), job.nextTimes(),
-				job.lastJob(), job.skipped(), job.skippedAt(), job.unsuccessfulSince(), job.pause());
-	}
 
 }

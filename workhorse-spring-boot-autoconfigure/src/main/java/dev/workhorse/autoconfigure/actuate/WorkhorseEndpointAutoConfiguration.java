@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +23,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * Auto-configuration for the {@link WorkhorseEndpoint}.
@@ -30,48 +36,60 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(Workhorse.class)
 @ConditionalOnAvailableEndpoint(WorkhorseEndpoint.class)
 @EnableConfigurationProperties(WorkhorseEndpointProperties.class)
+@Import(WorkhorseEndpointAutoConfiguration.RoutesImport.class)
 public final class WorkhorseEndpointAutoConfiguration {
 
 	WorkhorseEndpointAutoConfiguration() {
 	}
 
 	@Bean
-	EndpointRequestReader workhorseEndpointRequestReader(ObjectProvider<Jobs> jobs, ObjectProvider<Workhorse> workhorse,
-			ObjectProvider<WorkhorseEndpointWebExtension> web) {
-		WebRoutes routes = new WebRoutes(jobs::getObject, (security) -> web.getObject().values(security));
-		return new EndpointRequestReader(new QueueNames(jobs::getObject), routes, workhorse::getObject);
+	Router workhorseRouter(RouteTable table, Workhorse workhorse,
+			ObjectProvider<SanitizingFunction> sanitizingFunctions, WorkhorseEndpointProperties properties) {
+		List<SanitizingFunction> functions = sanitizingFunctions.orderedStream().toList();
+		return new Router(table, workhorse,
+				(caller) -> new Values(functions, properties.showValues().isShown(caller, properties.roles())));
 	}
 
 	@Bean
-	OutcomeCounts workhorseOutcomeCounts() {
-		return new OutcomeCounts();
+	RoutingAdvisor workhorseRoutingAdvisor(ObjectProvider<Router> router) {
+		return new RoutingAdvisor(router::getObject);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	WorkhorseEndpoint workhorseEndpoint(Workhorse workhorse, Jobs jobs, OutcomeCounts counts,
-			ObjectProvider<SanitizingFunction> sanitizingFunctions, WorkhorseEndpointProperties properties) {
-		return new WorkhorseEndpoint(workhorse, jobs, counts, sanitizingFunctions.orderedStream().toList(),
-				properties.showValues());
+	WorkhorseEndpoint workhorseEndpoint(Router router) {
+		return new WorkhorseEndpoint(router);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(WorkhorseEndpoint.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	WorkhorseEndpointWebExtension workhorseEndpointWebExtension(WorkhorseEndpoint endpoint,
-			WorkhorseEndpointProperties properties, EndpointAccessResolver access, Environment environment,
-			ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse) {
-		return new WorkhorseEndpointWebExtension(endpoint, properties.showValues(), properties.roles(),
-				page(access, environment, workhorse.hasStores()), endpoints::getObject);
+	WorkhorseEndpointWebExtension workhorseEndpointWebExtension(Router router, EndpointAccessResolver access,
+			Environment environment, ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse) {
+		return new WorkhorseEndpointWebExtension(router, page(access, environment, workhorse.hasStores()),
+				endpoints::getObject);
 	}
 
 	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment, boolean stores) {
 		List<String> names = new ArrayList<>(List.of(environment.getActiveProfiles()));
 		names.add(0, environment.getProperty("spring.application.name", ""));
 		names.removeIf(String::isBlank);
-		boolean actions = access.accessFor(WorkhorsePage.ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED;
+		boolean actions = access.accessFor(RouteTable.ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED;
 		return new WorkhorsePage(String.join(" · ", names), actions, stores);
+	}
+
+	/**
+	 * Imports the routes by name. They build the descriptors of this package, so a class
+	 * reference would create a cycle.
+	 */
+	static final class RoutesImport implements ImportSelector {
+
+		@Override
+		public String[] selectImports(AnnotationMetadata metadata) {
+			return new String[] { "dev.workhorse.autoconfigure.internal.endpoint.RoutesConfiguration" };
+		}
+
 	}
 
 }

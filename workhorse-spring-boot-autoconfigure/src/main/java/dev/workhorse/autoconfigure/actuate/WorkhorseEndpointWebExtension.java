@@ -1,17 +1,14 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.security.Principal;
 import java.time.Instant;
-import java.util.Set;
 import java.util.function.Supplier;
 
-import dev.workhorse.autoconfigure.actuate.WorkhorseEndpoint.Listing;
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -27,21 +24,14 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @SuppressWarnings("InlineMeSuggester")
 public final class WorkhorseEndpointWebExtension {
 
-	private final WorkhorseEndpoint endpoint;
-
-	private final Show showValues;
-
-	private final Set<String> roles;
+	private final Router router;
 
 	private final WorkhorsePage page;
 
 	private final Supplier<PathMappedEndpoints> endpoints;
 
-	WorkhorseEndpointWebExtension(WorkhorseEndpoint endpoint, Show showValues, Set<String> roles, WorkhorsePage page,
-			Supplier<PathMappedEndpoints> endpoints) {
-		this.endpoint = endpoint;
-		this.showValues = showValues;
-		this.roles = roles;
+	WorkhorseEndpointWebExtension(Router router, WorkhorsePage page, Supplier<PathMappedEndpoints> endpoints) {
+		this.router = router;
 		this.page = page;
 		this.endpoints = endpoints;
 	}
@@ -79,9 +69,8 @@ public final class WorkhorseEndpointWebExtension {
 			@Nullable String queue, @Nullable String type, @Nullable String state, @Nullable String tag,
 			@Nullable String errorType, @Nullable Instant from, @Nullable Instant until, @Nullable String scope,
 			@Nullable String digest, @Nullable String after, @Nullable Integer size) {
-		return this.endpoint.list(
-				new Listing(collection, queue, type, state, tag, errorType, from, until, scope, digest, after, size),
-				values(securityContext));
+		return as(securityContext).list(collection, queue, type, state, tag, errorType, from, until, scope, digest,
+				after, size);
 	}
 
 	/**
@@ -119,7 +108,7 @@ public final class WorkhorseEndpointWebExtension {
 	@ReadOperation
 	public @Nullable OperationResponseBody show(SecurityContext securityContext, @Selector String collection,
 			@Selector String name, @Nullable String after, @Nullable Integer size) {
-		return this.endpoint.show(collection, name, after, size, values(securityContext));
+		return as(securityContext).show(collection, name, after, size);
 	}
 
 	/**
@@ -139,8 +128,7 @@ public final class WorkhorseEndpointWebExtension {
 	public WebEndpointResponse<@Nullable ActionDescriptor> act(SecurityContext securityContext,
 			@Selector String collection, @Selector String name, String action, @Nullable String by,
 			@Nullable String reason, @Nullable String requestId, @Nullable Boolean interrupt, @Nullable String digest) {
-		return response(this.endpoint.act(collection, name,
-				ActionRequest.of(action, who(securityContext, by), reason, requestId, interrupt, digest)));
+		return response(as(securityContext).act(collection, name, action, by, reason, requestId, interrupt, digest));
 	}
 
 	/**
@@ -165,10 +153,8 @@ public final class WorkhorseEndpointWebExtension {
 			@Selector String collection, String action, @Nullable String queue, @Nullable String type,
 			@Nullable String errorType, @Nullable Instant from, @Nullable Instant until, @Nullable Boolean dryRun,
 			@Nullable String by, @Nullable String reason, @Nullable String requestId) {
-		return response(
-				this.endpoint.actOnAll(collection, () -> new DeadLetterFilter(queue, type, errorType, from, until),
-						ActionRequest.of(action, who(securityContext, by), reason, requestId, null, null),
-						Boolean.TRUE.equals(dryRun)));
+		return response(as(securityContext).actOnAll(collection, action, queue, type, errorType, from, until, dryRun,
+				by, reason, requestId));
 	}
 
 	/**
@@ -190,22 +176,16 @@ public final class WorkhorseEndpointWebExtension {
 			@Selector String collection, @Selector String name, @Selector String part, String signal,
 			@Nullable String payload, @Nullable String key, @Nullable String step, @Nullable String by,
 			@Nullable String reason) {
-		return response(this.endpoint.signal(collection, name, part, signal, payload, key, step,
-				who(securityContext, by), reason));
+		return response(as(securityContext).signal(collection, name, part, signal, payload, key, step, by, reason));
 	}
 
-	private static @Nullable String who(SecurityContext securityContext, @Nullable String by) {
-		Principal principal = securityContext.getPrincipal();
-		return (principal != null) ? principal.getName() : by;
+	private JavaCalls as(SecurityContext securityContext) {
+		return new JavaCalls(this.router, securityContext);
 	}
 
 	private static WebEndpointResponse<@Nullable ActionDescriptor> response(@Nullable ActionDescriptor done) {
 		return new WebEndpointResponse<>(done,
 				(done != null) ? WebEndpointResponse.STATUS_OK : WebEndpointResponse.STATUS_NOT_FOUND);
-	}
-
-	Values values(SecurityContext securityContext) {
-		return this.endpoint.values(this.showValues.isShown(securityContext, this.roles));
 	}
 
 }

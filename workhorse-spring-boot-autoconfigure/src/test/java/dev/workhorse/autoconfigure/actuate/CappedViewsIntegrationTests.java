@@ -10,7 +10,8 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
-import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.Gauge;
@@ -34,10 +35,6 @@ class CappedViewsIntegrationTests {
 
 	private final Workhorse workhorse = Workhorse.builder(this.database.dataSource()).build();
 
-	private final JobStoreView view = new JobStoreView(this.workhorse.jobs());
-
-	private final Values values = new Values(List.of(), true);
-
 	@Test
 	void queuesThatShareTheCountLimitAreAllCapped() {
 		this.jdbc.update("""
@@ -45,9 +42,9 @@ class CappedViewsIntegrationTests {
 				select gen_random_uuid(), 'q' || i % 2, 'later', 'scheduled', 0, now() + make_interval(mins => i)
 				from generate_series(1, 100010) as i
 				""");
-		assertThat(this.view.queues()).hasSize(2)
-			.allSatisfy(
-					(queue) -> assertThat(queue.jobs()).containsEntry("scheduled", new CountDescriptor(50_000, true)));
+		assertThat(((PageDescriptor<?>) get("queues")).items()).hasSize(2)
+			.allSatisfy((queue) -> assertThat(((QueueDescriptor) queue).jobs()).containsEntry("scheduled",
+					new CountDescriptor(50_000, true)));
 	}
 
 	@Test
@@ -57,10 +54,9 @@ class CappedViewsIntegrationTests {
 				select gen_random_uuid(), 'failed', 1, now(), '{"type": "boom"}' from generate_series(1, ?)
 				""";
 		this.jdbc.update(fail, 10_000);
-		assertThat(json(this.view.deadLetterGroups(DeadLetterFilter.all(), this.values))).contains("\"capped\":false",
-				"\"items\":");
+		assertThat(json(get("dead-letter-groups"))).contains("\"capped\":false", "\"items\":");
 		this.jdbc.update(fail, 1);
-		assertThat(json(this.view.deadLetterGroups(DeadLetterFilter.all(), this.values))).contains("\"capped\":true");
+		assertThat(json(get("dead-letter-groups"))).contains("\"capped\":true");
 	}
 
 	@Test
@@ -70,7 +66,7 @@ class CappedViewsIntegrationTests {
 			payload = List.of(payload);
 		}
 		UUID job = this.workhorse.queue().enqueue("deep", payload);
-		assertThat(json(this.view.job(job, this.values))).contains("not shown: deeper than 490 levels");
+		assertThat(json(get("jobs/" + job))).contains("not shown: deeper than 490 levels");
 	}
 
 	@Test
@@ -90,6 +86,10 @@ class CappedViewsIntegrationTests {
 			context.getBean(Queue.class).enqueueAll(requests);
 			assertThat(registry.get("workhorse.enqueue").counters()).hasSizeLessThanOrEqualTo(201);
 		});
+	}
+
+	private Object get(String path) {
+		return TestRoutes.get(this.workhorse, new Values(List.of(), true), path);
 	}
 
 	private static String json(Object body) {

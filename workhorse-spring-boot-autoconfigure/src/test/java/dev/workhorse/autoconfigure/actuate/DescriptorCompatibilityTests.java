@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,8 +28,8 @@ class DescriptorCompatibilityTests {
 
 	@Test
 	void javaCallersGetTheDescriptorAlone() {
-		assertThat(Extended.unwrap(this.extended)).isSameAs(this.purged);
-		assertThat(Extended.unwrap(new PageDescriptor<>(List.of(this.extended), "next")))
+		assertThat(JavaCalls.released(this.extended)).isSameAs(this.purged);
+		assertThat(JavaCalls.released(new PageDescriptor<>(List.of(this.extended), "next")))
 			.isEqualTo(new PageDescriptor<>(List.of(this.purged), "next"));
 	}
 

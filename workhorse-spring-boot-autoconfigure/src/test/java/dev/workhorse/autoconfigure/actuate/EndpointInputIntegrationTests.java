@@ -83,10 +83,10 @@ class EndpointInputIntegrationTests {
 			/jobs?queue=a&queue=b | | 'queue' must be given only once
 			/jobs?size=x | | 'size' must be of type Integer
 			/jobs?size=0 | | 'size' must be 1 to
-			/search?status=failed | | 'status' is not supported here
+			/search?status=failed | | 'status' is not a filter of this list
 			/search?size=0 | | 'size' must be 1 to
 			/search?parent=x | | 'parent' must be of type UUID
-			/bulk-actions | {"action":"cancel","typ":"a"} | 'typ' is not supported here
+			/bulk-actions | {"action":"cancel","typ":"a"} | 'typ' is not supported by this action
 			/bulk-actions | {"action":"cancel","type":""} | 'type' is empty
 			/bulk-actions | {"action":"reschedule","runAt":"2001-01-01"} | 'runAt' must be in the future
 			/limits/default | {"action":"override","concurrency":0} | 'concurrency' must be 1 to

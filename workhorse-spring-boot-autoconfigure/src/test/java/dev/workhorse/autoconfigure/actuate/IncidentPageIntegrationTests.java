@@ -14,6 +14,8 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
@@ -21,6 +23,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,7 +176,7 @@ class IncidentPageIntegrationTests {
 			.awaitText("Waiting for the event order.paid with /customer = \"lovelace\". It times out at");
 		assertThat(masked(job)).doesNotContain("lovelace");
 		SanitizingFunction customers = SanitizingFunction.sanitizeValue().ifKeyEquals("payload.customer");
-		assertThat(json(DiagnosisView.find(this.jobs, job, new Values(List.of(customers), true)))).contains("/customer")
+		assertThat(get("diagnoses/" + job, new Values(List.of(customers), true))).contains("/customer")
 			.doesNotContain("lovelace");
 	}
 
@@ -203,7 +206,7 @@ class IncidentPageIntegrationTests {
 				"InvalidRowException: No price");
 		assertThat(browser.run("document.documentElement.scrollHeight").asInt()).isLessThan(2_000);
 		assertThat(masked(parent)).hasSizeLessThan(10_000);
-		assertThat(json(new JobStoreView(this.jobs).job(parent, new Values(List.of(), true))))
+		assertThat(get("jobs/" + parent, new Values(List.of(), true)))
 			.contains("\"stepsCapped\":true", "\"timelineCapped\":true")
 			.hasSizeLessThan(400_000);
 		page.inspect("parent");
@@ -282,11 +285,11 @@ class IncidentPageIntegrationTests {
 	}
 
 	private String masked(UUID job) {
-		return json(DiagnosisView.find(this.jobs, job, new Values(List.of(), false)));
+		return get("diagnoses/" + job, new Values(List.of(), false));
 	}
 
-	private static String json(Object body) {
-		return new JsonMapper().writeValueAsString(body);
+	private static String get(String path, Values values) {
+		return new JsonMapper().writeValueAsString(TestRoutes.get(page.bean(Workhorse.class), values, path));
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)

@@ -1,0 +1,90 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+
+/**
+ * Passes calls of the endpoint's public methods to the {@link Router}. Each method takes
+ * the arguments of the operation of the same name, in their order.
+ */
+final class JavaCalls {
+
+	private final Router router;
+
+	private final SecurityContext security;
+
+	JavaCalls(Router router, SecurityContext security) {
+		this.router = router;
+		this.security = security;
+	}
+
+	JobStoreDescriptor jobStore() {
+		return (JobStoreDescriptor) Objects.requireNonNull(call(OperationType.READ, List.of()));
+	}
+
+	@Nullable OperationResponseBody list(@Nullable Object... arguments) {
+		return call(OperationType.READ, List.of("collection", "queue", "type", "state", "tag", "errorType", "from",
+				"until", "scope", "digest", "after", "size"), arguments);
+	}
+
+	@Nullable OperationResponseBody show(@Nullable Object... arguments) {
+		return call(OperationType.READ, List.of("collection", "name", "after", "size"), arguments);
+	}
+
+	@Nullable ActionDescriptor act(@Nullable Object... arguments) {
+		return write(List.of("collection", "name", "action", "by", "reason", "requestId", "interrupt", "digest"),
+				arguments);
+	}
+
+	@Nullable ActionDescriptor actOnAll(@Nullable Object... arguments) {
+		return write(List.of("collection", "action", "queue", "type", "errorType", "from", "until", "dryRun", "by",
+				"reason", "requestId"), arguments);
+	}
+
+	@Nullable ActionDescriptor signal(@Nullable Object... arguments) {
+		return write(List.of("collection", "name", "part", "signal", "payload", "key", "step", "by", "reason"),
+				arguments);
+	}
+
+	private @Nullable ActionDescriptor write(List<String> names, @Nullable Object... arguments) {
+		return (ActionDescriptor) released(call(OperationType.WRITE, names, arguments));
+	}
+
+	private @Nullable OperationResponseBody call(OperationType type, List<String> names,
+			@Nullable Object... arguments) {
+		Map<String, @Nullable Object> input = new HashMap<>();
+		for (int i = 0; i < names.size(); i++) {
+			input.put(names.get(i), arguments[i]);
+		}
+		int segments = (int) names.stream().filter(RouteTable.SELECTORS::contains).count();
+		return this.router.answer(Call.of(Call.Channel.JAVA, this.security, type, segments, input));
+	}
+
+	/**
+	 * Remove the members that {@link Extended} added to a response or to the items of a
+	 * page, because Java callers cast them to the released descriptors.
+	 */
+	static @Nullable OperationResponseBody released(@Nullable OperationResponseBody body) {
+		if (body instanceof PageDescriptor<?> page) {
+			return new PageDescriptor<>(page.items().stream().map(JavaCalls::descriptor).toList(), page.next());
+		}
+		return (body != null) ? (OperationResponseBody) descriptor(body) : null;
+	}
+
+	private static Object descriptor(Object value) {
+		return (value instanceof Extended extended) ? extended.descriptor() : value;
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvoker;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
+import org.springframework.boot.actuate.endpoint.invoke.OperationParameter;
+import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/**
+ * Passes HTTP and JMX requests to the {@link Router} with all of their input. The methods
+ * of the endpoint only declare the operations to the actuator, which would silently drop
+ * any input that is not among their arguments.
+ */
+final class RoutingAdvisor implements OperationInvokerAdvisor, Ordered {
+
+	private final Supplier<Router> router;
+
+	RoutingAdvisor(Supplier<Router> router) {
+		this.router = SingletonSupplier.of(router);
+	}
+
+	// The first advisor is the innermost, so all others still see each request.
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public OperationInvoker apply(EndpointId endpoint, OperationType type, OperationParameters parameters,
+			OperationInvoker invoker) {
+		List<String> names = parameters.stream().map(OperationParameter::getName).toList();
+		boolean isPage = names.equals(List.of("securityContext"));
+		if (!RouteTable.ENDPOINT.equals(endpoint) || isPage) {
+			return invoker;
+		}
+		int segments = (int) names.stream().filter(RouteTable.SELECTORS::contains).count();
+		// HTTP and JMX share the operation of the root, which has no parameters.
+		if (names.isEmpty() || names.contains("securityContext")) {
+			return (context) -> overHttp(type, segments, context);
+		}
+		return (context) -> JavaCalls.released(answer(Call.Channel.JMX, type, segments, context));
+	}
+
+	private Object overHttp(OperationType type, int segments, InvocationContext context) {
+		try {
+			OperationResponseBody body = answer(Call.Channel.HTTP, type, segments, context);
+			return (body != null) ? body : new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
+		}
+		catch (InvalidEndpointRequestException ex) {
+			if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes servlet)) {
+				// in WebFlux, only ReactiveBodyFilter knows the request
+				throw ex;
+			}
+			// Spring Boot's own error response leaves out the reason by default.
+			Refusal refusal = Refusal.badRequest(ex);
+			return new WebEndpointResponse<>(refusal.body(Map.of("path", servlet.getRequest().getRequestURI())),
+					refusal.status());
+		}
+	}
+
+	private @Nullable OperationResponseBody answer(Call.Channel channel, OperationType type, int segments,
+			InvocationContext context) {
+		SecurityContext security = Objects.requireNonNull(context.resolveArgument(SecurityContext.class));
+		return this.router.get().answer(Call.of(channel, security, type, segments, context.getArguments()));
+	}
+
+}

@@ -1,0 +1,51 @@
+package dev.workhorse.autoconfigure.internal.endpoint;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.workhorse.autoconfigure.internal.endpoint.job.BulkRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.job.JobRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.job.KeyRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.job.SearchRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.queue.LimitRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.queue.QueueRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.recovery.DeadLetterRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.recovery.RecoveryRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.store.NodeRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.store.OutcomeCounts;
+import dev.workhorse.autoconfigure.internal.endpoint.store.StoreRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.workflow.LinkRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.workflow.RecurringJobRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.workflow.SignalRoutes;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Fills the {@link RouteTable}. To add a read or an action, add a row to the
+ * {@code routes()} of its subject.
+ */
+@Configuration(proxyBeanMethods = false)
+final class RoutesConfiguration {
+
+	@Bean
+	OutcomeCounts workhorseOutcomeCounts() {
+		return new OutcomeCounts();
+	}
+
+	@Bean
+	RouteTable workhorseRouteTable(Workhorse workhorse, Jobs jobs, OutcomeCounts counts) {
+		return new RouteTable(Stream.of(new StoreRoutes(workhorse, jobs, counts).routes(),
+				new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(), new KeyRoutes(jobs).routes(),
+				new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(), new DeadLetterRoutes(jobs).routes(),
+				new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
+				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
+				new RecurringJobRoutes(workhorse.recurringJobs()).routes())
+			.flatMap(List::stream)
+			.toList());
+	}
+
+}

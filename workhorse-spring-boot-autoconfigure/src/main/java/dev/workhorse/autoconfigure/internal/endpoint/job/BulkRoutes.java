@@ -1,0 +1,77 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Jobs;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Prepares bulk actions and works through them.
+ */
+public final class BulkRoutes {
+
+	/** How long one request keeps taking steps before it reports progress. */
+	private static final Duration WORK_PER_REQUEST = Duration.ofMillis(500);
+
+	private static final Parameter<Instant> RUN_AT = Parameter.time("runAt");
+
+	private final Jobs jobs;
+
+	public BulkRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(preparing("cancel").to((request) -> prepare(BulkAction.cancel(), request)),
+				preparing("purge").to((request) -> prepare(BulkAction.purge(), request)),
+				preparing("run-now").to((request) -> prepare(BulkAction.runNow(), request)),
+				preparing("reschedule").reading(RUN_AT)
+					.to((request) -> prepare(BulkAction.rescheduleTo(request.require(RUN_AT)), request)),
+				preparing("retry").to((request) -> prepare(BulkAction.retry(), request)),
+				preparing("dismiss").to((request) -> prepare(BulkAction.dismiss(), request)),
+				Route.action("bulk-actions/{id}", "proceed").httpOnly().to(this::proceed),
+				Route.action("bulk-actions/{id}", "discard").httpOnly().to(this::discard));
+	}
+
+	private static Route.Builder preparing(String action) {
+		return Route.post("bulk-actions", action).reading(JobCriteria.SEARCH).httpOnly();
+	}
+
+	private Progress prepare(BulkAction action, RouteRequest request) {
+		return Progress.of(this.jobs.prepareBulk(action, JobCriteria.search(request)));
+	}
+
+	private ActionDescriptor discard(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.discardBulk(request.id()), "discarded");
+	}
+
+	private Progress proceed(RouteRequest request) {
+		long end = System.nanoTime() + WORK_PER_REQUEST.toNanos();
+		BulkProgress progress;
+		do {
+			progress = this.jobs.proceedBulk(request.id(), request.audit());
+		}
+		while (!progress.isDone() && System.nanoTime() - end < 0);
+		return Progress.of(progress);
+	}
+
+	private record Progress(UUID id, String action, long total, long relatives, long applied, long skipped,
+			boolean done) implements OperationResponseBody {
+		static Progress of(BulkProgress progress) {
+			return new Progress(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
+					progress.applied(), progress.skipped(), progress.isDone());
+		}
+	}
+
+}

@@ -1,0 +1,92 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters that select jobs, for lists, searches and bulk actions alike.
+ */
+final class JobCriteria {
+
+	private static final Parameter<JobState> STATE = Parameter.parsed("state", JobCriteria::state).asFilter();
+
+	private static final Parameter<String> TAG = Parameter.text("tag").asFilter();
+
+	private static final Parameter<String> TEXT = Parameter.text("q").asFilter();
+
+	private static final Parameter<UUID> PARENT = Parameter.of("parent", UUID.class).asFilter();
+
+	private static final Parameter<List<UUID>> IDS = Parameter.parsed("ids", JobCriteria::ids)
+		.shaped(Parameter.Shape.LIST)
+		.asFilter();
+
+	private static final Parameter<Boolean> RETRYING = Parameter.parsed("retrying", JobCriteria::retrying).asFilter();
+
+	static final List<Parameter<?>> FILTER = List.of(Parameters.QUEUE, Parameters.TYPE, STATE, TAG, Parameters.FROM,
+			Parameters.UNTIL);
+
+	static final List<Parameter<?>> SEARCH = Stream
+		.<Parameter<?>>concat(FILTER.stream(), Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, IDS, RETRYING))
+		.toList();
+
+	private JobCriteria() {
+	}
+
+	static JobFilter filter(RouteRequest request) {
+		return new JobFilter(request.get(Parameters.QUEUE), request.get(Parameters.TYPE), request.get(STATE),
+				request.get(TAG), request.get(Parameters.FROM), request.get(Parameters.UNTIL));
+	}
+
+	/**
+	 * Read a search. Callers can search exactly the values that they can see.
+	 */
+	static JobSearch search(RouteRequest request) {
+		JobSearch search = JobSearch.of(filter(request));
+		search = with(search, request.get(TEXT), JobSearch::matching);
+		search = with(search, request.get(Parameters.ERROR_TYPE), JobSearch::withError);
+		search = with(search, request.get(PARENT), JobSearch::childrenOf);
+		search = with(search, request.get(IDS), JobSearch::among);
+		search = (request.get(RETRYING, false)) ? search.retrying() : search;
+		Values values = request.values();
+		return (values.areShown()) ? search.inPayloads(values::isUnmasked) : search;
+	}
+
+	private static <T> JobSearch with(JobSearch search, @Nullable T value,
+			BiFunction<JobSearch, T, JobSearch> criterion) {
+		return (value != null) ? criterion.apply(search, value) : search;
+	}
+
+	private static JobState state(String label) {
+		try {
+			return JobState.of(label);
+		}
+		catch (IllegalArgumentException ex) {
+			throw Refusal.of("state", "must be the state of a job, such as ready or failed");
+		}
+	}
+
+	private static List<UUID> ids(String text) {
+		return Stream.of(Parameter.convert("ids", text, UUID[].class)).filter(Objects::nonNull).toList();
+	}
+
+	private static Boolean retrying(String text) {
+		if (!text.equals("true")) {
+			throw Refusal.of("retrying", "must be true or left out");
+		}
+		return true;
+	}
+
+}

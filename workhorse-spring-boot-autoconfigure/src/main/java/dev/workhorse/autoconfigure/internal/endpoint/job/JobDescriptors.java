@@ -1,0 +1,54 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.List;
+
+import dev.workhorse.autoconfigure.actuate.JobDescriptor;
+import dev.workhorse.autoconfigure.actuate.JobSummaryDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobDetails.AttemptError;
+import dev.workhorse.operations.JobStep;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.TimelineEntry;
+
+/**
+ * Describes jobs, with the values that the caller may see.
+ */
+final class JobDescriptors {
+
+	private JobDescriptors() {
+	}
+
+	static JobSummaryDescriptor summary(JobSummary job) {
+		return new JobSummaryDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(),
+				job.attempt(), job.tags(), job.createdAt(), job.runAt(), job.finishedAt());
+	}
+
+	static JobDescriptor details(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, int maxErrors,
+			Values values) {
+		return new JobDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(), job.attempt(),
+				job.maxAttempts(), job.tags(), job.createdAt(), job.runAt(), job.startedAt(), job.finishedAt(),
+				job.redriveOf(), job.redrivenAs(), job.newerJob(), job.parentId(),
+				values.json("payload", job.payload()), values.json("result", job.result()),
+				values.json("progress", job.progress()), job.key(), steps,
+				job.errors()
+					.stream()
+					.skip(Math.max(0, job.errors().size() - maxErrors))
+					.map((error) -> error(error, values))
+					.toList(),
+				timeline.stream().map((entry) -> entry(entry, values)).toList());
+	}
+
+	private static JobDescriptor.ErrorDescriptor error(AttemptError error, Values values) {
+		return new JobDescriptor.ErrorDescriptor(error.attempt(), error.at(), error.kind(), error.type(),
+				values.text("error.message", error.message()), values.text("error.stack", error.stack()));
+	}
+
+	private static JobDescriptor.EntryDescriptor entry(TimelineEntry entry, Values values) {
+		// Without an actor, the reason of an attempt is the message of its exception.
+		boolean message = entry.by() == null && entry.attempt() != null;
+		return new JobDescriptor.EntryDescriptor(entry.at(), entry.kind(), entry.attempt(), entry.by(),
+				(message) ? values.text("error.message", entry.reason()) : entry.reason());
+	}
+
+}

@@ -1,0 +1,90 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.CancelOutcome;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobStep;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.TimelineEntry;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Lists and shows jobs, and acts on a single one.
+ */
+public final class JobRoutes {
+
+	private static final Parameter<Boolean> INTERRUPT = Parameter.of("interrupt", Boolean.class).allowingEmpty();
+
+	private final Jobs jobs;
+
+	public JobRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		List<Route> routes = new ArrayList<>(List.of(
+				Route.get("jobs").reading(JobCriteria.FILTER).reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
+				Route.get("diagnoses/{id}").lenient().to(this::diagnose)));
+		for (String job : List.of("jobs/{id}", "dead-letters/{id}")) {
+			routes.add(Route.get(job).lenient().to(this::show));
+			routes.add(Route.action(job, "cancel").reading(INTERRUPT).lenient().to(existing(this::cancel)));
+			routes.add(Route.action(job, "run-now").lenient().to(existing(this::runNow)));
+			routes.add(Route.action(job, "release-key").lenient().to(existing(this::releaseKey)));
+		}
+		return routes;
+	}
+
+	private Route.Handler existing(Route.Handler handler) {
+		return Outcomes.ifJobExists(this.jobs, handler);
+	}
+
+	private OperationResponseBody list(RouteRequest request) {
+		return Descriptors.page(this.jobs.list(JobCriteria.filter(request), request.after(), request.size()),
+				JobDescriptors::summary);
+	}
+
+	private @Nullable Extended show(RouteRequest request) {
+		return this.jobs.find(request.id()).map((job) -> {
+			List<JobStep> steps = this.jobs.steps(job.id());
+			Excerpt<TimelineEntry> timeline = this.jobs.recentTimeline(job.id());
+			return new Extended(JobDescriptors.details(job, steps, timeline.items(), Bounds.MAX_PAGE, request.values()))
+				.with("timelineCapped", timeline.capped())
+				.with("errorsCapped", job.errors().size() > Bounds.MAX_PAGE)
+				.with("dismissed", job.isDismissed())
+				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
+		}).orElse(null);
+	}
+
+	private @Nullable Extended diagnose(RouteRequest request) {
+		return DiagnosisView.find(this.jobs, request.id(), request.values());
+	}
+
+	private ActionDescriptor cancel(RouteRequest request) {
+		CancelOutcome outcome = (request.get(INTERRUPT, false))
+				? this.jobs.cancelAndInterrupt(request.id(), request.audit())
+				: this.jobs.cancel(request.id(), request.audit());
+		return Outcomes.of(request, outcome.label());
+	}
+
+	private ActionDescriptor runNow(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.runNow(request.id(), request.audit()), "made-ready");
+	}
+
+	private ActionDescriptor releaseKey(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.releaseKeyOf(request.id(), request.audit()), "released");
+	}
+
+}

@@ -1,0 +1,62 @@
+package dev.workhorse.autoconfigure.internal.endpoint.job;
+
+import java.util.List;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.LiveKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists and releases held keys, which are shown by their preview and digest only.
+ */
+public final class KeyRoutes {
+
+	private static final Parameter<String> SCOPE = Parameter.text("scope").asFilter().allowingEmpty();
+
+	private static final Parameter<String> DIGEST = Parameter.text("digest").asFilter();
+
+	private final Jobs jobs;
+
+	public KeyRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("keys").reading(SCOPE, DIGEST, Parameters.AFTER, Parameters.SIZE).to(this::list),
+				Route.get("keys/{name}")
+					.reading(Parameters.AFTER, Parameters.SIZE)
+					.to((request) -> inScope(request.name(), request)),
+				Route.action("keys/{name}", "release-key").reading(DIGEST).lenient().to(this::release));
+	}
+
+	private PageDescriptor<LiveKey> list(RouteRequest request) {
+		String scope = request.get(SCOPE);
+		String digest = request.get(DIGEST);
+		if (digest == null) {
+			return inScope(scope, request);
+		}
+		return Descriptors.onlyPage(this.jobs.findKeysByDigest(digest)
+			.stream()
+			.filter((key) -> scope == null || scope.equals(key.scope()))
+			.toList());
+	}
+
+	private PageDescriptor<LiveKey> inScope(@Nullable String scope, RouteRequest request) {
+		return Descriptors.page(this.jobs.liveKeys(scope, request.after(), request.size()), Function.identity());
+	}
+
+	private ActionDescriptor release(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.releaseDigest(request.name(), request.require(DIGEST), request.audit()),
+				"released");
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * The content of the page, independent of the web stack.
+ */
+@NullMarked
+package dev.workhorse.autoconfigure.internal.endpoint.page;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package dev.workhorse.autoconfigure.internal.endpoint.queue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.QueueTuning;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Shows, overrides and resets the limits of a queue, under the names of their properties.
+ */
+public final class LimitRoutes {
+
+	private static final Parameter<Integer> CONCURRENCY = Parameter.of("concurrency", Integer.class);
+
+	private static final Parameter<Integer> TOTAL_CONCURRENCY = Parameter.of("totalConcurrency", Integer.class);
+
+	private static final Parameter<Integer> CONCURRENCY_PER_KEY = Parameter.of("concurrencyPerKey", Integer.class);
+
+	private static final Parameter<Integer> RATE_LIMIT = Parameter.of("rateLimit", Integer.class);
+
+	private static final Parameter<Duration> RATE_PERIOD = period("ratePeriod");
+
+	private static final Parameter<Integer> RATE_LIMIT_PER_KEY = Parameter.of("rateLimitPerKey", Integer.class);
+
+	private static final Parameter<Duration> RATE_PERIOD_PER_KEY = period("ratePeriodPerKey");
+
+	private final Jobs jobs;
+
+	private final QueueNames names;
+
+	public LimitRoutes(Jobs jobs) {
+		this.jobs = jobs;
+		this.names = new QueueNames(jobs);
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("limits").httpOnly().to((request) -> new Overridden(this.jobs.overriddenQueues())),
+				Route.get("limits/{name}").lenient().httpOnly().to(this::show),
+				Route.action("limits/{name}", "override")
+					.reading(CONCURRENCY, TOTAL_CONCURRENCY, CONCURRENCY_PER_KEY, RATE_LIMIT, RATE_PERIOD,
+							RATE_LIMIT_PER_KEY, RATE_PERIOD_PER_KEY)
+					.httpOnly()
+					.to((request) -> override(request, limits(request))),
+				Route.action("limits/{name}", "reset")
+					.httpOnly()
+					.to((request) -> override(request, QueueLimits.none())));
+	}
+
+	private static Parameter<Duration> period(String name) {
+		return Parameter.parsed(name, (text) -> {
+			if (text.chars().allMatch(Character::isDigit)) {
+				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
+			}
+			return Parameter.convert(name, text, Duration.class);
+		});
+	}
+
+	private Tuning show(RouteRequest request) {
+		QueueTuning tuning = this.jobs.limits(request.name());
+		List<Change> changes = tuning.changes()
+			.stream()
+			.map((change) -> new Change(change.at(), change.audit().by(), change.audit().reason(),
+					describe(change.limits())))
+			.toList();
+		return new Tuning(describe(tuning.configured()), describe(tuning.override()), describe(tuning.effective()),
+				tuning.isOrdered(), changes);
+	}
+
+	private ActionDescriptor override(RouteRequest request, QueueLimits limits) {
+		boolean changed = this.jobs.overrideLimits(this.names.of(request), limits, request.audit());
+		return Outcomes.of(request, changed, (limits.equals(QueueLimits.none())) ? "reset" : "overridden");
+	}
+
+	private static QueueLimits limits(RouteRequest request) {
+		QueueLimits none = QueueLimits.none();
+		return count(request.get(CONCURRENCY), none::withConcurrency)
+			.orElse(count(request.get(TOTAL_CONCURRENCY), none::withTotalConcurrency))
+			.orElse(count(request.get(CONCURRENCY_PER_KEY), none::withConcurrencyPerKey))
+			.orElse(rate(request, RATE_LIMIT, RATE_PERIOD, none::withRate))
+			.orElse(rate(request, RATE_LIMIT_PER_KEY, RATE_PERIOD_PER_KEY, none::withRatePerKey));
+	}
+
+	private static QueueLimits count(@Nullable Integer jobs, Function<Integer, QueueLimits> limit) {
+		return (jobs != null) ? limit.apply(jobs) : QueueLimits.none();
+	}
+
+	private static QueueLimits rate(RouteRequest request, Parameter<Integer> starts, Parameter<Duration> period,
+			BiFunction<Integer, Duration, QueueLimits> limit) {
+		if (request.get(starts) == null && request.get(period) == null) {
+			return QueueLimits.none();
+		}
+		return limit.apply(request.require(starts), request.require(period));
+	}
+
+	private static Map<String, @Nullable Object> describe(QueueLimits limits) {
+		Map<String, @Nullable Object> json = new LinkedHashMap<>();
+		json.put("concurrency", limits.concurrency());
+		json.put("totalConcurrency", limits.totalConcurrency());
+		json.put("concurrencyPerKey", limits.concurrencyPerKey());
+		putRate(json, "rateLimit", "ratePeriod", limits.rate());
+		putRate(json, "rateLimitPerKey", "ratePeriodPerKey", limits.ratePerKey());
+		json.values().removeIf(Objects::isNull);
+		return json;
+	}
+
+	private static void putRate(Map<String, @Nullable Object> json, String starts, String period,
+			QueueLimits.@Nullable Rate rate) {
+		if (rate != null) {
+			json.put(starts, rate.starts());
+			json.put(period, rate.period().toString());
+		}
+	}
+
+	private record Overridden(List<String> overridden) implements OperationResponseBody {
+	}
+
+	private record Tuning(Map<String, ?> configured, Map<String, ?> override, Map<String, ?> effective, boolean ordered,
+			List<Change> changes) implements OperationResponseBody {
+	}
+
+	private record Change(Instant at, String by, String reason, Map<String, ?> limits) {
+	}
+
+}

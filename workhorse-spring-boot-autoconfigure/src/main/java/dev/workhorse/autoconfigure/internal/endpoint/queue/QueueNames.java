@@ -1,0 +1,47 @@
+package dev.workhorse.autoconfigure.internal.endpoint.queue;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+
+/**
+ * Detects actions on a misspelled queue. An unknown queue is allowed, so that you can
+ * pause it before its first deployment.
+ */
+final class QueueNames {
+
+	private final Jobs jobs;
+
+	QueueNames(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	/**
+	 * Read the queue of an action. Refuse an unknown name that differs from a known one
+	 * only in case, and warn about any other.
+	 */
+	String of(RouteRequest request) {
+		String queue = request.name();
+		Set<String> known = new TreeSet<>();
+		this.jobs.workers().forEach((node) -> known.addAll(node.queues()));
+		this.jobs.pausedQueues().forEach((paused) -> known.add(paused.queue()));
+		if (!known.contains(queue)) {
+			this.jobs.countLive().forEach((count) -> known.add(count.queue()));
+		}
+		if (known.contains(queue)) {
+			return queue;
+		}
+		for (String other : known) {
+			if (other.equalsIgnoreCase(queue)) {
+				throw Refusal.of(queue, "is not a known queue. Did you mean '%s'?".formatted(other));
+			}
+		}
+		request.warn("Found no jobs and no nodes for queue '%s'".formatted(PrintableText.of(queue)));
+		return queue;
+	}
+
+}

@@ -1,0 +1,83 @@
+package dev.workhorse.autoconfigure.internal.endpoint.recovery;
+
+import java.util.List;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.actuate.DeadLetterDescriptor;
+import dev.workhorse.autoconfigure.actuate.DeadLetterGroupDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.Jobs;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Lists dead letters and jobs that are being retried.
+ */
+public final class DeadLetterRoutes {
+
+	static final List<Parameter<?>> FILTER = List.of(Parameters.QUEUE, Parameters.TYPE, Parameters.ERROR_TYPE,
+			Parameters.FROM, Parameters.UNTIL);
+
+	private final Jobs jobs;
+
+	public DeadLetterRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(
+				Route.get("dead-letters").reading(FILTER).reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
+				Route.get("dead-letter-groups").reading(FILTER).to(this::groups),
+				Route.get("dead-letter-causes").reading(FILTER).to(this::causes),
+				Route.get("retrying").to(this::retrying));
+	}
+
+	static DeadLetterFilter filter(RouteRequest request) {
+		return new DeadLetterFilter(request.get(Parameters.QUEUE), request.get(Parameters.TYPE),
+				request.get(Parameters.ERROR_TYPE), request.get(Parameters.FROM), request.get(Parameters.UNTIL));
+	}
+
+	private OperationResponseBody list(RouteRequest request) {
+		return Descriptors.page(this.jobs.deadLetters(filter(request), request.after(), request.size()),
+				(letter) -> describeLetter(letter, request.values()));
+	}
+
+	private Extended groups(RouteRequest request) {
+		DeadLetterFilter filter = filter(request);
+		List<DeadLetterGroupDescriptor> groups = this.jobs.deadLetterGroups(filter)
+			.stream()
+			.map((group) -> describeGroup(group, request.values()))
+			.toList();
+		return new Extended(Descriptors.onlyPage(groups)).with("capped",
+				groups.size() >= Bounds.MAX_PAGE || this.jobs.areDeadLetterCountsCapped(filter));
+	}
+
+	private Extended causes(RouteRequest request) {
+		return ErrorGroupsView.of(this.jobs.deadLettersByError(filter(request)), request.values());
+	}
+
+	private Extended retrying(RouteRequest request) {
+		return ErrorGroupsView.of(this.jobs.retryingByError(), request.values());
+	}
+
+	private static DeadLetterDescriptor describeLetter(DeadLetter letter, Values values) {
+		return new DeadLetterDescriptor(letter.id(), letter.queue(), letter.type(), letter.tags(), letter.attempt(),
+				letter.failedAt(), letter.errorType(), values.text("error.message", letter.errorMessage()),
+				letter.redriveOf(), letter.redrivenAs(), letter.newerJob());
+	}
+
+	private static DeadLetterGroupDescriptor describeGroup(DeadLetterGroup group, Values values) {
+		return new DeadLetterGroupDescriptor(group.type(), group.errorType(), group.jobs(), group.firstAt(),
+				group.latestAt(), group.latestJob(), values.text("error.message", group.errorMessage()));
+	}
+
+}

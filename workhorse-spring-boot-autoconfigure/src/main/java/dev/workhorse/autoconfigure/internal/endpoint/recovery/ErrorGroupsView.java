@@ -1,0 +1,41 @@
+package dev.workhorse.autoconfigure.internal.endpoint.recovery;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows failing jobs by type, error and root cause.
+ */
+final class ErrorGroupsView {
+
+	private ErrorGroupsView() {
+	}
+
+	static Extended of(Excerpt<ErrorGroup> groups, Values values) {
+		return new Extended(
+				new PageDescriptor<>(groups.items().stream().map((group) -> Group.of(group, values)).toList(), null))
+			.with("capped", groups.capped());
+	}
+
+	private record Group(String type, @Nullable String errorName, @Nullable String errorType, @Nullable String cause,
+			@Nullable Object errorMessage, long jobs, int highestAttempt, Instant firstAt, Instant latestAt,
+			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts) {
+
+		static Group of(ErrorGroup group, Values values) {
+			return new Group(group.type(), group.errorName(), group.errorType(), group.cause(),
+					values.text("error.message", group.errorMessage()), group.jobs(), group.highestAttempt(),
+					group.firstAt(), group.latestAt(), group.latestJob(), group.nextAttemptAt(),
+					group.failedAttempts());
+		}
+
+	}
+
+}

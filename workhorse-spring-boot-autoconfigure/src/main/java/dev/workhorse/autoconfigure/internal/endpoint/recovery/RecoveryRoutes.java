@@ -1,0 +1,120 @@
+package dev.workhorse.autoconfigure.internal.endpoint.recovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.RecoveryObstacle;
+import dev.workhorse.operations.Redrive;
+import dev.workhorse.operations.Retry;
+
+/**
+ * Retries, redrives and dismisses one dead letter, or all that match a filter.
+ */
+public final class RecoveryRoutes {
+
+	private static final Parameter<Boolean> DRY_RUN = Parameter.of("dryRun", Boolean.class).asFilter();
+
+	/** One redrive request for each dead letter, whether it is alone or one of many. */
+	private static final String REDRIVE_REQUEST = "endpoint";
+
+	private final Jobs jobs;
+
+	public RecoveryRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		List<Route> routes = new ArrayList<>(List.of(onAll("retry").reading(Parameters.REQUEST_ID).to(this::retryAll),
+				onAll("redrive").reading(Parameters.REQUEST_ID).to(this::redriveAll),
+				onAll("dismiss").to(this::dismissAll)));
+		for (String job : List.of("jobs/{id}", "dead-letters/{id}")) {
+			routes.add(Route.action(job, "retry").reading(Parameters.REQUEST_ID).lenient().to(existing(this::retry)));
+			routes
+				.add(Route.action(job, "redrive").reading(Parameters.REQUEST_ID).lenient().to(existing(this::redrive)));
+			routes.add(Route.action(job, "dismiss").lenient().to(existing(this::dismiss)));
+		}
+		return routes;
+	}
+
+	private static Route.Builder onAll(String action) {
+		return Route.action("dead-letters", action).reading(DeadLetterRoutes.FILTER).reading(DRY_RUN);
+	}
+
+	private Route.Handler existing(Route.Handler handler) {
+		return Outcomes.ifJobExists(this.jobs, handler);
+	}
+
+	private ActionDescriptor retry(RouteRequest request) {
+		try {
+			Retry retry = this.jobs.retry(request.id(), retryRequestId(request), request.audit());
+			return new ActionDescriptor(request.action(), (retry.isRepeat()) ? "repeated" : "retried", request.by(),
+					request.id(), (long) retry.jobIds().size());
+		}
+		catch (NotADeadLetterException ex) {
+			return refused(request, ex);
+		}
+	}
+
+	private ActionDescriptor redrive(RouteRequest request) {
+		String requestId = request.get(Parameters.REQUEST_ID, REDRIVE_REQUEST + "/" + request.id());
+		try {
+			Redrive redrive = this.jobs.redrive(request.id(), requestId, request.audit());
+			return new ActionDescriptor(request.action(), (redrive.created()) ? "created" : "repeated", request.by(),
+					redrive.jobId(), null);
+		}
+		catch (NotADeadLetterException ex) {
+			return refused(request, ex);
+		}
+		catch (EnqueueIdempotencyConflictException ex) {
+			return Outcomes.of(request, "request-id-of-another-job");
+		}
+	}
+
+	private ActionDescriptor dismiss(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.dismiss(request.id(), request.audit()), "dismissed");
+	}
+
+	private ActionDescriptor retryAll(RouteRequest request) {
+		return counted(request, "retried", this.jobs.retryAll(DeadLetterRoutes.filter(request), retryRequestId(request),
+				request.audit(), request.get(DRY_RUN, false)));
+	}
+
+	private ActionDescriptor redriveAll(RouteRequest request) {
+		return counted(request, "created", this.jobs.redriveAll(DeadLetterRoutes.filter(request),
+				request.get(Parameters.REQUEST_ID, REDRIVE_REQUEST), request.audit(), request.get(DRY_RUN, false)));
+	}
+
+	private ActionDescriptor dismissAll(RouteRequest request) {
+		return counted(request, "dismissed",
+				this.jobs.dismissAll(DeadLetterRoutes.filter(request), request.audit(), request.get(DRY_RUN, false)));
+	}
+
+	// A fixed default would make it impossible to retry a job that has failed again.
+	private static String retryRequestId(RouteRequest request) {
+		return request.get(Parameters.REQUEST_ID, UUID.randomUUID().toString());
+	}
+
+	private static ActionDescriptor counted(RouteRequest request, String outcome, long jobs) {
+		return Outcomes.counted(request, (request.get(DRY_RUN, false)) ? "counted" : outcome, jobs);
+	}
+
+	private static ActionDescriptor refused(RouteRequest request, NotADeadLetterException ex) {
+		RecoveryObstacle obstacle = ex.obstacle();
+		if (obstacle != null) {
+			return Outcomes.of(request, obstacle.label());
+		}
+		return new ActionDescriptor(request.action(), (ex.newerJob() != null) ? "newer-job" : "not-a-dead-letter",
+				request.by(), ex.newerJob(), null);
+	}
+
+}

@@ -1,0 +1,31 @@
+package dev.workhorse.autoconfigure.internal.endpoint.response;
+
+import java.util.List;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.actuate.CountDescriptor;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.Page;
+
+/**
+ * Creates pages and counts.
+ */
+public final class Descriptors {
+
+	private Descriptors() {
+	}
+
+	public static <S, T> PageDescriptor<T> page(Page<S> page, Function<S, T> item) {
+		return new PageDescriptor<>(page.items().stream().map(item).toList(), page.next());
+	}
+
+	public static <T> PageDescriptor<T> onlyPage(List<T> items) {
+		return new PageDescriptor<>(items, null);
+	}
+
+	public static CountDescriptor count(long count) {
+		return new CountDescriptor(count, count >= Jobs.COUNT_LIMIT);
+	}
+
+}

@@ -1,0 +1,38 @@
+package dev.workhorse.autoconfigure.internal.endpoint.response;
+
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+
+/**
+ * Describes the outcomes of actions.
+ */
+public final class Outcomes {
+
+	private Outcomes() {
+	}
+
+	public static ActionDescriptor of(RouteRequest request, String outcome) {
+		return new ActionDescriptor(request.action(), outcome, request.by(), null, null);
+	}
+
+	/**
+	 * Describe an action that may have found nothing to change.
+	 */
+	public static ActionDescriptor of(RouteRequest request, boolean changed, String outcome) {
+		return of(request, (changed) ? outcome : "nothing-to-do");
+	}
+
+	public static ActionDescriptor counted(RouteRequest request, String outcome, long jobs) {
+		return new ActionDescriptor(request.action(), outcome, request.by(), null, jobs);
+	}
+
+	/**
+	 * Answer with 404 unless the job of the path exists.
+	 */
+	public static Route.Handler ifJobExists(Jobs jobs, Route.Handler handler) {
+		return (request) -> (jobs.find(request.id()).isPresent()) ? handler.handle(request) : null;
+	}
+
+}

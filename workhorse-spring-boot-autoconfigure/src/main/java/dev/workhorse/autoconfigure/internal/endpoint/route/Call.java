@@ -1,0 +1,86 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+
+/**
+ * A request to the endpoint before it has been read.
+ *
+ * @param channel how it arrived
+ * @param security the caller
+ * @param type whether it reads or writes
+ * @param path the segments of its path
+ * @param arguments all other input; a {@code null} value is a {@code null} in a JSON body
+ */
+public record Call(Channel channel, SecurityContext security, OperationType type, List<String> path,
+		Map<String, @Nullable Object> arguments) {
+
+	/**
+	 * Separate the path from the other arguments of an operation.
+	 * @param segments the number of selectors that the operation has
+	 */
+	public static Call of(Channel channel, SecurityContext security, OperationType type, int segments,
+			Map<String, ? extends @Nullable Object> input) {
+		Map<String, @Nullable Object> arguments = new TreeMap<>(input);
+		if (channel != Channel.HTTP) {
+			// These callers must pass every argument, so null means that it was left out.
+			arguments.values().removeIf(Objects::isNull);
+		}
+		List<String> path = new ArrayList<>();
+		for (String selector : RouteTable.SELECTORS.subList(0, segments)) {
+			String segment = text(selector, arguments.remove(selector));
+			if (segment == null) {
+				throw Refusal.of(selector, "is required");
+			}
+			path.add(segment);
+		}
+		return new Call(channel, security, type, path, arguments);
+	}
+
+	@Nullable String text(String name) {
+		return text(name, this.arguments.get(name));
+	}
+
+	private static @Nullable String text(String name, @Nullable Object value) {
+		if (value instanceof Collection) {
+			throw Refusal.of(name, "must be given only once");
+		}
+		return (value != null) ? value.toString() : null;
+	}
+
+	Call at(List<String> path) {
+		return new Call(this.channel, this.security, this.type, path, this.arguments);
+	}
+
+	Call without(String name) {
+		Map<String, @Nullable Object> others = new TreeMap<>(this.arguments);
+		others.remove(name);
+		return new Call(this.channel, this.security, this.type, this.path, others);
+	}
+
+	/**
+	 * How a call arrives.
+	 */
+	public enum Channel {
+
+		/** Through Spring MVC, WebFlux or Jersey. */
+		HTTP,
+
+		/** Through JMX. */
+		JMX,
+
+		/** Through a public method of the endpoint, in the caller's current job store. */
+		JAVA
+
+	}
+
+}

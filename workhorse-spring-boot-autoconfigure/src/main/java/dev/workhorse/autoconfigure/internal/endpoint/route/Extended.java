@@ -1,0 +1,49 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Adds JSON members to a released descriptor, whose record components cannot change. Over
+ * HTTP, they appear next to the members of the descriptor. Java and JMX callers get the
+ * descriptor alone, because Java callers cast the result.
+ */
+public final class Extended implements OperationResponseBody {
+
+	private final Object descriptor;
+
+	private final Map<String, Object> members = new LinkedHashMap<>();
+
+	public Extended(Record descriptor) {
+		this.descriptor = descriptor;
+	}
+
+	/**
+	 * Add a member, unless its value is {@code null}.
+	 */
+	public Extended with(String name, @Nullable Object value) {
+		if (value != null) {
+			this.members.put(name, value);
+		}
+		return this;
+	}
+
+	@JsonProperty
+	@JsonUnwrapped
+	public Object descriptor() {
+		return this.descriptor;
+	}
+
+	@JsonAnyGetter
+	Map<String, Object> members() {
+		return this.members;
+	}
+
+}

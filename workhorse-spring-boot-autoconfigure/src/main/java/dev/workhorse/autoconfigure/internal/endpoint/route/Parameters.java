@@ -1,0 +1,46 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.time.Instant;
+
+/**
+ * The parameters that routes of several subjects read.
+ */
+public final class Parameters {
+
+	/** Selects the action among the routes of a path. */
+	public static final Parameter<String> ACTION = Parameter.text("action");
+
+	/** The actor, if the request has no principal. */
+	public static final Parameter<String> BY = Parameter.text("by").allowingEmpty();
+
+	/** The reason for an action. */
+	public static final Parameter<String> REASON = Parameter.text("reason").allowingEmpty();
+
+	/** Makes a retry or a redrive safe to repeat. */
+	public static final Parameter<String> REQUEST_ID = Parameter.text("requestId");
+
+	/** The {@code next} cursor of the previous page. */
+	public static final Parameter<String> AFTER = Parameter.text("after");
+
+	/** The page size. */
+	public static final Parameter<Integer> SIZE = Parameter.of("size", Integer.class).allowingEmpty();
+
+	/** Selects by queue. */
+	public static final Parameter<String> QUEUE = Parameter.text("queue").asFilter();
+
+	/** Selects by job type. */
+	public static final Parameter<String> TYPE = Parameter.text("type").asFilter();
+
+	/** Selects by the class of the last exception. */
+	public static final Parameter<String> ERROR_TYPE = Parameter.text("errorType").asFilter();
+
+	/** The start of a time range. */
+	public static final Parameter<Instant> FROM = Parameter.time("from").asFilter().allowingEmpty();
+
+	/** The end of a time range, exclusive. */
+	public static final Parameter<Instant> UNTIL = Parameter.time("until").asFilter().allowingEmpty();
+
+	private Parameters() {
+	}
+
+}

@@ -1,0 +1,111 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.workhorse.PrintableText;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+
+/**
+ * Reads a call as its route declares. All rules for parameters are here, for every route
+ * and channel: a misspelled or empty filter must never make an action affect more jobs.
+ */
+final class RequestReader {
+
+	/** Spring Security's tokens, and the customary cache buster. */
+	private static final Set<String> TRANSPORT = Set.of("_csrf", "access_token", "_");
+
+	/** JMX consoles and generic clients send these with every action, empty or false. */
+	private static final Set<String> OPTIONS = Set.of("requestId", "interrupt", "digest");
+
+	private static final Pattern DRY_RUN = Pattern.compile("dry[-_]?run", Pattern.CASE_INSENSITIVE);
+
+	private final Route route;
+
+	private final Call call;
+
+	RequestReader(Route route, Call call) {
+		this.route = route;
+		this.call = call;
+	}
+
+	RouteRequest read(Values values) {
+		List<String> warnings = new ArrayList<>();
+		for (String name : this.call.arguments().keySet()) {
+			if (!TRANSPORT.contains(name) && !has(this.route.parameters(), name) && isSet(name)) {
+				checkUnknown(name).ifPresent(warnings::add);
+			}
+		}
+		Map<Parameter<?>, Optional<?>> read = new HashMap<>();
+		this.route.parameters().forEach((parameter) -> read.put(parameter, value(parameter)));
+		return new RouteRequest(this.route, this.call, read, values, warnings);
+	}
+
+	private <T> Optional<T> value(Parameter<T> parameter) {
+		String name = parameter.name();
+		String text = this.call.text(name);
+		if (text != null && !text.isBlank()) {
+			return Optional.of(parameter.parser().apply(text));
+		}
+		boolean widens = this.route.isWrite() && parameter.isFilter();
+		if (text != null && (widens || !parameter.mayBeEmpty())) {
+			throw refusal(name, "is empty; give it a value or leave it out");
+		}
+		return Optional.empty();
+	}
+
+	private boolean isSet(String name) {
+		Object value = this.call.arguments().get(name);
+		if (value == null) {
+			return false;
+		}
+		if (value.toString().isEmpty()) {
+			return this.route.isWrite() && !OPTIONS.contains(name);
+		}
+		return !(value.toString().equals("false") && (OPTIONS.contains(name) || name.equals("dryRun")));
+	}
+
+	/**
+	 * Refuse a parameter that the route does not read, unless it is harmless there.
+	 * @return the warning for an action that ignores it
+	 */
+	private Optional<String> checkUnknown(String name) {
+		boolean harmless = this.route.isLenient() || has(this.route.ignored(), name);
+		if (!this.route.isWrite()) {
+			if (harmless) {
+				return Optional.empty();
+			}
+			String filters = names(this.route.parameters().stream().filter(Parameter::isFilter));
+			throw refusal(name,
+					"is not a filter of this list; " + ((filters.isEmpty()) ? "it has none" : "use " + filters));
+		}
+		if (DRY_RUN.matcher(name).matches() && !has(this.route.parameters(), "dryRun")) {
+			throw refusal(name, "is not supported: only actions on /dead-letters have a dry run");
+		}
+		if (!harmless) {
+			throw refusal(name, "is not supported by this action; use only " + names(this.route.parameters().stream()));
+		}
+		return Optional.of("'%s' is not supported by this action and was ignored".formatted(PrintableText.of(name)));
+	}
+
+	private static boolean has(List<Parameter<?>> parameters, String name) {
+		return parameters.stream().anyMatch((parameter) -> parameter.name().equals(name));
+	}
+
+	private static String names(Stream<Parameter<?>> parameters) {
+		return parameters.map(Parameter::name).collect(Collectors.joining(", "));
+	}
+
+	private InvalidEndpointRequestException refusal(String name, String problem) {
+		return Refusal.of(name, (this.route.isWrite()) ? problem + ". Nothing was changed" : problem);
+	}
+
+}

@@ -1,0 +1,125 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.workhorse.operations.Audit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that {@link RequestReader} has checked. It gives a handler only the
+ * parameters that its route declares.
+ */
+public final class RouteRequest {
+
+	private static final int DEFAULT_SIZE = 100;
+
+	private final Route route;
+
+	private final Call call;
+
+	private final Map<Parameter<?>, Optional<?>> parameters;
+
+	private final Values values;
+
+	private final List<String> warnings;
+
+	RouteRequest(Route route, Call call, Map<Parameter<?>, Optional<?>> parameters, Values values,
+			List<String> warnings) {
+		this.route = route;
+		this.call = call;
+		this.parameters = parameters;
+		this.values = values;
+		this.warnings = warnings;
+	}
+
+	/**
+	 * The <code>{id}</code> of the path.
+	 */
+	public UUID id() {
+		return Parameter.convert("id", variable("{id}"), UUID.class);
+	}
+
+	/**
+	 * The <code>{name}</code> of the path.
+	 */
+	public String name() {
+		return variable("{name}");
+	}
+
+	private String variable(String variable) {
+		String segment = this.call.path().get(this.route.segments().indexOf(variable));
+		if (segment.isBlank()) {
+			throw Refusal.of("name", "is empty");
+		}
+		return segment;
+	}
+
+	@SuppressWarnings("unchecked")
+	public <T> @Nullable T get(Parameter<T> parameter) {
+		Optional<?> value = this.parameters.get(parameter);
+		if (value == null) {
+			throw new IllegalStateException("%s does not declare '%s'".formatted(this.route, parameter.name()));
+		}
+		return (T) value.orElse(null);
+	}
+
+	public <T> T get(Parameter<T> parameter, T fallback) {
+		return Objects.requireNonNullElse(get(parameter), fallback);
+	}
+
+	public <T> T require(Parameter<T> parameter) {
+		T value = get(parameter);
+		if (value == null) {
+			throw Refusal.of(parameter.name(), "is required");
+		}
+		return value;
+	}
+
+	public @Nullable String after() {
+		return get(Parameters.AFTER);
+	}
+
+	public int size() {
+		return get(Parameters.SIZE, DEFAULT_SIZE);
+	}
+
+	public String action() {
+		return require(Parameters.ACTION);
+	}
+
+	/**
+	 * The actor: the principal, or else the parameter {@code by}.
+	 */
+	public String by() {
+		Principal principal = this.call.security().getPrincipal();
+		return (principal != null) ? principal.getName() : get(Parameters.BY, "actuator");
+	}
+
+	public Audit audit() {
+		return new Audit(by(), get(Parameters.REASON, "not given"));
+	}
+
+	/**
+	 * Masks the values that the caller may not see.
+	 */
+	public Values values() {
+		return this.values;
+	}
+
+	/**
+	 * Add a warning to the response and the log.
+	 */
+	public void warn(String warning) {
+		this.warnings.add(warning);
+	}
+
+	List<String> warnings() {
+		return this.warnings;
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.util.Assert;
+
+/**
+ * All routes of the endpoint.
+ *
+ * @param routes the routes
+ */
+public record RouteTable(List<Route> routes) {
+
+	/** The id of the endpoint. */
+	public static final EndpointId ENDPOINT = EndpointId.of("workhorse");
+
+	/** The names that the actuator gives to the segments of a path. */
+	public static final List<String> SELECTORS = List.of("collection", "name", "part");
+
+	public RouteTable {
+		Set<String> seen = new HashSet<>();
+		routes.forEach((route) -> Assert.state(seen.add(route.toString()), () -> "Two routes for " + route));
+	}
+
+	/**
+	 * Find the route of a call.
+	 * @return the route, or {@code null} if its path has none
+	 */
+	@Nullable Route find(Call call) {
+		List<Route> candidates = at(call.type(), call.path())
+			.filter((route) -> !route.isHttpOnly() || call.channel() == Call.Channel.HTTP)
+			.toList();
+		if (candidates.isEmpty()) {
+			return null;
+		}
+		String action = call.text(Parameters.ACTION.name());
+		return candidates.stream()
+			.filter((route) -> route.action() == null || route.action().equals(action))
+			.findFirst()
+			.orElseThrow(() -> Refusal.of(Parameters.ACTION.name(),
+					"must be " + alternatives(candidates.stream().map(Route::action).toList())));
+	}
+
+	/**
+	 * Find the JSON values that a body may give a member.
+	 */
+	public Parameter.Shape shape(List<String> path, String member) {
+		return at(OperationType.WRITE, path).flatMap((route) -> route.parameters().stream())
+			.filter((parameter) -> parameter.name().equals(member))
+			.map(Parameter::shape)
+			.findFirst()
+			.orElse(Parameter.Shape.SINGLE);
+	}
+
+	private Stream<Route> at(OperationType type, List<String> path) {
+		return this.routes.stream().filter((route) -> route.matches(type, path));
+	}
+
+	private static String alternatives(List<String> words) {
+		int last = words.size() - 1;
+		return (last > 0) ? String.join(", ", words.subList(0, last)) + " or " + words.get(last) : words.get(0);
+	}
+
+}

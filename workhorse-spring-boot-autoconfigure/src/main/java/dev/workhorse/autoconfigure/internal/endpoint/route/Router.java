@@ -1,0 +1,74 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+
+/**
+ * Answers every call to the endpoint from the {@link RouteTable}.
+ */
+public final class Router {
+
+	private static final Logger logger = LoggerFactory.getLogger(Router.class);
+
+	/** The parameters that the Java API knows under another name. */
+	private static final Map<String, String> PARAMETER_NAMES = Map.of("most", "size", "text", "q", "acceptedFrom",
+			"from", "acceptedUntil", "until", "failedFrom", "from", "failedUntil", "until");
+
+	private final RouteTable table;
+
+	private final StoreSelection stores;
+
+	private final Function<SecurityContext, Values> values;
+
+	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, Values> values) {
+		this.table = table;
+		this.stores = new StoreSelection(workhorse);
+		this.values = values;
+	}
+
+	/**
+	 * Answer a call.
+	 * @return the response, or {@code null} if the route or its target does not exist
+	 * @throws InvalidEndpointRequestException if the input is refused
+	 */
+	public @Nullable OperationResponseBody answer(Call call) {
+		return this.stores.run(call, this::route);
+	}
+
+	private @Nullable OperationResponseBody route(Call call) {
+		Route route = this.table.find(call);
+		if (route == null) {
+			return null;
+		}
+		try {
+			RouteRequest request = new RequestReader(route, call).read(this.values.apply(call.security()));
+			return withWarnings(route.handler().handle(request), request.warnings());
+		}
+		catch (InvalidRequestException ex) {
+			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()),
+					"'%s' must be %s".formatted(PARAMETER_NAMES.getOrDefault(ex.field(), ex.field()), ex.bound()), ex);
+		}
+	}
+
+	private static @Nullable OperationResponseBody withWarnings(@Nullable OperationResponseBody body,
+			List<String> warnings) {
+		if (body == null || warnings.isEmpty()) {
+			return body;
+		}
+		logger.warn("Request to the workhorse endpoint: {}", String.join("; ", warnings));
+		Extended extended = (body instanceof Record descriptor) ? new Extended(descriptor) : (Extended) body;
+		return extended.with("warnings", warnings);
+	}
+
+}

@@ -1,0 +1,109 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.SanitizableData;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+
+/**
+ * What applications put into jobs: payloads, results and the messages of exceptions. It
+ * is shown only to those who may see it, and each value of it only as the application's
+ * {@link SanitizingFunction}s leave it, which are given its path as the key, such as
+ * {@code payload.card.number}.
+ */
+public final class Values {
+
+	private static final ObjectMapper mapper = JsonMapper
+		.builder(JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder()
+				.maxNameLength(Integer.MAX_VALUE)
+				.maxStringLength(Integer.MAX_VALUE)
+				.build())
+			.build())
+		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
+
+	/** Jackson 3 writes 500 levels, including those of the response around the value. */
+	private static final int MAX_DEPTH = 490;
+
+	private final Sanitizer sanitizer;
+
+	private final boolean shown;
+
+	public Values(Iterable<SanitizingFunction> sanitizingFunctions, boolean shown) {
+		this.sanitizer = new Sanitizer(sanitizingFunctions);
+		this.shown = shown;
+	}
+
+	public @Nullable Object json(String path, @Nullable String json) {
+		if (json == null || !this.shown) {
+			return text(path, json);
+		}
+		try {
+			return sanitized(path, mapper.readValue(json, Object.class), 0);
+		}
+		catch (JsonProcessingException ex) {
+			throw new IllegalStateException("Could not parse stored JSON", ex);
+		}
+	}
+
+	/**
+	 * Show an event filter, whose pointer {@code /card/number} is sanitized as
+	 * {@code payload.card.number}.
+	 */
+	public @Nullable Object filter(@Nullable String json) {
+		Object filter = json("filter", json);
+		if (!(filter instanceof Map<?, ?> conditions)) {
+			return filter;
+		}
+		Map<String, @Nullable Object> result = new LinkedHashMap<>();
+		conditions.forEach((pointer, value) -> result.put(pointer.toString(), sanitized(
+				"payload" + pointer.toString().replaceAll("/(\\d+)(?=/|$)", "[$1]").replace('/', '.'), value, 1)));
+		return result;
+	}
+
+	public @Nullable Object text(String path, @Nullable String value) {
+		return (value != null) ? this.sanitizer.sanitize(new SanitizableData(null, path, value), this.shown) : null;
+	}
+
+	public boolean areShown() {
+		return this.shown;
+	}
+
+	public boolean isUnmasked(String path, Object value) {
+		return this.shown && value.equals(sanitized(path, value, 0));
+	}
+
+	private @Nullable Object sanitized(String path, @Nullable Object value, int depth) {
+		if (depth == MAX_DEPTH && (value instanceof Map || value instanceof List)) {
+			return "(not shown: deeper than %d levels)".formatted(MAX_DEPTH);
+		}
+		if (value instanceof Map<?, ?> map) {
+			Map<String, @Nullable Object> result = new LinkedHashMap<>();
+			map.forEach((name, member) -> result.put(String.valueOf(name),
+					sanitized(path + "." + name, member, depth + 1)));
+			return result;
+		}
+		if (value instanceof List<?> list) {
+			List<@Nullable Object> result = new ArrayList<>();
+			for (int i = 0; i < list.size(); i++) {
+				result.add(sanitized(path + "[" + i + "]", list.get(i), depth + 1));
+			}
+			return result;
+		}
+		return this.sanitizer.sanitize(new SanitizableData(null, path, value), true);
+	}
+
+}

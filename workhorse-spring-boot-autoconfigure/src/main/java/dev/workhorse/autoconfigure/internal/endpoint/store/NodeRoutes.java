@@ -1,0 +1,39 @@
+package dev.workhorse.autoconfigure.internal.endpoint.store;
+
+import java.util.List;
+
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+
+/**
+ * Lists nodes and their lingering handlers, and releases such handlers.
+ */
+public final class NodeRoutes {
+
+	private final Jobs jobs;
+
+	public NodeRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("nodes").to((request) -> Descriptors.onlyPage(this.jobs.workers())),
+				Route.get("lingering-handlers").to((request) -> lingeringHandlers()),
+				Route.action("lingering-handlers/{id}", "release").lenient().to(this::release));
+	}
+
+	private PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {
+		return Descriptors
+			.onlyPage(this.jobs.lingeringHandlers().stream().map(LingeringHandlerDescriptor::of).toList());
+	}
+
+	private ActionDescriptor release(RouteRequest request) {
+		return Outcomes.of(request, this.jobs.releaseLingeringHandlers(request.id(), request.audit()), "released");
+	}
+
+}

@@ -1,0 +1,110 @@
+package dev.workhorse.autoconfigure.internal.endpoint.web;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.PathContainer.PathSegment;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+
+/**
+ * Applies {@link RequestBodies} to the endpoint and the page in a WebFlux application.
+ */
+final class ReactiveBodyFilter implements WebFilter {
+
+	private final RequestBodies bodies;
+
+	ReactiveBodyFilter(RequestBodies bodies) {
+		this.bodies = bodies;
+	}
+
+	@Override
+	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+		ServerHttpRequest request = exchange.getRequest();
+		String path = request.getPath()
+			.pathWithinApplication()
+			.elements()
+			.stream()
+			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch() : element.value())
+			.collect(Collectors.joining());
+		if (!this.bodies.covers(path)) {
+			return chain.filter(exchange);
+		}
+		return DataBufferUtils.join(request.getBody(), RequestBodies.MAX_BYTES)
+			.map(ReactiveBodyFilter::bytes)
+			.defaultIfEmpty(new byte[0])
+			.onErrorResume(DataBufferLimitException.class,
+					(ex) -> refuse(exchange, RequestBodies.TOO_LARGE).then(Mono.empty()))
+			.flatMap((body) -> {
+				Refusal refusal = this.bodies.check(path, request.getQueryParams()::getFirst, body);
+				return (refusal != null) ? refuse(exchange, refusal) : chain.filter(withBody(exchange, body));
+			})
+			.onErrorResume(ResponseStatusException.class, (ex) -> explain(exchange, ex));
+	}
+
+	private static Mono<Void> explain(ServerWebExchange exchange, ResponseStatusException ex) {
+		String reason = ex.getReason();
+		if (reason == null || !ex.getStatusCode().isSameCodeAs(HttpStatus.BAD_REQUEST)) {
+			return Mono.error(ex);
+		}
+		// the thread of a failed operation may be interrupted, which would abort the
+		// write
+		return refuse(exchange, Refusal.badRequest(reason)).subscribeOn(Schedulers.parallel());
+	}
+
+	static byte[] bytes(DataBuffer buffer) {
+		byte[] bytes = new byte[buffer.readableByteCount()];
+		buffer.read(bytes);
+		DataBufferUtils.release(buffer);
+		return bytes;
+	}
+
+	private static ServerWebExchange withBody(ServerWebExchange exchange, byte[] body) {
+		return exchange.mutate().request(new ServerHttpRequestDecorator(exchange.getRequest()) {
+			@Override
+			public MultiValueMap<String, String> getQueryParams() {
+				MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
+				parameters.addAll(super.getQueryParams());
+				String text = getHeaders().getFirst(RequestBodies.SEARCH_HEADER);
+				if (text != null) {
+					parameters.add("q", RequestBodies.decodeSearch(text));
+				}
+				return parameters;
+			}
+
+			@Override
+			public Flux<DataBuffer> getBody() {
+				return (body.length > 0) ? Flux.just(body).map(exchange.getResponse().bufferFactory()::wrap)
+						: Flux.empty();
+			}
+		}).build();
+	}
+
+	private static Mono<Void> refuse(ServerWebExchange exchange, Refusal refusal) {
+		ServerHttpRequest request = exchange.getRequest();
+		byte[] json = refusal.json(Map.of("path", request.getPath().value(), "requestId", request.getId()));
+		ServerHttpResponse response = exchange.getResponse();
+		response.setStatusCode(HttpStatusCode.valueOf(refusal.status()));
+		response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
+		return response.writeWith(Mono.just(response.bufferFactory().wrap(json)));
+	}
+
+}

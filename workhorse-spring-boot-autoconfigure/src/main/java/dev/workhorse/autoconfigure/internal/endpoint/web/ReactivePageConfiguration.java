@@ -1,0 +1,126 @@
+package dev.workhorse.autoconfigure.internal.endpoint.web;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.autoconfigure.actuate.WorkhorseEndpoint;
+import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
+import dev.workhorse.autoconfigure.internal.endpoint.page.PageAnswers;
+import dev.workhorse.autoconfigure.internal.endpoint.page.PageLibraries;
+import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.security.web.server.csrf.CsrfToken;
+import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
+import org.springframework.web.reactive.resource.ResourceWebHandler;
+import org.springframework.web.server.WebHandler;
+
+/**
+ * Serves what the page loads with Spring WebFlux, before the endpoint, whose operations
+ * would otherwise take its addresses for those of jobs and queues.
+ */
+@ManagementContextConfiguration(proxyBeanMethods = false)
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+@ConditionalOnClass(ResourceWebHandler.class)
+@ConditionalOnBean(WorkhorseEndpointWebExtension.class)
+@ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
+final class ReactivePageConfiguration {
+
+	@Bean
+	ReactiveBodyFilter workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
+		return new ReactiveBodyFilter(new RequestBodies(endpoints::getObject));
+	}
+
+	@Bean
+	ResourceWebHandler workhorsePageFiles() {
+		ResourceWebHandler files = new ResourceWebHandler();
+		files.setLocations(List.of(WorkhorsePage.FILES));
+		files.setCacheControl(CacheControl.noCache().cachePrivate());
+		files.setUseLastModified(false);
+		files.setEtagGenerator(WorkhorsePage::etag);
+		return files;
+	}
+
+	@Bean
+	SimpleUrlHandlerMapping workhorsePageMapping(PathMappedEndpoints endpoints, ResourceWebHandler workhorsePageFiles,
+			Jobs jobs, Workhorse workhorse) {
+		return new SimpleUrlHandlerMapping(
+				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
+						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
+						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
+						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
+						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse))),
+				WorkhorsePage.MAPPING_ORDER);
+	}
+
+	private static WebHandler csrf() {
+		return (exchange) -> {
+			ServerHttpResponse response = exchange.getResponse();
+			Object token = exchange.getAttribute("org.springframework.security.web.server.csrf.CsrfToken");
+			if (token == null) {
+				response.setStatusCode(HttpStatus.NO_CONTENT);
+				return response.setComplete();
+			}
+			return ((Mono<?>) token).cast(CsrfToken.class)
+				.flatMap((csrf) -> write(response, PageAnswers.csrf(csrf.getHeaderName(), csrf.getToken())));
+		};
+	}
+
+	private static WebHandler digest(PageAnswers answers) {
+		return (exchange) -> {
+			String store = exchange.getRequest().getQueryParams().getFirst("store");
+			String header = exchange.getRequest().getHeaders().getFirst(PageAnswers.LOOKUP_HEADER);
+			return DataBufferUtils.join(exchange.getRequest().getBody())
+				.map(ReactiveBodyFilter::bytes)
+				.defaultIfEmpty(new byte[0])
+				.publishOn(Schedulers.boundedElastic())
+				.map((body) -> (header != null) ? answers.digestOfHeader(store, header) : answers.digest(store, body))
+				.flatMap((json) -> write(exchange.getResponse(), json));
+		};
+	}
+
+	private static WebHandler access() {
+		return (exchange) -> {
+			exchange.getResponse().setStatusCode(HttpStatus.NO_CONTENT);
+			return exchange.getResponse().setComplete();
+		};
+	}
+
+	private static WebHandler libraries(PageLibraries libraries) {
+		return (exchange) -> Mono.fromSupplier(libraries::script)
+			.subscribeOn(Schedulers.boundedElastic())
+			.flatMap((script) -> {
+				ServerHttpResponse response = exchange.getResponse();
+				response.getHeaders().setCacheControl(CacheControl.noCache().cachePrivate());
+				if (exchange.checkNotModified(libraries.etag())) {
+					return response.setComplete();
+				}
+				response.getHeaders().setContentType(MediaType.valueOf(PageLibraries.CONTENT_TYPE));
+				return response.writeWith(Mono.just(response.bufferFactory().wrap(script)));
+			});
+	}
+
+	private static Mono<Void> write(ServerHttpResponse response, byte[] json) {
+		response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
+		response.getHeaders().setCacheControl(CacheControl.noStore());
+		return response.writeWith(Mono.just(response.bufferFactory().wrap(json)));
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.workhorse.autoconfigure.internal.endpoint.web;
+
+import dev.workhorse.autoconfigure.actuate.WorkhorseEndpoint;
+import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Bounds the request bodies of the endpoint under Spring MVC and Jersey.
+ */
+@ManagementContextConfiguration(proxyBeanMethods = false)
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@ConditionalOnBean(WorkhorseEndpointWebExtension.class)
+@ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
+final class ServletBodyConfiguration {
+
+	private static final String JERSEY_FILTER = "jerseyFilterRegistration";
+
+	@Bean
+	FilterRegistrationBean<ServletBodyFilter> workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints,
+			ApplicationContext context) {
+		RequestBodies bodies = new RequestBodies(endpoints::getObject);
+		if (!context.containsLocalBean(JERSEY_FILTER)
+				|| !(context.getBean(JERSEY_FILTER) instanceof FilterRegistrationBean<?> jersey)) {
+			return new FilterRegistrationBean<>(new ServletBodyFilter(bodies, ""));
+		}
+		// as a filter, Jersey has no servlet path and skips the filters after it
+		String prefix = jersey.getUrlPatterns().stream().findFirst().orElse("/*").replace("/*", "");
+		FilterRegistrationBean<ServletBodyFilter> registration = new FilterRegistrationBean<>(
+				new ServletBodyFilter(bodies, prefix));
+		registration.setOrder(Math.max(jersey.getOrder(), Integer.MIN_VALUE + 1) - 1);
+		return registration;
+	}
+
+}

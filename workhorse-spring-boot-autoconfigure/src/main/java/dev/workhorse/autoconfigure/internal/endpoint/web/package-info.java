@@ -1,0 +1,7 @@
+/**
+ * Connects the endpoint and the page to Spring MVC, Jersey and WebFlux.
+ */
+@NullMarked
+package dev.workhorse.autoconfigure.internal.endpoint.web;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.workflow.GroupProgress;
+import dev.workhorse.workflow.LinkedJob;
+import dev.workhorse.workflow.Workflows;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Shows the prerequisites and dependents of a job, and cancels the members of a group.
+ */
+public final class LinkRoutes {
+
+	private static final int DEFAULT_SIZE = 8;
+
+	private final Jobs jobs;
+
+	private final Workflows workflows;
+
+	public LinkRoutes(Jobs jobs, Workflows workflows) {
+		this.jobs = jobs;
+		this.workflows = workflows;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("links/{id}").reading(Parameters.AFTER, Parameters.SIZE).lenient().to(this::show),
+				Route.action("links/{id}", "cancel-members")
+					.lenient()
+					.to(Outcomes.ifJobExists(this.jobs, this::cancelMembers)));
+	}
+
+	private @Nullable LinksDescriptor show(RouteRequest request) {
+		if (request.after() != null) {
+			throw Refusal.of("after", "is not supported for links; raise 'size' instead");
+		}
+		int max = Bounds.page(request.get(Parameters.SIZE, DEFAULT_SIZE));
+		UUID jobId = request.id();
+		if (this.jobs.find(jobId).isEmpty()) {
+			return null;
+		}
+		GroupProgress progress = this.workflows.progress(jobId);
+		boolean onlyUnsuccessful = progress.total() > max && progress.succeeded() < progress.total();
+		Stream<LinkedJob> prerequisites = (onlyUnsuccessful) ? this.workflows.unsuccessfulPrerequisites(jobId)
+				: this.workflows.prerequisites(jobId);
+		List<LinkedJob> dependents = this.workflows.dependents(jobId).limit(max + 1L).toList();
+		return new LinksDescriptor(progress, describe(prerequisites, max), describe(dependents.stream(), max),
+				dependents.size() > max);
+	}
+
+	private ActionDescriptor cancelMembers(RouteRequest request) {
+		return Outcomes.counted(request, "cancelled", this.workflows.cancelMembers(request.id(), request.audit()));
+	}
+
+	private static List<LinkedJobDescriptor> describe(Stream<LinkedJob> jobs, int max) {
+		return jobs.limit(max).map(LinkedJobDescriptor::of).toList();
+	}
+
+	/**
+	 * The links of a job.
+	 *
+	 * @param progress the counts of all prerequisites
+	 * @param prerequisites the first ones; if there are many, those that have not
+	 * succeeded
+	 * @param dependents the first dependents
+	 * @param dependentsCapped whether there are more
+	 */
+	record LinksDescriptor(GroupProgress progress, List<LinkedJobDescriptor> prerequisites,
+			List<LinkedJobDescriptor> dependents, boolean dependentsCapped) implements OperationResponseBody {
+	}
+
+	/**
+	 * A prerequisite or dependent.
+	 *
+	 * @param id the job
+	 * @param type its type, {@code null} if it is no longer stored
+	 * @param state its state, or {@code removed}
+	 * @param kind how it is linked
+	 */
+	record LinkedJobDescriptor(UUID id, @Nullable String type, String state, String kind) {
+
+		static LinkedJobDescriptor of(LinkedJob job) {
+			JobState state = job.state();
+			return new LinkedJobDescriptor(job.jobId(), job.type(), (state != null) ? state.label() : "removed",
+					job.kind().label());
+		}
+
+	}
+
+}

@@ -1,0 +1,61 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import dev.workhorse.autoconfigure.actuate.RecurringJobDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.recurring.RecurringJobs;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Shows and changes recurring jobs.
+ */
+public final class RecurringJobRoutes {
+
+	private final RecurringJobs recurringJobs;
+
+	public RecurringJobRoutes(RecurringJobs recurringJobs) {
+		this.recurringJobs = recurringJobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("recurring-jobs").reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
+				Route.get("recurring-jobs/{name}").lenient().to(this::show),
+				action("pause", "paused", (request) -> this.recurringJobs.pause(request.name(), request.audit())),
+				action("resume", "resumed", (request) -> this.recurringJobs.resume(request.name())),
+				action("run-now", "due", (request) -> this.recurringJobs.runNow(request.name(), request.audit())),
+				action("remove", "removed", (request) -> this.recurringJobs.remove(request.name())));
+	}
+
+	private Route action(String action, String outcome, Predicate<RouteRequest> change) {
+		return Route.action("recurring-jobs/{name}", action)
+			.lenient()
+			.to((request) -> (this.recurringJobs.find(request.name()).isPresent())
+					? Outcomes.of(request, change.test(request), outcome) : null);
+	}
+
+	private OperationResponseBody list(RouteRequest request) {
+		return Descriptors.page(this.recurringJobs.list(request.after(), request.size()), RecurringJobRoutes::describe);
+	}
+
+	private @Nullable RecurringJobDescriptor show(RouteRequest request) {
+		return this.recurringJobs.find(request.name()).map(RecurringJobRoutes::describe).orElse(null);
+	}
+
+	private static RecurringJobDescriptor describe(RecurringJob job) {
+		return new RecurringJobDescriptor(job.name(), job.type(), job.queue(), job.recurrence().cron(),
+				job.recurrence().every(), Objects.toString(job.recurrence().zone(), "unknown"),
+				job.recurrence().overlap(), job.recurrence().catchUp(), job.isDeclared(), job.nextTimes(),
+				job.lastJob(), job.skipped(), job.skippedAt(), job.unsuccessfulSince(), job.pause());
+	}
+
+}

@@ -1,0 +1,116 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.workflow.SignalOptions;
+import dev.workhorse.workflow.SignalRefusedException;
+import dev.workhorse.workflow.SignalWait;
+import dev.workhorse.workflow.Workflows;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the jobs that wait for a signal, and sends signals for operators.
+ */
+public final class SignalRoutes {
+
+	private static final JsonMapper JSON = JsonMapper.builder()
+		.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
+
+	private static final Parameter<String> SIGNAL = Parameter.text("signal");
+
+	private static final Parameter<String> PAYLOAD = Parameter.text("payload").shaped(Parameter.Shape.JSON);
+
+	/** The idempotency key of the signal; by default its step. */
+	private static final Parameter<String> KEY = Parameter.text("key");
+
+	/** The step that must be waiting for the signal. */
+	private static final Parameter<String> STEP = Parameter.text("step");
+
+	private final Workflows workflows;
+
+	public SignalRoutes(Workflows workflows) {
+		this.workflows = workflows;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("signal-waits").reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
+				Route.get("signal-waits/{id}").lenient().to(this::show),
+				Route.post("jobs/{id}/signals", null)
+					.reading(SIGNAL, PAYLOAD, KEY, STEP, Parameters.BY, Parameters.REASON)
+					.to(this::send));
+	}
+
+	private PageDescriptor<SignalWait> list(RouteRequest request) {
+		return Descriptors.page(this.workflows.signalWaits(request.after(), request.size()), Function.identity());
+	}
+
+	private PageDescriptor<SignalWait> show(RouteRequest request) {
+		return Descriptors.onlyPage(this.workflows.signalWait(request.id()).stream().toList());
+	}
+
+	private @Nullable ActionDescriptor send(RouteRequest request) {
+		String signal = request.require(SIGNAL);
+		Object payload = parse(request.get(PAYLOAD));
+		String step = request.get(STEP);
+		// An answer that comes too late must not decide the job's next wait.
+		if (step != null && !isWaiting(request.id(), step, signal)) {
+			return outcome(request, "not-waiting");
+		}
+		try {
+			return outcome(request, this.workflows.signal(request.id(), signal, payload, options(request)).label());
+		}
+		catch (EnqueueIdempotencyConflictException ex) {
+			return outcome(request, "conflict");
+		}
+		catch (SignalRefusedException ex) {
+			return switch (ex.reason()) {
+				case UNKNOWN_JOB -> null;
+				case JOB_ENDED -> outcome(request, "already-finished");
+				case TOO_MANY_SIGNALS -> outcome(request, "too-many-signals");
+			};
+		}
+	}
+
+	private boolean isWaiting(UUID jobId, String step, String signal) {
+		return this.workflows.signalWait(jobId)
+			.filter((wait) -> wait.step().equals(step) && wait.signal().equals(signal))
+			.isPresent();
+	}
+
+	private static SignalOptions options(RouteRequest request) {
+		String key = (request.get(KEY) != null) ? request.get(KEY) : request.get(STEP);
+		SignalOptions options = (key != null) ? SignalOptions.idempotencyKey(key) : SignalOptions.defaults();
+		return options.audit(request.audit()).discardIfUnreadable();
+	}
+
+	private static @Nullable Object parse(@Nullable String json) {
+		try {
+			return (json != null) ? JSON.readValue(json, Object.class) : null;
+		}
+		catch (JsonProcessingException ex) {
+			throw Refusal.of("payload", "must be JSON text, such as {\"approved\": true}");
+		}
+	}
+
+	private static ActionDescriptor outcome(RouteRequest request, String outcome) {
+		return new ActionDescriptor("signal", outcome, request.by(), null, null);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Routes for links, signals and recurring jobs.
+ */
+@NullMarked
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import org.jspecify.annotations.NullMarked;

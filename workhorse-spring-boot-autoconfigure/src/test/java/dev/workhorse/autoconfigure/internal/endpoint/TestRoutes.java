@@ -1,0 +1,32 @@
+package dev.workhorse.autoconfigure.internal.endpoint;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.autoconfigure.internal.endpoint.store.OutcomeCounts;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+
+/**
+ * Reads from the endpoint without a web server.
+ */
+public final class TestRoutes {
+
+	private TestRoutes() {
+	}
+
+	public static OperationResponseBody get(Workhorse workhorse, Values values, String path) {
+		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
+				new OutcomeCounts());
+		return new Router(table, workhorse, (caller) -> values).answer(new Call(Call.Channel.HTTP, SecurityContext.NONE,
+				OperationType.READ, List.of(path.split("/", -1)), Map.of()));
+	}
+
+}
