@@ -24,9 +24,9 @@ final class WorkerPoolFactory {
 
 	private static final String POOL_NAME = "workhorse";
 
-	private static final int FEWEST = 2;
+	private static final int MIN_SIZE = 2;
 
-	private static final int MOST = 100;
+	private static final int MAX_SIZE = 100;
 
 	/** A worker that waits longer for a connection would lose its leases meanwhile. */
 	private static final long LONGEST_WAIT_MILLIS = 5_000;
@@ -42,9 +42,9 @@ final class WorkerPoolFactory {
 	 */
 	static @Nullable HikariDataSource derive(DataSource application, WorkhorseProperties.Worker properties) {
 		int size = properties.connections();
-		if (size < FEWEST || size > MOST) {
+		if (size < MIN_SIZE || size > MAX_SIZE) {
 			throw PropertyBounds.violation("workhorse.worker.connections", size,
-					"0 or %d to %d".formatted(FEWEST, MOST));
+					"0 or %d to %d".formatted(MIN_SIZE, MAX_SIZE));
 		}
 		HikariConfig config = settings(application);
 		if (config == null) {
@@ -97,7 +97,10 @@ final class WorkerPoolFactory {
 		config.setInitializationFailTimeout(-1);
 		config.setAllowPoolSuspension(false);
 		config.setRegisterMbeans(false);
-		config.setMetricRegistry(null);
+		// Hikari refuses either setter, even with null, while the other has a value
+		if (config.getMetricRegistry() != null) {
+			config.setMetricRegistry(null);
+		}
 		config.setMetricsTrackerFactory(null);
 		config.setHealthCheckRegistry(null);
 		// LISTEN keeps its connection

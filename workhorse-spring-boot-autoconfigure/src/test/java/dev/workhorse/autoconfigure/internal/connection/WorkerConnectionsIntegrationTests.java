@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
@@ -19,6 +22,8 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.TestDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,6 +74,22 @@ class WorkerConnectionsIntegrationTests {
 			}
 			assertThat(application.getMaximumPoolSize()).isEqualTo(1);
 			assertThat(application.getPoolName()).isNotEqualTo("workhorse");
+		}
+	}
+
+	@Test
+	void metersOfTheApplicationsPoolStayItsOwn() throws Exception {
+		MeterRegistry meters = new SimpleMeterRegistry();
+		for (Consumer<HikariConfig> metered : List.<Consumer<HikariConfig>>of(
+				(config) -> config.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(meters)),
+				(config) -> config.setMetricRegistry(meters))) {
+			try (HikariDataSource application = database.newDataSource(metered);
+					WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
+				connections.dataSource().getConnection().close();
+				assertThat(meters.get("hikaricp.connections").gauges())
+					.extracting((gauge) -> gauge.getId().getTag("pool"))
+					.containsExactly(application.getPoolName());
+			}
 		}
 	}
 
