@@ -113,10 +113,8 @@ public final class CallerTransaction {
 				return call.apply(new Session(joined, jdbc, transaction));
 			});
 		}
-		if (transaction != null && transaction.isConnectionFree()
-				&& (!transaction.isReadOnly() || this.dataSource.getClass().getName().equals(PLAIN_POOL))) {
+		if (transaction != null && takeOver(transaction)) {
 			// a second connection might never come if all threads hold one
-			transaction.connection.commitAfterEnd();
 			return transaction.connection
 				.use((held) -> commit(this.connections.borrow(held, transaction.hasDefaultIsolation()), call));
 		}
@@ -126,6 +124,22 @@ public final class CallerTransaction {
 		catch (SQLException ex) {
 			throw new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex);
 		}
+	}
+
+	/**
+	 * Make the connection of a transaction that has ended idle, and tell whether a call
+	 * can use it. That of another tenant's transaction leads to another database.
+	 */
+	private boolean takeOver(Transaction ended) {
+		if (!ended.isConnectionFree()
+				|| (ended.isReadOnly() && !this.dataSource.getClass().getName().equals(PLAIN_POOL))) {
+			return false;
+		}
+		ended.connection.commitAfterEnd();
+		boolean served = ended.connection.use(this.store.guard()::serves);
+		// the guard may have run a statement
+		ended.connection.commitAfterEnd();
+		return served;
 	}
 
 	public <T> List<T> query(SqlStatement statement, SqlParameterSource values, RowMapper<T> row) {

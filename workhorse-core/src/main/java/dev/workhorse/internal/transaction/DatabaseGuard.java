@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -74,30 +74,51 @@ public final class DatabaseGuard {
 		return findHome().id();
 	}
 
+	/**
+	 * Ask the served database for the number that its server shares with its standbys.
+	 */
+	public long cluster() {
+		return ask(DatabaseId::cluster);
+	}
+
 	void check(Connection connection, boolean readOnly) throws SQLException {
-		Home known = this.home;
 		// a single store may be read from any kind of replica
-		if ((known == null && this.mode == Mode.FIXED) || (readOnly && this.mode != Mode.DECLARED)) {
-			return;
+		if ((!readOnly || this.mode == Mode.DECLARED) && !serves(connection, false)) {
+			throw refusal(DatabaseId.of(connection), Objects.requireNonNull(this.home).id());
+		}
+	}
+
+	/**
+	 * Whether a connection is known to pass the check. A foreign address is not asked
+	 * again.
+	 */
+	boolean serves(Connection connection) throws SQLException {
+		return serves(connection, true);
+	}
+
+	private boolean serves(Connection connection, boolean trustRefusal) throws SQLException {
+		Home known = this.home;
+		if (known == null && this.mode == Mode.FIXED) {
+			return true;
 		}
 		Address address = Address.of(connection);
-		if (known != null && known.addresses().contains(address)) {
-			return;
+		Boolean answer = (known != null) ? known.leadsHere().get(address) : null;
+		if (answer != null && (answer || trustRefusal)) {
+			return answer;
 		}
 		DatabaseId reached = DatabaseId.of(connection);
 		if (known == null || !known.id().equals(reached)) {
 			// the server may have restarted or failed over
 			known = findHome();
 		}
-		if (!known.id().equals(reached) && !isStandby(connection, reached, known.id())) {
-			throw refusal(reached, known.id());
-		}
-		known.addresses().add(address);
+		boolean served = known.id().equals(reached) || isStandby(connection, reached, known.id());
+		known.leadsHere().put(address, served);
+		return served;
 	}
 
 	private boolean isStandby(Connection connection, DatabaseId reached, DatabaseId primary) throws SQLException {
 		return reached.standby() && reached.name().equals(primary.name())
-				&& DatabaseId.cluster(connection) == ask(DatabaseId::cluster);
+				&& DatabaseId.cluster(connection) == cluster();
 	}
 
 	private JobStoreException refusal(DatabaseId reached, DatabaseId expected) {
@@ -113,7 +134,7 @@ public final class DatabaseGuard {
 
 	private Home findHome() {
 		Home found = ask((connection) -> new Home(DatabaseId.of(connection),
-				new CopyOnWriteArraySet<>(List.of(Address.of(connection)))));
+				new ConcurrentHashMap<>(Map.of(Address.of(connection), true))));
 		Home known = this.home;
 		if (known != null && known.id().equals(found.id())) {
 			return known;
@@ -171,7 +192,7 @@ public final class DatabaseGuard {
 
 	}
 
-	private record Home(DatabaseId id, Set<Address> addresses) {
+	private record Home(DatabaseId id, Map<Address, Boolean> leadsHere) {
 	}
 
 	// Some poolers choose the database by the user.
