@@ -20,11 +20,11 @@ record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
 	static StoreListing of(Collection<JobStore> declared, StoreSettings settings) {
 		Set<JobStore> stores = new LinkedHashSet<>(declared);
 		Set<String> names = new LinkedHashSet<>();
-		Map<Location<DataSource>, JobStore> located = new HashMap<>();
+		Map<Location, JobStore> located = new HashMap<>();
 		Map<String, String> conflicts = new HashMap<>();
 		for (JobStore store : stores) {
 			String schema = settings.schemaOf(store);
-			JobStore other = located.putIfAbsent(new Location<>(settings.dataSourceOf(store), schema), store);
+			JobStore other = located.putIfAbsent(new Location(settings.dataSourceOf(store), schema), store);
 			if (other != null) {
 				conflicts.put(other.name(), sameLocation(other, store, schema));
 				conflicts.put(store.name(), sameLocation(other, store, schema));
@@ -41,14 +41,7 @@ record StoreListing(Set<JobStore> stores, Map<String, String> conflicts) {
 			.formatted(first, second, schema);
 	}
 
-	/**
-	 * Where a store keeps its jobs.
-	 *
-	 * @param <D> what identifies a database
-	 * @param database the database
-	 * @param schema the schema
-	 */
-	record Location<D>(D database, String schema) {
+	private record Location(DataSource database, String schema) {
 	}
 
 }

@@ -14,11 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.loop.SharedThreads;
-import dev.workhorse.internal.transaction.DatabaseId;
 import dev.workhorse.internal.worker.NodeWorker;
-import dev.workhorse.runtime.StoreListing.Location;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +42,7 @@ final class StoreRegistry {
 
 	private final Set<CompletableFuture<Void>> stops = ConcurrentHashMap.newKeySet();
 
-	private final Map<Location<DatabaseId>, ServedStore> locations = new ConcurrentHashMap<>();
+	private final StoreLocations locations;
 
 	private final AtomicLong listings = new AtomicLong();
 
@@ -61,6 +58,7 @@ final class StoreRegistry {
 
 	StoreRegistry(StoreSettings settings) {
 		this.settings = settings;
+		this.locations = new StoreLocations(settings, (store) -> store.equals(find(store.name())));
 	}
 
 	@Nullable ServedStore find(String name) {
@@ -78,18 +76,6 @@ final class StoreRegistry {
 	void refresh(JobStores declaration) {
 		long listing = this.listings.incrementAndGet();
 		apply(listing, StoreListing.of(declaration.all(), this.settings));
-	}
-
-	// Two DataSources may lead to one database.
-	private void checkLocation(ServedStore store) {
-		Location<DatabaseId> location = new Location<>(store.database.guard.identify(),
-				this.settings.schemaOf(store.declaration));
-		ServedStore owner = this.locations.merge(location, store,
-				(earlier, later) -> (earlier.equals(find(earlier.name()))) ? earlier : later);
-		if (!owner.equals(store)) {
-			throw new JobStoreException(
-					StoreListing.sameLocation(owner.declaration, store.declaration, location.schema()), null);
-		}
 	}
 
 	private synchronized void apply(long listing, StoreListing declared) {
@@ -123,7 +109,7 @@ final class StoreRegistry {
 		StoreDatabase database = this.databases.computeIfAbsent(this.settings.dataSourceOf(declared),
 				(source) -> (this.stopped) ? StoreDatabase.withoutWorker(source)
 						: StoreDatabase.ofDeclaredStores(this.settings, source));
-		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this::checkLocation);
+		ServedStore store = new ServedStore(declared, database, this.settings, conflict, this.locations::claim);
 		this.stores.put(store.name(), store);
 		if (this.node != null) {
 			start(store, this.node);
@@ -183,7 +169,7 @@ final class StoreRegistry {
 			// until now, a handler could still enqueue in any store
 			this.stores.clear();
 		}
-		this.locations.values().remove(store);
+		this.locations.release(store);
 		List<StoreDatabase> unused = new ArrayList<>(this.databases.values());
 		this.stores.values().forEach((other) -> unused.remove(other.database));
 		this.closing.forEach((other) -> unused.remove(other.database));
