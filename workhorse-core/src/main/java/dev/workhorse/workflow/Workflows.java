@@ -41,7 +41,8 @@ public interface Workflows {
 
 	/**
 	 * Wait as {@link #await} does, without blocking. A call that is refused throws at
-	 * once. Cancelling the future ends the wait and leaves the job alone.
+	 * once. Cancelling the future ends the wait and leaves the job alone. Stages of the
+	 * future share 16 threads, so give slow ones an executor of their own.
 	 * @param <T> the type of the result
 	 * @param jobId the job
 	 * @param type the class of the result; {@code Void.class} to ignore it

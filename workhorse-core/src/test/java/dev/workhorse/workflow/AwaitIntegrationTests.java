@@ -3,9 +3,12 @@ package dev.workhorse.workflow;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
@@ -139,7 +142,39 @@ class AwaitIntegrationTests {
 	}
 
 	@Test
-	void tenThousandCallersCanWaitAndCancellingFreesAPlace() {
+	void stagesThatWaitForOtherResultsAllFinish() {
+		UUID first = enqueue(1);
+		UUID second = enqueue(2);
+		CountDownLatch blocked = new CountDownLatch(50);
+		List<CompletableFuture<Quotient>> chained = Stream.generate(() -> awaitAsync(first).thenApply((ignored) -> {
+			blocked.countDown();
+			return awaitAsync(second).join();
+		})).limit(blocked.getCount()).toList();
+		this.worker.run(first);
+		Polling.await("every stage to block").until(() -> blocked.getCount() == 0);
+		this.worker.run(second);
+		assertThat(chained).allSatisfy((result) -> assertThat(result).succeedsWithin(Polling.TIMEOUT));
+	}
+
+	@Test
+	void tenThousandResultsArriveOnAFewThreadsThatInheritNothing() {
+		UUID job = enqueue(1);
+		ThreadLocal<String> user = new InheritableThreadLocal<>();
+		user.set("ada");
+		Set<Thread> threads = ConcurrentHashMap.newKeySet();
+		List<CompletableFuture<String>> users = Stream.generate(() -> awaitAsync(job).thenApply((result) -> {
+			threads.add(Thread.currentThread());
+			return user.get();
+		})).limit(10_000).toList();
+		user.remove();
+		this.worker.run(job);
+		Polling.await("the results").until(() -> users.stream().allMatch(CompletableFuture::isDone));
+		assertThat(threads).hasSizeLessThan(100);
+		assertThat(users).extracting(CompletableFuture::join).containsOnlyNulls();
+	}
+
+	@Test
+	void tenThousandCallersCanWaitAndCancellingFreesCapacity() {
 		UUID job = enqueue(1);
 		List<CompletableFuture<Quotient>> waiting = Stream.generate(() -> awaitAsync(job)).limit(10_000).toList();
 		assertThatExceptionOfType(RejectedExecutionException.class)

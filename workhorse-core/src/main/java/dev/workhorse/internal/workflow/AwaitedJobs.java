@@ -108,14 +108,19 @@ public final class AwaitedJobs implements WorkhorseListener {
 		}
 	}
 
-	private void read(Collection<UUID> jobIds) {
+	/**
+	 * Answer the callers of those jobs that have ended, as far as one statement goes.
+	 * @return whether any had ended
+	 */
+	private boolean read(Collection<UUID> jobIds) {
 		// Only callers who came before the statement get its answer. A later one may have
 		// retried the job in the meantime.
 		Map<UUID, List<Waiter>> asking = waitersOf(jobIds);
 		if (asking.isEmpty()) {
-			return;
+			return false;
 		}
-		for (EndedJob job : EndedJob.find(this.jdbc, asking.keySet())) {
+		List<EndedJob> found = EndedJob.find(this.jdbc, asking.keySet());
+		for (EndedJob job : found) {
 			for (Waiter waiter : asking.getOrDefault(job.jobId(), List.of())) {
 				if (job.newerId() != null) {
 					follow(waiter, job.newerId());
@@ -125,6 +130,7 @@ public final class AwaitedJobs implements WorkhorseListener {
 				}
 			}
 		}
+		return !found.isEmpty();
 	}
 
 	private synchronized Map<UUID, List<Waiter>> waitersOf(Collection<UUID> jobIds) {
@@ -167,7 +173,11 @@ public final class AwaitedJobs implements WorkhorseListener {
 		RuntimeException stopped = new CancellationException(
 				"This node is stopping or no longer serves the job store; wait for the job on another node");
 		try {
-			read(this.waiters.keySet());
+			// Large results take several statements. Later callers cannot prolong this.
+			int statements = this.waiters.size();
+			while (statements > 0 && read(this.waiters.keySet())) {
+				statements--;
+			}
 		}
 		catch (DataAccessException ex) {
 			stopped.addSuppressed(ex);

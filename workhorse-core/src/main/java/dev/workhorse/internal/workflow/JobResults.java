@@ -102,7 +102,7 @@ public final class JobResults {
 				throw new CompletionException(failure);
 			}
 			return job.resultAs(type, this.codec);
-		});
+		}, ResultThreads.EXECUTOR);
 		CompletableFuture<?> unused = result.whenComplete((value, failure) -> {
 			ended.cancel(false);
 			report(jobId, start, !ended.isCompletedExceptionally());
