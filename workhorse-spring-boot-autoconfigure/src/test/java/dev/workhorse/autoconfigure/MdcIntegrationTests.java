@@ -14,7 +14,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.MDC;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +62,26 @@ class MdcIntegrationTests {
 				Polling.await("handled").until(() -> SEEN.size() == 5);
 				assertThat(SEEN).last().isEqualTo("listener acme null null");
 			});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void valuesThatCannotBeStoredAreNamedOnce(CapturedOutput output) {
+		MDC.put("user", "x".repeat(5_000));
+		MDC.put("secret", "a\0b");
+		TestJobStore.application(database)
+			.withUserConfiguration(Handlers.class)
+			.withPropertyValues("workhorse.context.mdc=user,secret,tenant")
+			.run((context) -> {
+				context.publishEvent(new Published(1));
+				context.publishEvent(new Published(2));
+				Polling.await("handled").until(() -> SEEN.size() == 2);
+				assertThat(SEEN).containsOnly("listener acme null null");
+			});
+		assertThat(output.getAll()).containsOnlyOnce("'mdc.user' has 5000 characters")
+			.containsOnlyOnce("'mdc.secret' contains a NUL")
+			.contains("4096")
+			.doesNotContain("xxxx");
 	}
 
 	@Test

@@ -29,6 +29,12 @@ public final class HeapShare {
 	/** Payloads of one group, which is sent in slices. */
 	public static final int GROUP = of(3, 64 * MIB);
 
+	/**
+	 * Characters of the trace and MDC that go with a job. The same on every heap, so that
+	 * all nodes keep the same fields.
+	 */
+	public static final int TRACE_CONTEXT = 4_096;
+
 	private HeapShare() {
 	}
 

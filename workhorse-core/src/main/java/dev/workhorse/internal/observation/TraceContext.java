@@ -8,15 +8,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Bounds;
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.json.HeapShare;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The form in which the context of a trace is stored with a job.
  */
 public final class TraceContext {
 
-	/** Baggage may be long, and would be stored with every job. */
-	private static final int MOST_CHARACTERS = 4_096;
+	private static final Logger logger = LoggerFactory.getLogger(TraceContext.class);
+
+	private static final Repeats warnings = new Repeats();
 
 	private static final ObjectMapper mapper = JsonMapper.builder().build();
 
@@ -25,7 +30,7 @@ public final class TraceContext {
 
 	/**
 	 * Write a context. Fields that are too long together with those before them, or that
-	 * cannot be stored, are left out.
+	 * cannot be stored, are left out with a warning.
 	 * @param fields its fields
 	 * @return the JSON text, or {@code null} if nothing is left
 	 */
@@ -35,12 +40,27 @@ public final class TraceContext {
 		for (Map.Entry<String, String> field : fields.entrySet()) {
 			String value = field.getValue();
 			int longer = length + field.getKey().length() + value.length();
-			if (longer <= MOST_CHARACTERS && value.indexOf('\0') < 0 && Bounds.unpairedSurrogate(value) < 0) {
+			if (longer > HeapShare.TRACE_CONTEXT) {
+				warn(field.getKey(),
+						"has %d characters, and all fields with their names may have %d; shorten it or carry fewer"
+							.formatted(value.length(), HeapShare.TRACE_CONTEXT));
+			}
+			else if (value.indexOf('\0') >= 0 || Bounds.unpairedSurrogate(value) >= 0) {
+				warn(field.getKey(), "contains a NUL character or an unpaired surrogate; remove or encode it");
+			}
+			else {
 				stored.put(field.getKey(), value);
 				length = longer;
 			}
 		}
 		return (stored.isEmpty()) ? null : stored.toString();
+	}
+
+	private static void warn(String field, String problem) {
+		if (warnings.count(field) == 0) {
+			logger.warn("Handlers will not see a value of the trace or MDC: '{}' {} (logged once an hour)",
+					PrintableText.of(field), problem);
+		}
 	}
 
 	/**

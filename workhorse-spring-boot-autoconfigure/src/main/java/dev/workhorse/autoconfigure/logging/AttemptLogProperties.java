@@ -7,8 +7,8 @@ import org.springframework.boot.logging.LogLevel;
 /**
  * Selects the log lines that are stored with a failed attempt.
  *
- * @param level Lowest level of the log lines to store with a failed attempt. Requires
- * Logback
+ * @param level Lowest level of the log lines to store with a failed attempt. They bypass
+ * the masking of your appenders. Requires Logback
  */
 @ConfigurationProperties("workhorse.attempt-log")
 record AttemptLogProperties(@DefaultValue("off") LogLevel level) {
