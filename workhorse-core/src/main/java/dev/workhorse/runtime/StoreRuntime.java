@@ -27,10 +27,12 @@ import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
 import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.legacy.ReleasedRequests;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
 import dev.workhorse.internal.operations.control.MemberCancellation;
@@ -163,7 +165,7 @@ final class StoreRuntime {
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
 		KeyHasher hasher = new KeyHasher(this.keySecret);
 		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
-				configuration.placeholders, new ReleasedRequests(transaction, codec, () -> this.handlers));
+				configuration.placeholders, new ReleasedRequests(transaction, hasher, codec, () -> this.handlers));
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
 				this.wakeUps, interceptor);
 		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);
@@ -200,7 +202,8 @@ final class StoreRuntime {
 			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
 					occurrences, listeners);
 			return new WorkerPool(node, new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners),
-					new HandlerSupport(transactions, codec, durable, interceptor));
+					new HandlerSupport(transactions, codec, durable,
+							new Interceptors(interceptor, new ReceivedTimes(hasher))));
 		};
 	}
 

@@ -13,6 +13,7 @@ import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
@@ -27,10 +28,14 @@ import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Circle;
 import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Shape;
 import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Square;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.StatementCounter;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.ParameterizedTypeReference;
@@ -40,12 +45,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Repeats of requests that earlier releases stored in another form. Each test first
- * stores that form explicitly.
+ * stores that form explicitly, and removes its tag as those releases store none.
  */
 class ReleasedRequestsIntegrationTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
+
+	@RegisterExtension
+	private static final CoreDatabase fresh = CoreDatabase.create();
 
 	private final String type = database.unique("type");
 
@@ -54,6 +62,92 @@ class ReleasedRequestsIntegrationTests {
 	private final Queue queue = database.queue();
 
 	private final Conductor conductor = database.conductor();
+
+	@BeforeAll
+	static void markAsUpgraded() {
+		database.jdbc().update("update workhorse.key_secret set upgraded = true");
+	}
+
+	private static void asEarlierRelease() {
+		database.jdbc()
+			.execute("update workhorse.job set secret_tag = null; update workhorse.event set secret_tag = null");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void keysOfThisReleaseHaveNoOlderForm(boolean upgraded) {
+		CoreDatabase store = (upgraded) ? database : fresh;
+		OffsetDateTime utc = OffsetDateTime.parse("2027-01-04T09:00Z");
+		OffsetDateTime local = OffsetDateTime.parse("2027-01-04T10:00+01:00");
+		Queue queue = store.queue();
+		Conductor conductor = store.conductor();
+		List<UUID> answers = new ArrayList<>();
+		HandlerDefinition handler = HandlerDefinition.of(this.type, OffsetDateTime.class, (at, job) -> {
+			answers.add(conductor.invoke("open", at, InvokeOptions.latest("open-" + at)));
+			answers.add(queue.enqueue("open", at, keyInScope("open-" + at)));
+			return answers.add(conductor.emit("open", at, EmitOptions.dedupeKey("open-" + at)));
+		});
+		run(store.builder(), utc, EnqueueOptions.defaults(), handler);
+		run(store.builder(), local, EnqueueOptions.defaults(), handler);
+		assertThat(answers).hasSize(6).doesNotHaveDuplicates();
+		assertThat(store.payload(answers.get(0))).contains("09:00");
+
+		queue.enqueue("open", utc, this.once);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> queue.enqueue("open", local, this.once));
+
+		UUID empty = queue.enqueue(this.type, Map.of("id", 7), keyInScope("0"));
+		assertThat(queue.enqueue(this.type, proxy(7))).isNotEqualTo(empty);
+	}
+
+	@Test
+	void newDatabaseNeverLooksForOlderForms() {
+		StatementCounter counter = StatementCounter.on(fresh.dataSource());
+		Queue queue = Workhorse.builder(counter.dataSource()).build().queue();
+		queue.enqueue(this.type, new Order(1));
+		long before = counter.statements();
+		queue.enqueue(this.type, proxy(2));
+		assertThat(counter.statements() - before).isOne();
+	}
+
+	@Test
+	void jobThatTakesOverAnOlderKeyIsFoundByItsOlderForm() {
+		OffsetDateTime time = OffsetDateTime.parse("2029-01-04T10:00+01:00");
+		UUID stored = this.conductor.invoke(this.type, time, InvokeOptions.latest("open-2029-01-04T09:00Z"));
+		asEarlierRelease();
+		List<UUID> answers = new ArrayList<>();
+		Workhorse node = database.builder()
+			.manual()
+			.handler(HandlerDefinition.of(this.type, OffsetDateTime.class, (at, job) -> {
+				answers.add(this.conductor.invoke(this.type, at, InvokeOptions.latest("open-" + at)));
+				return answers.add(this.conductor.invoke(this.type, at, InvokeOptions.latest("open-" + at)));
+			}))
+			.build();
+		node.start();
+		node.runNext();
+		node.stop(Duration.ZERO);
+		assertThat(answers).hasSize(2).containsOnly(answers.get(0)).doesNotContain(stored);
+		assertThat(database.jobs().find(stored).orElseThrow().newerJob()).isEqualTo(answers.get(0));
+	}
+
+	@Test
+	void payloadThatWasStoredInUtcIsRepeatedWithItsOffset() {
+		UUID stored = this.queue.enqueue(this.type, OffsetDateTime.parse("2027-01-04T09:00Z"), this.once);
+		asEarlierRelease();
+		assertThat(this.queue.enqueue(this.type, OffsetDateTime.parse("2027-01-04T10:00+01:00"), this.once))
+			.isEqualTo(stored);
+	}
+
+	@Test
+	void batchHandlerFindsTheKeyInUtc() {
+		OffsetDateTime time = OffsetDateTime.parse("2031-01-01T00:30+01:00");
+		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));
+		asEarlierRelease();
+		List<UUID> answers = new ArrayList<>();
+		run(time, HandlerDefinition.ofBatch(this.type, OffsetDateTime.class, 2,
+				(items) -> answers.addAll(passOn(items.get(0).payload()))));
+		assertThat(answers).isEqualTo(stored);
+	}
 
 	@Test
 	void fluentPayloadIsRefusedUnlessItRepeatsAStoredRequest() {
@@ -67,6 +161,8 @@ class ReleasedRequestsIntegrationTests {
 		for (Function<Object, UUID> call : calls) {
 			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> call.apply(new Fluent().id(7)));
 			UUID stored = call.apply(Map.of());
+			assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> call.apply(new Fluent().id(7)));
+			asEarlierRelease();
 			assertThat(call.apply(new Fluent().id(7))).isEqualTo(stored);
 		}
 	}
@@ -74,6 +170,7 @@ class ReleasedRequestsIntegrationTests {
 	@Test
 	void keyFromTheEmptyFieldOfAProxyAnswersOnlyItsOwnRequest() {
 		UUID stored = this.queue.enqueue(this.type, Map.of("id", 7), keyInScope("0"));
+		asEarlierRelease();
 		assertThat(this.queue.enqueue(this.type, proxy(7))).isEqualTo(stored);
 		assertThat(this.queue.enqueue(this.type, proxy(8))).isNotEqualTo(stored)
 			.isEqualTo(this.queue.enqueue(this.type, new Order(8)));
@@ -83,6 +180,7 @@ class ReleasedRequestsIntegrationTests {
 	void keyWithAReceivedTimeFindsItsFormInUtc() {
 		OffsetDateTime time = OffsetDateTime.parse("2027-01-01T00:30+01:00");
 		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));
+		asEarlierRelease();
 		List<List<UUID>> answers = new ArrayList<>();
 		run(time, HandlerDefinition.of(this.type, OffsetDateTime.class, (received, job) -> {
 			answers.add(passOn(received));
@@ -98,6 +196,7 @@ class ReleasedRequestsIntegrationTests {
 	void timeFromAReplayedCheckpointCountsAsReceived() {
 		OffsetDateTime time = OffsetDateTime.parse("2028-01-01T23:30:01.5-05:00");
 		List<UUID> stored = passOn(time.withOffsetSameInstant(ZoneOffset.UTC));
+		asEarlierRelease();
 		List<UUID> answers = new ArrayList<>();
 		HandlerDefinition handler = HandlerDefinition.of(this.type, String.class, (payload, job) -> {
 			OffsetDateTime due = job.checkpoint("due", OffsetDateTime.class, () -> time);
@@ -165,10 +264,14 @@ class ReleasedRequestsIntegrationTests {
 	}
 
 	private UUID run(Object payload, HandlerDefinition handler) {
-		Workhorse workhorse = database.builder().manual().handler(handler).build();
+		return run(database.builder(), payload, this.once, handler);
+	}
+
+	private UUID run(WorkhorseBuilder builder, Object payload, EnqueueOptions options, HandlerDefinition handler) {
+		Workhorse workhorse = builder.manual().handler(handler).build();
 		workhorse.start();
 		try {
-			UUID job = workhorse.queue().enqueue(this.type, payload, this.once);
+			UUID job = workhorse.queue().enqueue(this.type, payload, options);
 			workhorse.runNext();
 			return job;
 		}

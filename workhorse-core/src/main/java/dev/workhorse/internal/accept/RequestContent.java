@@ -37,13 +37,17 @@ final class RequestContent {
 
 	private final String payload;
 
-	private final Predicate<String> equivalent;
+	private final Predicate<RequestContent> equivalent;
+
+	private final boolean olderKey;
 
 	/**
 	 * The content of a stored request.
+	 * @param olderKey whether an earlier release stored its key
 	 */
-	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis) {
-		this(job, canonicalizer, mode, windowMillis, (stored) -> false);
+	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
+			boolean olderKey) {
+		this(job, canonicalizer, mode, windowMillis, (stored) -> false, olderKey);
 	}
 
 	/**
@@ -52,7 +56,13 @@ final class RequestContent {
 	 * in another order
 	 */
 	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
-			Predicate<String> equivalent) {
+			Predicate<RequestContent> equivalent) {
+		this(job, canonicalizer, mode, windowMillis, equivalent, false);
+	}
+
+	private RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
+			Predicate<RequestContent> equivalent, boolean olderKey) {
+		this.olderKey = olderKey;
 		this.payload = job.payload();
 		this.equivalent = equivalent;
 		this.options = job.options();
@@ -68,6 +78,14 @@ final class RequestContent {
 		put(JobField.RUN_AT, job.runAt());
 		put(JobField.MODE, mode);
 		put((mode.equals(KeyMode.IDEMPOTENCY.label())) ? JobField.TTL : JobField.WINDOW, windowMillis);
+	}
+
+	String payload() {
+		return this.payload;
+	}
+
+	boolean hasOlderKey() {
+		return this.olderKey;
 	}
 
 	private void put(JobField field, @Nullable Object value) {
@@ -104,7 +122,7 @@ final class RequestContent {
 		Stream<String> fields = Arrays.stream(JobField.values())
 			.filter((field) -> !Objects.equals(this.values.get(field), other.values.get(field)))
 			.filter((field) -> isGiven(field) || other.isGiven(field))
-			.filter((field) -> field != JobField.PAYLOAD || !this.equivalent.test(other.payload))
+			.filter((field) -> field != JobField.PAYLOAD || !this.equivalent.test(other))
 			// how long a key is held says nothing across modes
 			.filter((field) -> sameMode || (field != JobField.TTL && field != JobField.WINDOW))
 			.map(JobField::label);

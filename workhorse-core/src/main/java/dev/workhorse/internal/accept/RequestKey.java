@@ -47,8 +47,12 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 				jobId, null);
 	}
 
+	RequestKey untagged() {
+		return new RequestKey(this.digest.untagged(), this.mode, this.key, this.timing, this.followUp);
+	}
+
 	/**
-	 * The same key in the place of an earlier request of the same batch.
+	 * The same key for a request that replaces an earlier request of the same batch.
 	 */
 	RequestKey after(RequestKey earlier) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;

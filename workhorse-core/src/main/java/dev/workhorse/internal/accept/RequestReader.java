@@ -97,7 +97,7 @@ public final class RequestReader {
 		}
 		long window = window(use, defaultTtl(type, payload, options)).toMillis();
 		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
-				(stored) -> this.equivalence.matches(payload, job.payload(), stored));
+				(stored) -> isSamePayload(payload, job.payload(), stored));
 		Duration keyWait = (origin != null) ? origin.keyWait() : null;
 		Object keySource = (options.key(type, null) == null) ? payload : null;
 		return request(payload, job, heldKey(use.key(), keySource, job, (key) -> key(use, key, window, keyWait)),
@@ -115,8 +115,15 @@ public final class RequestReader {
 
 	private RequestKey heldKey(EnqueueKey key, @Nullable Object source, JobDefinition job,
 			Function<EnqueueKey, RequestKey> stored) {
-		return stored.apply((this.released != null)
-				? this.released.heldKey(key, source, job.payload(), stored.andThen(RequestKey::digest)) : key);
+		RequestKey current = stored.apply(key);
+		EnqueueKey older = (this.released != null)
+				? this.released.olderForm(key, source, job.payload(), stored.andThen(RequestKey::digest)) : null;
+		return (older != null) ? stored.apply(older).untagged() : current;
+	}
+
+	private boolean isSamePayload(@Nullable Object payload, String json, RequestContent stored) {
+		return this.equivalence.matches(payload, json, stored.payload()) || (stored.hasOlderKey()
+				&& this.released != null && this.released.matchesInUtc(payload, json, stored.payload()));
 	}
 
 	private JobDefinition withResource(JobDefinition job, @Nullable KeyOrigin origin) {

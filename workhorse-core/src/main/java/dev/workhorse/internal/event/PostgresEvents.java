@@ -21,8 +21,7 @@ import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.Rounds;
 import dev.workhorse.internal.key.SecretCheck;
-import dev.workhorse.internal.legacy.KeyHolders;
-import dev.workhorse.internal.legacy.ReceivedTimes;
+import dev.workhorse.internal.legacy.ReleasedEvents;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.sql.DisplayText;
@@ -56,7 +55,7 @@ public final class PostgresEvents {
 
 	private final KeyWait keyWait;
 
-	private final KeyHolders holders;
+	private final ReleasedEvents released;
 
 	private final Duration dedupeRetention;
 
@@ -84,7 +83,7 @@ public final class PostgresEvents {
 		this.keyWait = new KeyWait(settings.keyWait());
 		this.dedupeRetention = dedupeRetention;
 		this.hasher = hasher;
-		this.holders = new KeyHolders(transaction);
+		this.released = new ReleasedEvents(transaction, hasher, dedupeRetention);
 		this.wakeUps = wakeUps;
 		this.listeners = listeners;
 		this.interceptor = interceptor;
@@ -124,8 +123,8 @@ public final class PostgresEvents {
 		Bounds.event(event);
 		String json = this.payloads.writeStorable(payload);
 		EnqueueKey given = options.dedupeKey();
-		EnqueueKey key = (given != null) ? heldKey(new EnqueueKey(event, given.value())) : null;
-		this.payloads.checkRoundTrip(payload, json, () -> key != null && heldPayload(key) != null);
+		EnqueueKey key = (given != null) ? this.released.storedForm(new EnqueueKey(event, given.value())) : null;
+		this.payloads.checkRoundTrip(payload, json, () -> key != null && this.released.isStored(key));
 		List<KeyDigest> digests = (key != null) ? List.of(this.hasher.digest(KeySpace.EVENT, key)) : List.of();
 		MapSqlParameterSource values = new MapSqlParameterSource("id", this.ids.next())
 			.addValue("name", event, Types.VARCHAR)
@@ -147,18 +146,6 @@ public final class PostgresEvents {
 			this.transaction.afterCommit(() -> announce(decided));
 			return decided.eventId();
 		});
-	}
-
-	/**
-	 * Choose the form that earlier releases gave a key, if only that is held.
-	 */
-	private EnqueueKey heldKey(EnqueueKey key) {
-		EnqueueKey utc = ReceivedTimes.inUtc(key);
-		return (!utc.equals(key) && heldPayload(utc) != null && heldPayload(key) == null) ? utc : key;
-	}
-
-	private @Nullable String heldPayload(EnqueueKey key) {
-		return this.holders.eventPayload(this.hasher.digest(KeySpace.EVENT, key), this.dedupeRetention);
 	}
 
 	private EmitDecided decide(Session session, String event, MapSqlParameterSource values, List<KeyDigest> keys,

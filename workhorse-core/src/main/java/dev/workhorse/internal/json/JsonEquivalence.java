@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.PayloadCodec;
@@ -33,11 +34,18 @@ public final class JsonEquivalence {
 	 * Whether stored JSON is the given payload, although that was written differently.
 	 */
 	public boolean matches(@Nullable Object payload, String written, String stored) {
+		return matches(payload, written, stored, UnaryOperator.identity());
+	}
+
+	/**
+	 * Whether stored JSON is the given payload, once both have been rewritten.
+	 */
+	public boolean matches(@Nullable Object payload, String written, String stored, UnaryOperator<String> rewrite) {
 		try {
 			return payload != null && this.codec.writeEquivalents(payload)
 				.stream()
 				.distinct()
-				.anyMatch((form) -> matches(form, stored) || matchesInUtc(form, stored))
+				.anyMatch((form) -> matches(rewrite.apply(form), rewrite.apply(stored)))
 			// an iterator is empty after its first use
 					&& TypeIds.remove(this.codec.write(payload)).equals(TypeIds.remove(written));
 		}
@@ -91,11 +99,6 @@ public final class JsonEquivalence {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-	}
-
-	private static boolean matchesInUtc(String marked, String stored) {
-		return OffsetTimes.mayHaveLostOffsets(stored, marked)
-				&& matches(OffsetTimes.inUtc(marked), OffsetTimes.inUtc(stored));
 	}
 
 	private static boolean isMarked(JsonNode array) {

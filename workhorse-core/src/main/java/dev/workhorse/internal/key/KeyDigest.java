@@ -31,6 +31,14 @@ public final class KeyDigest {
 		return (this.secretTag != null) ? this.secretTag.clone() : null;
 	}
 
+	/**
+	 * Return the digest for a request that continues a key of an earlier release. Without
+	 * a tag, a job that takes the key over is found by its older form, too.
+	 */
+	public KeyDigest untagged() {
+		return new KeyDigest(this.bytes, this.secret, null);
+	}
+
 	public SecretCheck secret() {
 		return this.secret;
 	}

@@ -2,6 +2,7 @@ package dev.workhorse.internal.key;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -15,11 +16,14 @@ public final class KeyHasher {
 
 	private final Function<byte[], KeyDigest> hash;
 
+	private final BooleanSupplier olderKeys;
+
 	/**
 	 * Create a hasher that hashes as the schema requires.
 	 */
 	public KeyHasher(KeySecret secret) {
 		this.hash = secret::digest;
+		this.olderKeys = secret::mayHaveOlderKeys;
 	}
 
 	/**
@@ -32,6 +36,14 @@ public final class KeyHasher {
 
 	KeyHasher(HashScheme scheme) {
 		this.hash = (text) -> new KeyDigest(scheme.hash(text), SecretCheck.NONE, null);
+		this.olderKeys = () -> false;
+	}
+
+	/**
+	 * Return whether an earlier release may have stored keys in the schema.
+	 */
+	public boolean mayHaveOlderKeys() {
+		return this.olderKeys.getAsBoolean();
 	}
 
 	/**

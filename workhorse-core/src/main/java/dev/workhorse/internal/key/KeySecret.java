@@ -106,6 +106,15 @@ public final class KeySecret {
 		}
 	}
 
+	/**
+	 * Return whether an earlier release has used the schema. This runs no statement, and
+	 * is {@code true} until the secret has been read.
+	 */
+	boolean mayHaveOlderKeys() {
+		Known known = this.known;
+		return known == null || known.upgraded();
+	}
+
 	KeyDigest digest(byte[] text) {
 		Known current = current();
 		return new KeyDigest(current.scheme().hash(text), current.check(), current.tag());
@@ -142,7 +151,7 @@ public final class KeySecret {
 		}
 		SecretCheck check = (noted) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
 				: SecretCheck.NONE;
-		Known loaded = new Known(scheme, tag(checkValue), check, noted, System.nanoTime());
+		Known loaded = new Known(scheme, tag(checkValue), check, noted, stored.upgraded(), System.nanoTime());
 		this.known = loaded;
 		return loaded;
 	}
@@ -177,8 +186,9 @@ public final class KeySecret {
 	}
 
 	private Stored find(SchemaJdbc jdbc) {
-		Stored stored = DataAccessUtils.singleResult(jdbc.query(FIND_KEY_SECRET, new MapSqlParameterSource(), (row,
-				index) -> new Stored(row.getBytes("generated"), row.getBytes("check_value"), row.getBoolean("wraps"))));
+		Stored stored = DataAccessUtils.singleResult(jdbc.query(FIND_KEY_SECRET, new MapSqlParameterSource(),
+				(row, index) -> new Stored(row.getBytes("generated"), row.getBytes("check_value"),
+						row.getBoolean("wraps"), row.getBoolean("upgraded"))));
 		if (stored == null) {
 			throw new KeySecretException(
 					("Schema '%1$s' has lost the secret that its keys are hashed with; restore the "
@@ -205,10 +215,12 @@ public final class KeySecret {
 	 * @param tag identifies the secret in the rows of keys
 	 * @param check lets statements notice another secret
 	 * @param noted whether the schema tells other nodes that it is in use
+	 * @param upgraded whether an earlier release has used the schema
 	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean noted, long since) {
+	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean noted, boolean upgraded,
+			long since) {
 
 		boolean isFresh() {
 			return System.nanoTime() - this.since < FRESH.toNanos();
@@ -222,9 +234,10 @@ public final class KeySecret {
 	 * @param generated the secret that it keeps
 	 * @param checkValue shows which secret is in use, {@code null} if none is yet
 	 * @param wraps whether the schema began as version 0
+	 * @param upgraded whether an earlier release has used the schema
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Stored(byte[] generated, byte @Nullable [] checkValue, boolean wraps) {
+	private record Stored(byte[] generated, byte @Nullable [] checkValue, boolean wraps, boolean upgraded) {
 
 		HashScheme scheme(byte @Nullable [] pepper) {
 			return (this.wraps) ? HashScheme.wrapped(this.generated, pepper)

@@ -5,19 +5,26 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.observation.WorkhorseInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The times with an offset that the handler on this thread has received. Earlier releases
  * delivered them in UTC, and so stored other keys for the requests that contain them.
+ * Times are collected only in a schema that an earlier release has used.
  */
-public final class ReceivedTimes {
+public final class ReceivedTimes implements WorkhorseInterceptor {
 
 	private static final int MAX_TIMES = 10_000;
 
@@ -26,7 +33,34 @@ public final class ReceivedTimes {
 
 	private static final ThreadLocal<@Nullable Set<OffsetDateTime>> OF_THREAD = new ThreadLocal<>();
 
-	private ReceivedTimes() {
+	private final KeyHasher hasher;
+
+	public ReceivedTimes(KeyHasher hasher) {
+		this.hasher = hasher;
+	}
+
+	@Override
+	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
+		return collect(proceed);
+	}
+
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		return collect(proceed);
+	}
+
+	private <T> T collect(Callable<T> handler) throws Exception {
+		if (!this.hasher.mayHaveOlderKeys()) {
+			return handler.call();
+		}
+		OF_THREAD.set(new HashSet<>());
+		try {
+			return handler.call();
+		}
+		finally {
+			OF_THREAD.remove();
+		}
 	}
 
 	public static void begin() {
@@ -71,7 +105,7 @@ public final class ReceivedTimes {
 	/**
 	 * Return a key with the received times in it converted to UTC.
 	 */
-	public static EnqueueKey inUtc(EnqueueKey key) {
+	static EnqueueKey inUtc(EnqueueKey key) {
 		Set<OffsetDateTime> received = OF_THREAD.get();
 		if (received == null || received.isEmpty()) {
 			return key;

@@ -12,27 +12,41 @@ import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonDifference;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.key.KeyDigest;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.support.DataAccessUtils;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
 /**
  * Gives a request the key and the payload that earlier releases stored for it, where that
- * result was right. Ordinary requests cost no statement here.
+ * result was right. In a schema that no earlier release has used, it does nothing.
  */
 public final class ReleasedRequests {
 
-	private final KeyHolders holders;
+	private static final SqlStatement FIND_JOB_HOLDER = SqlStatement.load(ReleasedRequests.class,
+			"find-job-holder.sql");
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	private final JsonEquivalence equivalence;
 
 	private final PayloadCodec codec;
 
 	private final Supplier<Map<String, HandlerDefinition>> handlers;
 
-	public ReleasedRequests(CallerTransaction transaction, PayloadCodec codec,
+	public ReleasedRequests(CallerTransaction transaction, KeyHasher hasher, PayloadCodec codec,
 			Supplier<Map<String, HandlerDefinition>> handlers) {
-		this.holders = new KeyHolders(transaction);
+		this.transaction = transaction;
+		this.hasher = hasher;
+		this.equivalence = new JsonEquivalence(codec);
 		this.codec = codec;
 		this.handlers = handlers;
 	}
@@ -42,6 +56,9 @@ public final class ReleasedRequests {
 	 * Nodes of earlier releases can then run the job and recognize its repeats.
 	 */
 	public JobDefinition withoutUnusedTypeIds(JobDefinition job) {
+		if (!this.hasher.mayHaveOlderKeys()) {
+			return job;
+		}
 		String plain = TypeIds.remove(job.payload());
 		HandlerDefinition handler = (!plain.equals(job.payload())) ? this.handlers.get().get(job.type()) : null;
 		return (handler != null && readsAlike(plain, job.payload(), handler.payloadType())) ? job.withPayload(plain)
@@ -59,32 +76,58 @@ public final class ReleasedRequests {
 	}
 
 	/**
-	 * Choose the earlier form of a key if only that is held for this request.
+	 * Return the older form of a key if an earlier release stored that form for this
+	 * request and the current one is free.
 	 * @param payload the payload if the key was read from it, otherwise {@code null}
 	 */
-	public EnqueueKey heldKey(EnqueueKey key, @Nullable Object payload, String json,
-			Function<EnqueueKey, KeyDigest> stored) {
+	public @Nullable EnqueueKey olderForm(EnqueueKey key, @Nullable Object payload, String json,
+			Function<EnqueueKey, KeyDigest> digest) {
+		if (!this.hasher.mayHaveOlderKeys()) {
+			return null;
+		}
 		EnqueueKey utc = ReceivedTimes.inUtc(key);
-		if (!utc.equals(key) && payload(stored.apply(utc)) != null && payload(stored.apply(key)) == null) {
-			return utc;
-		}
+		boolean storedInUtc = !utc.equals(key) && olderPayload(digest.apply(utc)) != null;
+		EnqueueKey older = (storedInUtc) ? utc : keyOfProxy(key, payload, json, digest);
+		return (older != null && holder(digest.apply(key)) == null) ? older : null;
+	}
+
+	private @Nullable EnqueueKey keyOfProxy(EnqueueKey key, @Nullable Object payload, String json,
+			Function<EnqueueKey, KeyDigest> digest) {
 		EnqueueKey shared = (payload != null) ? PayloadType.of(payload.getClass()).earlierKey(key, payload) : null;
-		if (shared == null) {
-			return key;
-		}
+		String held = (shared != null) ? olderPayload(digest.apply(shared)) : null;
 		// all proxies of a class could share this key, so the payload decides
-		String held = payload(stored.apply(shared));
 		boolean same = held != null && (JsonDifference.between(held, json, 1).isEmpty()
-				|| new JsonEquivalence(this.codec).matches(payload, json, held));
-		return (same && payload(stored.apply(key)) == null) ? shared : key;
+				|| this.equivalence.matches(payload, json, held) || matchesInUtc(payload, json, held));
+		return (same) ? shared : null;
 	}
 
+	/**
+	 * Return whether an earlier release would have written the payload as it is stored,
+	 * with its times in UTC.
+	 */
+	public boolean matchesInUtc(@Nullable Object payload, String json, String stored) {
+		return this.hasher.mayHaveOlderKeys() && OffsetTimes.matchInUtc(this.equivalence, payload, json, stored);
+	}
+
+	/**
+	 * Return whether an earlier release stored the key with an empty payload.
+	 */
 	public boolean holdsEmptyPayload(KeyDigest key) {
-		return "{}".equals(payload(key));
+		return this.hasher.mayHaveOlderKeys() && "{}".equals(olderPayload(key));
 	}
 
-	private @Nullable String payload(KeyDigest key) {
-		return this.holders.jobPayload(key);
+	private @Nullable String olderPayload(KeyDigest key) {
+		Holder holder = holder(key);
+		return (holder != null && holder.older()) ? holder.payload() : null;
+	}
+
+	private @Nullable Holder holder(KeyDigest key) {
+		return DataAccessUtils
+			.singleResult(this.transaction.query(FIND_JOB_HOLDER, new MapSqlParameterSource("key_hash", key.bytes()),
+					(row, index) -> new Holder(row.getString("payload"), row.getBoolean("older"))));
+	}
+
+	private record Holder(String payload, boolean older) {
 	}
 
 }

@@ -1,6 +1,7 @@
 -- Reads the requests that keys are held for, to compare them field by field. Locks nothing. Index: job_pk.
 select
   id, queue, type, payload, priority, concurrency_key, run_at, tags, key_mode, key_window_ms,
+  secret_tag is null as older,
   -- A retry sets aside a deadline that has passed, but the request still had it.
   options || jsonb_strip_nulls(jsonb_build_object('deadline', options -> 'passedDeadline')) as options
 from workhorse.job

@@ -21,6 +21,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.json.RoundTripCheck;
+import dev.workhorse.internal.legacy.OffsetTimes;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
@@ -225,11 +226,15 @@ class PayloadRoundTripTests {
 		OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
 		OffsetDateTime elsewhere = time.withOffsetSameInstant(ZoneOffset.ofHours(2));
 		String stored = this.codec.write(List.of(utc, time));
-		assertThat(matches(List.of(time, time), stored)).isTrue();
-		assertThat(matches(List.of(time.plusNanos(1), time), stored)).isFalse();
-		assertThat(matches(List.of(utc, elsewhere), stored)).isFalse();
-		assertThat(matches(utc, this.codec.write(time))).isFalse();
-		assertThat(matches("2027-13-01T00:30+01:00", this.codec.write(utc))).isFalse();
+		assertThat(matchesInUtc(List.of(time, time), stored)).isTrue();
+		assertThat(matchesInUtc(List.of(time.plusNanos(1), time), stored)).isFalse();
+		assertThat(matchesInUtc(List.of(utc, elsewhere), stored)).isFalse();
+		assertThat(matchesInUtc(utc, this.codec.write(time))).isFalse();
+		assertThat(matchesInUtc("2027-13-01T00:30+01:00", this.codec.write(utc))).isFalse();
+	}
+
+	private boolean matchesInUtc(Object payload, String stored) {
+		return OffsetTimes.matchInUtc(new JsonEquivalence(this.codec), payload, this.codec.write(payload), stored);
 	}
 
 	@Test

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.json;
+package dev.workhorse.internal.legacy;
 
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
@@ -7,11 +7,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.json.JsonEquivalence;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Finds ISO-8601 times in JSON. Earlier releases gave handlers their times in UTC, so a
- * handler that passes one on now repeats its request with another offset.
+ * Compares a payload with one that an earlier release stored. Those releases gave
+ * handlers their times in UTC, so a handler that passes one on now repeats its request
+ * with another offset.
  */
-final class OffsetTimes {
+public final class OffsetTimes {
 
 	private static final Pattern TIME = Pattern
 		.compile("(?<!\\\\)\"(\\d{4}-\\d\\d-\\d\\dT[\\d:.]++(Z|[+-][\\d:]++)(?:\\[[\\w/+:-]++])?)\"(?!\\s*:)");
@@ -20,10 +24,18 @@ final class OffsetTimes {
 	}
 
 	/**
+	 * Whether stored JSON is the given payload with some of its times in UTC.
+	 */
+	public static boolean matchInUtc(JsonEquivalence equivalence, @Nullable Object payload, String written,
+			String stored) {
+		return mayHaveLostOffsets(stored, written) && equivalence.matches(payload, written, stored, OffsetTimes::inUtc);
+	}
+
+	/**
 	 * Whether the stored JSON has a time in UTC, and its other times are all in the
 	 * request.
 	 */
-	static boolean mayHaveLostOffsets(String stored, String request) {
+	private static boolean mayHaveLostOffsets(String stored, String request) {
 		return !find(stored, true).isEmpty() && find(request, false).containsAll(find(stored, false));
 	}
 
@@ -35,7 +47,7 @@ final class OffsetTimes {
 			.collect(Collectors.toSet());
 	}
 
-	static String inUtc(String json) {
+	private static String inUtc(String json) {
 		return TIME.matcher(json).replaceAll((time) -> {
 			try {
 				return "\"" + ZonedDateTime.parse(time.group(1)).toInstant() + "\"";

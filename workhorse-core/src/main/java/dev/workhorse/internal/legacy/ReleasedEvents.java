@@ -1,0 +1,58 @@
+package dev.workhorse.internal.legacy;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds the keys that earlier releases stored for events. In a schema that no earlier
+ * release has used, it runs no statement.
+ */
+public final class ReleasedEvents {
+
+	private static final SqlStatement FIND_EVENT_HOLDER = SqlStatement.load(ReleasedEvents.class,
+			"find-event-holder.sql");
+
+	private final CallerTransaction transaction;
+
+	private final KeyHasher hasher;
+
+	private final Duration retention;
+
+	public ReleasedEvents(CallerTransaction transaction, KeyHasher hasher, Duration retention) {
+		this.transaction = transaction;
+		this.hasher = hasher;
+		this.retention = retention;
+	}
+
+	/**
+	 * Return the older form of a key if an earlier release stored that form and the
+	 * current one is free, otherwise the key itself.
+	 */
+	public EnqueueKey storedForm(EnqueueKey key) {
+		EnqueueKey utc = ReceivedTimes.inUtc(key);
+		return (!utc.equals(key) && isStored(utc) && holders(key).isEmpty()) ? utc : key;
+	}
+
+	/**
+	 * Return whether an event of an earlier release holds the key.
+	 */
+	public boolean isStored(EnqueueKey key) {
+		return this.hasher.mayHaveOlderKeys() && holders(key).contains(true);
+	}
+
+	private List<Boolean> holders(EnqueueKey key) {
+		MapSqlParameterSource values = new MapSqlParameterSource("key_hash",
+				this.hasher.digest(KeySpace.EVENT, key).bytes())
+			.addValue("retention_ms", this.retention.toMillis());
+		return this.transaction.query(FIND_EVENT_HOLDER, values, (row, index) -> row.getBoolean("older"));
+	}
+
+}

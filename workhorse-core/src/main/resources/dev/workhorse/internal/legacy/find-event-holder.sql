@@ -1,0 +1,7 @@
+-- Reads whether an earlier release stored the key that an event holds. Returns no row if the key is free.
+-- Locks: none.
+-- Indexes: event_key_hash_uq.
+select secret_tag is null as older
+from workhorse.event
+where key_hash = :key_hash
+  and coalesce(dispatched_at > workhorse.clock() - make_interval(secs => :retention_ms / 1000.0), true)
