@@ -138,6 +138,7 @@ class KeySecretIntegrationTests {
 
 	@Test
 	void lostSecretIsMadeAgainByTheStatementThatTheMessageNames() {
+		node(null).queue().enqueue("type", 1, KEY);
 		this.database.jdbc().update("delete from workhorse.key_secret");
 		Workhorse node = node(null);
 		this.database.jdbc().execute(statementIn(refusal(node)));

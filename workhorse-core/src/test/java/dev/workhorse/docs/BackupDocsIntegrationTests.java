@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -20,8 +21,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
@@ -58,6 +62,58 @@ class BackupDocsIntegrationTests {
 		node.stop(Duration.ZERO);
 		assertThat(enqueue(node.queue(), "kept")).isEqualTo(kept);
 		assertThat(enqueue(node.queue(), "lost")).isNotEqualTo(lost);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "job,true", "job,false", "event,true" })
+	void startNoticesKeysThatCameWithoutTheirSecret(String kind, boolean startedBefore) throws Exception {
+		Function<CoreDatabase, UUID> request = (store) -> (kind.equals("job")) ? enqueue(store.queue(), "kept")
+				: store.conductor().emit("shipped", 1, EmitOptions.dedupeKey("kept"));
+		this.original.jdbc().update("update workhorse.key_secret set generated = default");
+		UUID stored = request.apply(this.original);
+		if (startedBefore) {
+			start(this.restored.builder());
+		}
+		Map<String, String> dump = dump();
+		String secret = dump.remove("key_secret");
+		restore(dump);
+		assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> start(this.restored.builder()))
+			.withMessageContainingAll("another secret", "replace the row in workhorse.key_secret");
+		restore(Map.of("key_secret", secret));
+		start(this.restored.builder());
+		assertThat(request.apply(this.restored)).isEqualTo(stored);
+	}
+
+	@Test
+	void keysThatCameWithoutTheirSecretCanBeForgotten() throws Exception {
+		this.original.jdbc().update("update workhorse.key_secret set generated = default");
+		UUID stored = enqueue(this.original.queue(), "kept");
+		Map<String, String> dump = dump();
+		dump.remove("key_secret");
+		restore(dump);
+		String forget = "update workhorse.key_secret set known_tags = null";
+		assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> start(this.restored.builder()))
+			.withMessageContaining(forget);
+		this.restored.jdbc().update(forget);
+		start(this.restored.builder());
+		assertThat(enqueue(this.restored.queue(), "kept")).isNotEqualTo(stored);
+	}
+
+	@Test
+	void keysOfTheSamePepperNeedNoStoredSecret() throws Exception {
+		this.original.jdbc().update("update workhorse.key_secret set generated = default");
+		UUID stored = enqueue(this.original.builder().pepper("shared").build().queue(), "kept");
+		Map<String, String> dump = dump();
+		dump.remove("key_secret");
+		restore(dump);
+		start(this.restored.builder().pepper("shared"));
+		assertThat(enqueue(this.restored.builder().pepper("shared").build().queue(), "kept")).isEqualTo(stored);
+	}
+
+	private static void start(WorkhorseBuilder builder) {
+		Workhorse node = builder.manual().build();
+		node.start();
+		node.stop(Duration.ZERO);
 	}
 
 	@Test

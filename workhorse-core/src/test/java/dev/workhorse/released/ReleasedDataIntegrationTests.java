@@ -60,6 +60,7 @@ class ReleasedDataIntegrationTests {
 	void everyKeyAnswersAndEveryJobFinishesWithItsSteps(ReleasedDump dump) throws Exception {
 		upgrade(dump);
 		assertJobsAreReadable();
+		assertThat(this.jdbc.queryForObject("select upgraded from workhorse.key_secret", Boolean.class)).isTrue();
 		assertKeysAnswer(dump);
 		Version2Checks version2 = new Version2Checks(this.node, this::answer);
 		if (dump.version() >= 2) {

@@ -19,9 +19,9 @@ import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * The secret that keys are hashed with: the application's or, if it has none, the one
- * that the schema keeps. It is read when it is needed first, since the schema may be
- * created later than this object. The schema also tells whether all nodes have the same.
+ * The secret that hashes keys: the application's pepper, or else the one in the schema.
+ * It is read on first use, because the schema may not exist yet. A check value in the
+ * schema shows whether all nodes have the same secret.
  */
 public final class KeySecret {
 
@@ -31,13 +31,10 @@ public final class KeySecret {
 
 	private static final SqlStatement BIND_KEY_SECRET = SqlStatement.load(KeySecret.class, "bind-key-secret.sql");
 
-	/** How long a transaction relies on a secret that no node has noted yet. */
+	/** How long a transaction relies on a secret that no node has bound yet. */
 	private static final Duration FRESH = Duration.ofSeconds(1);
 
 	private static final byte[] CHECKED_TEXT = "secret".getBytes(StandardCharsets.UTF_8);
-
-	/** A tag is the start of the check value. */
-	private static final int TAG_BYTES = 4;
 
 	private static final String REBIND = ". If the first node after the upgrade from version 0 had the wrong pepper, "
 			+ "run \"update %1$s.key_secret set check_value = ''\" instead, which keeps the old keys";
@@ -59,13 +56,14 @@ public final class KeySecret {
 	}
 
 	/**
-	 * Make sure that this node has the same secret as the others. A database that cannot
-	 * be reached is no reason not to start: the first key is checked in any case.
+	 * Check that this node has the secret of the other nodes and of the stored keys. An
+	 * unreachable database does not prevent the start: the node's secret is compared
+	 * again at its first key.
 	 * @throws KeySecretException if it has another
 	 */
 	public void check() {
 		try {
-			current();
+			SecretTags.requireKnown(this.transaction, current().tag());
 		}
 		catch (DataAccessException ex) {
 			DatabaseFailure.log(logger, "Could not check the key secret yet", ex);
@@ -78,7 +76,7 @@ public final class KeySecret {
 	 */
 	public void forgetIfReplaced() {
 		Known known = this.known;
-		if (known != null && known.noted() && !Arrays.equals(find().checkValue(), known.scheme().hash(CHECKED_TEXT))) {
+		if (known != null && known.bound() && !Arrays.equals(find().checkValue(), known.scheme().hash(CHECKED_TEXT))) {
 			forget();
 		}
 	}
@@ -122,7 +120,7 @@ public final class KeySecret {
 
 	private Known current() {
 		Known known = this.known;
-		if (known != null && (known.noted() || (known.isFresh() && this.transaction.isActive()))) {
+		if (known != null && (known.bound() || (known.isFresh() && this.transaction.isActive()))) {
 			return known;
 		}
 		return load();
@@ -139,19 +137,19 @@ public final class KeySecret {
 			bind(checkValue);
 			stored = find();
 		}
-		// a transaction of the caller notes nothing: it may be rolled back, or last for
-		// hours
-		boolean noted = stored.checkValue() != null;
-		if (noted && !Arrays.equals(stored.checkValue(), checkValue)) {
+		// The caller's transaction never binds the secret: it may roll back or take
+		// hours.
+		boolean bound = stored.checkValue() != null;
+		if (bound && !Arrays.equals(stored.checkValue(), checkValue)) {
 			throw new KeySecretException(("The keys in schema '%1$s' are hashed with %2$s; give every node the same "
 					+ "workhorse.keys.pepper. To change it, stop all nodes and run \"update %1$s.key_secret set "
 					+ "generated = default, check_value = null\", which forgets all live keys"
 					+ ((stored.wraps()) ? REBIND : ""))
 				.formatted(this.transaction.jdbc().schema(), difference(stored)));
 		}
-		SecretCheck check = (noted) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
+		SecretCheck check = (bound) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
 				: SecretCheck.NONE;
-		Known loaded = new Known(scheme, tag(checkValue), check, noted, stored.upgraded(), System.nanoTime());
+		Known loaded = new Known(scheme, SecretTags.of(checkValue), check, bound, stored.upgraded(), System.nanoTime());
 		this.known = loaded;
 		return loaded;
 	}
@@ -198,13 +196,9 @@ public final class KeySecret {
 		return stored;
 	}
 
-	private static byte[] tag(byte[] checkValue) {
-		return Arrays.copyOf(checkValue, TAG_BYTES);
-	}
-
 	private void bind(byte[] checkValue) {
 		MapSqlParameterSource values = new MapSqlParameterSource().addValue("check_value", checkValue, Types.BINARY)
-			.addValue("tag", tag(checkValue), Types.BINARY);
+			.addValue("tag", SecretTags.of(checkValue), Types.BINARY);
 		this.transaction.execute((session) -> session.jdbc().update(BIND_KEY_SECRET, values));
 	}
 
@@ -214,12 +208,12 @@ public final class KeySecret {
 	 * @param scheme hashes with the secret
 	 * @param tag identifies the secret in the rows of keys
 	 * @param check lets statements notice another secret
-	 * @param noted whether the schema tells other nodes that it is in use
+	 * @param bound whether the schema has its check value
 	 * @param upgraded whether an earlier release has used the schema
 	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean noted, boolean upgraded,
+	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean bound, boolean upgraded,
 			long since) {
 
 		boolean isFresh() {

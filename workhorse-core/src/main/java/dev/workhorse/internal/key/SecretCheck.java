@@ -15,7 +15,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class SecretCheck {
 
-	/** For requests without a key, and for a secret that the schema has not noted yet. */
+	/**
+	 * For requests without a key, and for a secret that is not bound to the schema yet.
+	 */
 	public static final SecretCheck NONE = new SecretCheck(null, (jdbc) -> {
 	});
 
