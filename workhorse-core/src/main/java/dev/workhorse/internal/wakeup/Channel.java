@@ -11,27 +11,27 @@ record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeU
 
 	@Override
 	public void onReady(String queue) {
-		this.notifier.send(this.name, new Hint.Ready(queue));
+		this.notifier.send(this.name, new Hint(Hint.Kind.READY, queue));
 	}
 
 	@Override
 	public void onRecall() {
-		this.notifier.send(this.name, Hint.Notice.RECALL);
+		this.notifier.send(this.name, new Hint(Hint.Kind.RECALL));
 	}
 
 	@Override
 	public void onEvent() {
-		this.notifier.send(this.name, Hint.Notice.EVENTS);
+		this.notifier.send(this.name, new Hint(Hint.Kind.EVENTS));
 	}
 
 	@Override
 	public void onSignal() {
-		this.notifier.send(this.name, Hint.Notice.SIGNAL);
+		this.notifier.send(this.name, new Hint(Hint.Kind.SIGNAL));
 	}
 
 	@Override
 	public void onChange() {
-		this.notifier.send(this.name, Hint.Notice.CHANGE);
+		this.notifier.send(this.name, new Hint(Hint.Kind.CHANGE));
 	}
 
 	void receive(Hint hint) {

@@ -1,86 +1,82 @@
 package dev.workhorse.internal.wakeup;
 
+import java.util.Locale;
+
+import dev.workhorse.internal.legacy.BlankHints;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A message from one node to the others.
+ * A message from one node to the others. It is sent as {@code <sender>:<kind> <queue>}.
+ *
+ * @param kind what has happened
+ * @param queue the queue of {@link Kind#READY}, otherwise empty
  */
-sealed interface Hint {
+record Hint(Kind kind, String queue) {
 
-	String text();
+	Hint(Kind kind) {
+		this(kind, "");
+	}
 
-	void deliverTo(WakeUps.Listener listener);
-
-	static Hint parse(String text) {
-		for (Notice notice : Notice.values()) {
-			if (notice.text().equals(text)) {
-				return notice;
+	/**
+	 * Read a message.
+	 * @return the hint, or {@code null} for a kind that a later release has added
+	 */
+	static @Nullable Hint parse(String message) {
+		int space = message.indexOf(' ');
+		String text = message.substring(space + 1);
+		int colon = message.lastIndexOf(':', space);
+		String label = (colon >= 0) ? message.substring(colon + 1, space) : BlankHints.kindOf(text);
+		for (Kind kind : Kind.values()) {
+			if (kind.label().equals(label)) {
+				return (kind == Kind.READY) ? new Hint(kind, text) : new Hint(kind);
 			}
 		}
-		return new Ready(text);
+		return null;
+	}
+
+	String message(String sender) {
+		String text = (this.kind == Kind.READY) ? this.queue : BlankHints.textOf(this.kind.label());
+		return sender + ":" + this.kind.label() + " " + text;
+	}
+
+	void deliverTo(WakeUps.Listener listener) {
+		switch (this.kind) {
+			case READY -> listener.onReady(this.queue);
+			case EVENTS -> listener.onEvent();
+			case RECALL -> listener.onRecall();
+			case SIGNAL -> listener.onSignal();
+			case CHANGE -> listener.onChange();
+			case ECHO -> {
+				// its arrival is all that matters
+			}
+		}
 	}
 
 	/**
-	 * A queue has a job that is due.
-	 *
-	 * @param queue the queue
+	 * The kinds of hints. Their names are sent to other nodes, so do not rename them.
 	 */
-	record Ready(String queue) implements Hint {
+	enum Kind {
 
-		@Override
-		public String text() {
-			return this.queue;
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-			listener.onReady(this.queue);
-		}
-
-	}
-
-	/**
-	 * The hints that name no queue, with their texts on the wire. A node reads any text
-	 * that it does not know as a queue name. These are blank, which no queue name is, so
-	 * older releases ignore new ones.
-	 */
-	enum Notice implements Hint {
+		/** A queue has a job that is due. */
+		READY,
 
 		/** Events wait to be dispatched. */
-		EVENTS(""),
+		EVENTS,
 
 		/** The sender tests whether it receives notifications. */
-		ECHO(" "),
+		ECHO,
 
 		/** Nodes must release the jobs that they have claimed ahead. */
-		RECALL("  "),
+		RECALL,
 
 		/** A job has received a signal and may be waiting for it. */
-		SIGNAL("\t"),
+		SIGNAL,
 
 		/** An idle store has something to poll for, such as a job for later. */
-		CHANGE("\n");
+		CHANGE;
 
-		private final String text;
-
-		Notice(String text) {
-			this.text = text;
-		}
-
-		@Override
-		public String text() {
-			return this.text;
-		}
-
-		@Override
-		public void deliverTo(WakeUps.Listener listener) {
-			switch (this) {
-				case EVENTS -> listener.onEvent();
-				case RECALL -> listener.onRecall();
-				case SIGNAL -> listener.onSignal();
-				case CHANGE -> listener.onChange();
-				case ECHO -> {
-					// its arrival is all that matters
-				}
-			}
+		String label() {
+			return name().toLowerCase(Locale.ROOT);
 		}
 
 	}

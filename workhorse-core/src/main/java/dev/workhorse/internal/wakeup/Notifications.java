@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -31,7 +32,7 @@ public final class Notifications extends Loop {
 	private static final Duration RETRY_IN_A_SMALL_POOL = Duration.ofMinutes(10);
 
 	/**
-	 * How long others wait for a connection before the one that listens is given back.
+	 * How long others wait for a connection before the one that listens is released.
 	 */
 	private static final Duration LONGEST_SHORTAGE = Duration.ofSeconds(1);
 
@@ -196,7 +197,7 @@ public final class Notifications extends Loop {
 					"LISTEN succeeds, but notifications do not arrive, possibly because of a pooler in transaction mode");
 		}
 		this.echoed = false;
-		this.notifier.send(this.subscribed.iterator().next(), Hint.Notice.ECHO);
+		this.notifier.send(this.subscribed.iterator().next(), new Hint(Hint.Kind.ECHO));
 	}
 
 	private void receive(String schema, String message) {
@@ -206,7 +207,7 @@ public final class Notifications extends Loop {
 			this.listening = true;
 		}
 		else if (channel != null) {
-			channel.receive(Hint.parse(message.substring(message.indexOf(' ') + 1)));
+			Optional.ofNullable(Hint.parse(message)).ifPresent(channel::receive);
 		}
 	}
 

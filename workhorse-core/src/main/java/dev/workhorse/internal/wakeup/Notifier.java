@@ -13,9 +13,9 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.transaction.OwnConnections;
 
 /**
- * Tells other nodes of new work by {@code NOTIFY}, after the commit on a connection of
- * the library's own: a notification inside the caller's transaction would serialise
- * commits. Several for one queue become one.
+ * Notifies other nodes of new work. It sends {@code NOTIFY} after the commit, on
+ * Workhorse's own connection, because a notification inside the caller's transaction
+ * would serialize commits. Equal hints are sent once.
  */
 final class Notifier extends Loop {
 
@@ -25,7 +25,7 @@ final class Notifier extends Loop {
 
 	private final OwnConnections connections;
 
-	/** The beginning of its messages. */
+	/** Identifies this node at the start of each message. */
 	final String sender = UUID.randomUUID().toString();
 
 	private final Set<Message> pending = ConcurrentHashMap.newKeySet();
@@ -36,7 +36,7 @@ final class Notifier extends Loop {
 	}
 
 	void send(String channel, Hint hint) {
-		if (this.pending.add(new Message(channel, hint.text()))) {
+		if (this.pending.add(new Message(channel, hint))) {
 			wake();
 		}
 	}
@@ -57,10 +57,10 @@ final class Notifier extends Loop {
 		}
 		try (Connection connection = this.connections.getConnection();
 				var statement = connection
-					.prepareStatement("select pg_notify(unnest(cast(? as text[])), ? || unnest(cast(? as text[])))")) {
+					.prepareStatement("select pg_notify(unnest(cast(? as text[])), unnest(cast(? as text[])))")) {
 			statement.setArray(1, connection.createArrayOf("text", hints.stream().map(Message::channel).toArray()));
-			statement.setString(2, this.sender + " ");
-			statement.setArray(3, connection.createArrayOf("text", hints.stream().map(Message::text).toArray()));
+			statement.setArray(2, connection.createArrayOf("text",
+					hints.stream().map((each) -> each.hint().message(this.sender)).toArray()));
 			statement.execute();
 		}
 		catch (SQLException | RuntimeException ex) {
@@ -68,7 +68,7 @@ final class Notifier extends Loop {
 		}
 	}
 
-	private record Message(String channel, String text) {
+	private record Message(String channel, Hint hint) {
 	}
 
 }
