@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.util.ReflectionUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -66,6 +68,18 @@ class DeprecatedApiTests {
 		List<Object> withStrings = Arrays.stream(old.getParameters()).map(DeprecatedApiTests::argument).toList();
 		assertThat(received(current, old, withStrings)).isEqualTo(withAudit);
 		assertThat(received(old, current, withAudit)).isEqualTo(withStrings);
+	}
+
+	@ParameterizedTest
+	@MethodSource("auditedMethods")
+	void implementationWithNeitherOverloadIsToldWhichToOverride(String name) {
+		for (Method method : List.of(overload(name, true), overload(name, false))) {
+			Object[] arguments = Arrays.stream(method.getParameters()).map(DeprecatedApiTests::argument).toArray();
+			assertThatExceptionOfType(UnsupportedOperationException.class)
+				.isThrownBy(
+						() -> ReflectionUtils.invokeMethod(method, jobs(InvocationHandler::invokeDefault), arguments))
+				.withMessageContaining("Jobs." + name + ";");
+		}
 	}
 
 	static List<String> auditedMethods() {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * caller's transaction on the same {@code DataSource}. Thread-safe.
  * <p>
  * If you implement this interface, override every method that takes an {@link Audit}, or
- * its deprecated overload: by default, each calls the other.
+ * its deprecated overload. With neither, a call throws an
+ * {@link UnsupportedOperationException}.
  */
 public interface Jobs {
 
@@ -296,7 +297,7 @@ public interface Jobs {
 	 * @return whether the key was held
 	 */
 	default boolean release(String scope, String key, Audit audit) {
-		return release(scope, key, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "release", key, () -> release(scope, key, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -306,7 +307,8 @@ public interface Jobs {
 	 * @return whether it held a key
 	 */
 	default boolean releaseKeyOf(UUID jobId, Audit audit) {
-		return releaseKeyOf(jobId, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "releaseKeyOf", jobId,
+				() -> releaseKeyOf(jobId, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -317,7 +319,8 @@ public interface Jobs {
 	 * @return whether the key was held, and is the only one with that digest
 	 */
 	default boolean releaseDigest(String scope, String digest, Audit audit) {
-		return releaseDigest(scope, digest, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "releaseDigest", digest,
+				() -> releaseDigest(scope, digest, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -331,7 +334,7 @@ public interface Jobs {
 	 * @return the outcome
 	 */
 	default CancelOutcome cancel(UUID jobId, Audit audit) {
-		return cancel(jobId, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "cancel", jobId, () -> cancel(jobId, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -342,7 +345,8 @@ public interface Jobs {
 	 * @return the outcome
 	 */
 	default CancelOutcome cancelAndInterrupt(UUID jobId, Audit audit) {
-		return cancelAndInterrupt(jobId, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "cancelAndInterrupt", jobId,
+				() -> cancelAndInterrupt(jobId, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -353,7 +357,7 @@ public interface Jobs {
 	 * @return whether the job was scheduled or suspended
 	 */
 	default boolean runNow(UUID jobId, Audit audit) {
-		return runNow(jobId, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "runNow", jobId, () -> runNow(jobId, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -366,7 +370,7 @@ public interface Jobs {
 	 * @return how many jobs were removed
 	 */
 	default long purge(String queue, Audit audit) {
-		return purge(queue, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "purge", queue, () -> purge(queue, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -377,7 +381,7 @@ public interface Jobs {
 	 * @return whether it was not paused before
 	 */
 	default boolean pause(String queue, Audit audit) {
-		return pause(queue, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "pause", queue, () -> pause(queue, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -470,7 +474,8 @@ public interface Jobs {
 	 * @return whether there was such a subscription and it had not ended
 	 */
 	default boolean endSubscription(String event, String type, Audit audit) {
-		return endSubscription(event, type, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "endSubscription", type,
+				() -> endSubscription(event, type, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -587,7 +592,8 @@ public interface Jobs {
 	 * used for another job
 	 */
 	default Redrive redrive(UUID jobId, String requestId, Audit audit) {
-		return redrive(jobId, requestId, audit.by(), audit.reason());
+		return DeprecatedOverloads.call(this, "redrive", jobId,
+				() -> redrive(jobId, requestId, audit.by(), audit.reason()));
 	}
 
 	/**
@@ -602,7 +608,8 @@ public interface Jobs {
 	 * @return how many were, or would be, run again
 	 */
 	default long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		return redriveAll(filter, requestId, audit.by(), audit.reason(), dryRun);
+		return DeprecatedOverloads.call(this, "redriveAll", filter,
+				() -> redriveAll(filter, requestId, audit.by(), audit.reason(), dryRun));
 	}
 
 	/**

@@ -1,0 +1,43 @@
+package dev.workhorse.operations;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls a deprecated overload of {@link Jobs} from the method that replaced it.
+ * Implementations written for one release override only the first, and those for another
+ * only the second, so each must default to the other. This class ends the recursion if
+ * neither is overridden.
+ */
+final class DeprecatedOverloads {
+
+	private static final ThreadLocal<@Nullable Call> CURRENT = new ThreadLocal<>();
+
+	private DeprecatedOverloads() {
+	}
+
+	/**
+	 * Call the overload, unless this is its call coming back.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	static <T> T call(Jobs jobs, String method, Object target, Supplier<T> overload) {
+		Call outer = CURRENT.get();
+		if (outer != null && outer.jobs() == jobs && outer.method().equals(method) && outer.target() == target) {
+			throw new UnsupportedOperationException(
+					"%s does not implement Jobs.%s; override the method that takes an Audit"
+						.formatted(jobs.getClass().getName(), method));
+		}
+		CURRENT.set(new Call(jobs, method, target));
+		try {
+			return overload.get();
+		}
+		finally {
+			CURRENT.set(outer);
+		}
+	}
+
+	private record Call(Jobs jobs, String method, Object target) {
+	}
+
+}
