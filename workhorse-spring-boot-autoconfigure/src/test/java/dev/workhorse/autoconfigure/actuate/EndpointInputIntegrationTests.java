@@ -1,19 +1,36 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import javax.management.MBeanParameterInfo;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter.Shape;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -33,15 +50,19 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests that the endpoint obeys its input or says why not, on both web stacks.
+ * Tests that the endpoint obeys its input or says why not, on both web stacks. The tests
+ * that walk the {@link RouteTable} cover a new route by themselves.
  */
 @ParameterizedClass
 @ValueSource(strings = { "SERVLET", "REACTIVE" })
 class EndpointInputIntegrationTests {
 
 	private static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+	private static final ObjectMapper json = new ObjectMapper();
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
@@ -60,7 +81,8 @@ class EndpointInputIntegrationTests {
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "spring.mvc.servlet.path=/shop", "spring.webflux.base-path=/shop",
 					"workhorse.worker.enabled=false", "management.endpoints.web.exposure.include=workhorse",
-					"management.endpoint.workhorse.access=unrestricted")
+					"management.endpoint.workhorse.access=unrestricted", "spring.jmx.enabled=true",
+					"management.endpoints.jmx.domain=input", "management.endpoints.jmx.exposure.include=workhorse")
 			.run();
 		job = application.getBean(Queue.class)
 			.enqueue("mail", 1, EnqueueOptions.idempotency(Idempotency.key("k").scope("s")));
@@ -101,7 +123,13 @@ class EndpointInputIntegrationTests {
 			/queues/default?action=purge | {"action":"pause"} | 'action' has different values
 			/queues/other | {"action":"purge","name":"default"} | 'name' has different values
 			/queues/other?name=default | {"action":"purge"} | 'name' has different values
-			/dead-letters | {"action":"retry","type":["a"]} | 'type' must be a single value
+			/queues/other?name=other&name=default | {"action":"purge"} | 'name' must be given only once
+			/queues/default | {"action":"pause"} {"action":"purge"} | not valid JSON
+			/bulk-actions | {"action":"cancel","ids":[]} | 'ids' is empty
+			/bulk-actions | {"action":"cancel","ids":[null]} | 'ids' must be a list of single values
+			/bulk-actions | {"action":"cancel","ids":{"a":1}} | 'ids' must be a list of single values
+			/bulk-actions | {"action":"cancel","ids":["a"]} | 'ids' must be of type UUID
+			/jobs?from=99999-01-01T00:00:00Z | | 'from' must be
 			/dead-letters | {"action":"retry","from":20991231} | 'from' must be a date
 			""")
 	void refusalNamesItsCauseAndChangesNothing(String path, String body, String cause) throws Exception {
@@ -112,6 +140,100 @@ class EndpointInputIntegrationTests {
 		assertThat(response.body().contains("\"requestId\":")).isEqualTo(this.stack == WebApplicationType.REACTIVE);
 		assertThat(TestJobStore.find(application, job)).isPresent();
 		assertThat(application.getBean(Jobs.class).pausedQueues()).isEmpty();
+	}
+
+	@Test
+	void noRouteLetsTheBodyOrTheQueryOverwriteItsPath() throws Exception {
+		Set<String> seen = new HashSet<>();
+		for (Route route : routes((each) -> !each.path().isEmpty() && seen.add(each.type() + each.path()))) {
+			for (String selector : RouteTable.SELECTORS.subList(0, route.path().split("/", -1).length)) {
+				assertRefused(route, "?" + selector + "=other", Map.of(), "'" + selector + "' has different values");
+				if (route.isWrite()) {
+					assertRefused(route, "", Map.of(selector, "other"), "'" + selector + "' has different values");
+					assertRefused(route, "", Collections.singletonMap(selector, null),
+							"'" + selector + "' has different values");
+				}
+			}
+		}
+		assertThat(send("/jobs/" + job + "/other", "{\"part\":\"signals\",\"signal\":\"s\"}").statusCode())
+			.isEqualTo(400);
+	}
+
+	@Test
+	void noActionTakesAnEmptyOrNullFilterForNoFilter() throws Exception {
+		Set<String> notFilters = Set.of("action", "by", "reason", "requestId", "runAt");
+		for (Route route : routes((each) -> each.isWrite() && !each.path().contains("{"))) {
+			for (String name : names(route).filter(Predicate.not(notFilters::contains)).toList()) {
+				assertRefused(route, "", Collections.singletonMap(name, null), "'" + name + "' is null");
+				assertRefused(route, "", Map.of(name, " "), "'" + name + "' is empty");
+				if (!route.isHttpOnly()) {
+					assertThatException().as("%s, %s", route, name)
+						.isThrownBy(() -> actOnAllOverJmx(
+								Map.of("collection", route.path(), "action", route.action(), name, " ")))
+						.withStackTraceContaining("'" + name + "' is empty");
+				}
+			}
+		}
+	}
+
+	@Test
+	void everyRouteRefusesOrReportsWhatItDoesNotRead() throws Exception {
+		for (Route route : routes((each) -> !each.isLenient())) {
+			assertRefused(route, "?misspelled=1", Map.of(), "'misspelled' is not");
+		}
+		for (Route route : routes((each) -> each.isWrite() && each.isLenient())) {
+			assertThat(route.path()).as("a lenient action has a single target").contains("{");
+			assertRefused(route, "", Map.of("dryRun", true), "'dryRun' is not supported");
+		}
+	}
+
+	@Test
+	void everyParameterTakesOneValue() throws Exception {
+		Set<String> seen = new HashSet<>();
+		for (Route route : routes((each) -> true)) {
+			for (var parameter : route.parameters()) {
+				String name = parameter.name();
+				if (!seen.add(route.type() + name)) {
+					continue;
+				}
+				if (!name.equals("action")) {
+					assertRefused(route, "?%1$s=a&%1$s=b".formatted(name), Map.of(),
+							"'" + name + "' must be given only once");
+				}
+				if (route.isWrite() && parameter.shape() == Shape.SINGLE) {
+					assertRefused(route, "", Map.of(name, List.of("a")),
+							"'" + name + "' must be a single value, as in");
+				}
+			}
+		}
+	}
+
+	@Test
+	void everyRouteIsInTheManual() throws Exception {
+		List<String> rows = Files.readAllLines(Path.of("../docs/reference/endpoint.md"))
+			.stream()
+			.map((row) -> row.replaceAll("\\{\\w+}", "{}"))
+			.toList();
+		for (Route route : routes((each) -> true)) {
+			String path = "`/" + route.path().replaceAll("\\{\\w+}", "{}") + "`";
+			String action = (route.action() != null) ? "`" + route.action() + "`" : "";
+			assertThat(rows).as("%s", route).anyMatch((row) -> row.contains(path) && row.contains(action));
+		}
+	}
+
+	@Test
+	void bodyTakesAListOfIdsAndAPayloadAsJson() throws Exception {
+		assertThat(send("/bulk-actions",
+				json.writeValueAsString(Map.of("action", "cancel", "ids", List.of(job, UUID.randomUUID()))))
+			.body()).contains("\"total\":1");
+		UUID waiting = application.getBean(Queue.class).enqueue("approve", 1);
+		String path = "/jobs/" + waiting + "/signals";
+		String payload = "{\"by\":\"Åsa\",\"amounts\":[0.10000000000000000001,null]}";
+		String asText = json.writeValueAsString(Map.of("signal", "s", "key", "k", "payload", payload));
+		assertThat(send(path, "{\"signal\":\"s\",\"key\":\"k\",\"payload\":" + payload + "}").body())
+			.contains("accepted");
+		assertThat(send(path, asText).body()).contains("replayed");
+		application.getBean(Jobs.class).cancel(waiting, new Audit("ada", "done"));
 	}
 
 	@ParameterizedTest
@@ -156,21 +278,60 @@ class EndpointInputIntegrationTests {
 			""")
 	void bodiesAreLimited(String path, String json) throws Exception {
 		String largest = " ".repeat(65_536 - json.length()) + json;
-		assertThat(send(path, largest).statusCode()).isEqualTo(200);
-		HttpResponse<String> response = send(path, " " + largest);
+		assertThat(sendChunked(path, largest).statusCode()).isEqualTo(200);
+		HttpResponse<String> response = sendChunked(path, " " + largest);
 		assertThat(response.statusCode()).isEqualTo(413);
 		assertThat(response.body()).contains("65536 bytes");
 	}
 
+	private static List<Route> routes(Predicate<Route> which) {
+		List<Route> routes = application.getBean(RouteTable.class).routes().stream().filter(which).toList();
+		assertThat(routes).isNotEmpty();
+		return routes;
+	}
+
+	private static Stream<String> names(Route route) {
+		return route.parameters().stream().map((parameter) -> parameter.name());
+	}
+
+	private static void assertRefused(Route route, String query, Map<String, ?> members, String cause)
+			throws Exception {
+		Map<String, Object> body = new HashMap<>();
+		body.put("action", route.action());
+		body.putAll(members);
+		String path = "/" + route.path().replace("{id}", job.toString()).replace("{name}", "default");
+		HttpResponse<String> response = send(path + query, (route.isWrite()) ? json.writeValueAsString(body) : null);
+		assertThat(response.statusCode() + " " + response.body()).as("%s, %s%s", route, query, members)
+			.startsWith("400")
+			.contains(cause);
+	}
+
+	private static void actOnAllOverJmx(Map<String, String> arguments) throws Exception {
+		MBeanServer server = application.getBean(MBeanServer.class);
+		ObjectName name = new ObjectName("input:type=Endpoint,name=Workhorse");
+		List<MBeanParameterInfo> signature = Stream.of(server.getMBeanInfo(name).getOperations())
+			.filter((operation) -> operation.getName().equals("actOnAll"))
+			.flatMap((operation) -> Stream.of(operation.getSignature()))
+			.toList();
+		server.invoke(name, "actOnAll", signature.stream().map((each) -> arguments.get(each.getName())).toArray(),
+				signature.stream().map(MBeanParameterInfo::getType).toArray(String[]::new));
+	}
+
 	private static HttpResponse<String> send(String path, String body) throws Exception {
+		return exchange(path, (body != null) ? BodyPublishers.ofString(body) : null);
+	}
+
+	// No header announces the size of a chunked body.
+	private static HttpResponse<String> sendChunked(String path, String body) throws Exception {
+		return exchange(path, BodyPublishers.fromPublisher(BodyPublishers.ofString(body)));
+	}
+
+	private static HttpResponse<String> exchange(String path, HttpRequest.BodyPublisher body) throws Exception {
 		String port = application.getEnvironment().getProperty("local.server.port");
 		HttpRequest.Builder request = HttpRequest
 			.newBuilder(URI.create("http://localhost:" + port + "/shop/actuator/workhorse" + path));
 		if (body != null) {
-			// chunked, so that no header announces the size
-			request.header("Content-Type", "application/json")
-				.POST(BodyPublishers
-					.ofInputStream(() -> new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8))));
+			request.header("Content-Type", "application/json").POST(body);
 		}
 		return http.send(request.build(), BodyHandlers.ofString());
 	}

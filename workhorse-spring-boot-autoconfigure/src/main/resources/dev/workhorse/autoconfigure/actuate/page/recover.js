@@ -54,7 +54,7 @@ function report(action, jobs, type) {
  */
 export const onGroup = ({ type, errorName: errorType, latestAt }, { queue, from } = {}) => async (action, audit) => {
   const until = new Date(Date.parse(latestAt) + 1).toISOString();
-  const { jobs } = await post('dead-letters', { action, type, errorType, queue: queue || null, from: from || null, until, ...audit });
+  const { jobs } = await post('dead-letters', { action, type, errorType, queue: queue || undefined, from: from || undefined, until, ...audit });
   return report(action, jobs, type);
 };
 

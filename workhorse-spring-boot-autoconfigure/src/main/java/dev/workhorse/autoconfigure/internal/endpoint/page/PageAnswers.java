@@ -77,8 +77,8 @@ public final class PageAnswers {
 	private byte[] digest(byte[] body) {
 		try {
 			JsonNode request = mapper.readTree(body);
-			String scope = request.path("scope").asText();
-			String key = request.path("key").asText();
+			String scope = request.path("scope").asText("");
+			String key = request.path("key").asText("");
 			List<LiveKey> held = this.jobs.findKeys(scope, key);
 			String digest = (!held.isEmpty()) ? held.get(0).digest() : this.jobs.explain(scope, key).digest();
 			return json(Map.of("digest", digest));

@@ -59,6 +59,9 @@ final class RequestReader {
 		if (text != null && (widens || !parameter.mayBeEmpty())) {
 			throw refusal(name, "is empty; give it a value or leave it out");
 		}
+		if (widens && this.call.arguments().containsKey(name)) {
+			throw refusal(name, "is null; give it a value or leave it out");
+		}
 		return Optional.empty();
 	}
 

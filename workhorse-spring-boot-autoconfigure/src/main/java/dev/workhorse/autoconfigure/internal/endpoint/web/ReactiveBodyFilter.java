@@ -8,9 +8,11 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
@@ -43,7 +45,8 @@ final class ReactiveBodyFilter implements WebFilter {
 			.pathWithinApplication()
 			.elements()
 			.stream()
-			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch() : element.value())
+			.map((element) -> (element instanceof PathSegment segment) ? segment.valueToMatch().replace("/", "%2F")
+					: element.value())
 			.collect(Collectors.joining());
 		if (!this.bodies.covers(path)) {
 			return chain.filter(exchange);
@@ -53,10 +56,11 @@ final class ReactiveBodyFilter implements WebFilter {
 			.defaultIfEmpty(new byte[0])
 			.onErrorResume(DataBufferLimitException.class,
 					(ex) -> refuse(exchange, RequestBodies.TOO_LARGE).then(Mono.empty()))
-			.flatMap((body) -> {
-				Refusal refusal = this.bodies.check(path, request.getQueryParams()::getFirst, body);
-				return (refusal != null) ? refuse(exchange, refusal) : chain.filter(withBody(exchange, body));
-			})
+			.map((body) -> this.bodies.read(path, request.getQueryParams()::getFirst, body,
+					request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE)))
+			.onErrorResume(InvalidEndpointRequestException.class,
+					(ex) -> refuse(exchange, Refusal.badRequest(ex)).then(Mono.empty()))
+			.flatMap((body) -> chain.filter(withBody(exchange, body)))
 			.onErrorResume(ResponseStatusException.class, (ex) -> explain(exchange, ex));
 	}
 

@@ -8,6 +8,7 @@ import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageAnswers;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageLibraries;
 import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import reactor.core.publisher.Mono;
@@ -44,8 +45,9 @@ import org.springframework.web.server.WebHandler;
 final class ReactivePageConfiguration {
 
 	@Bean
-	ReactiveBodyFilter workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints) {
-		return new ReactiveBodyFilter(new RequestBodies(endpoints::getObject));
+	ReactiveBodyFilter workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints,
+			ObjectProvider<RouteTable> routes) {
+		return new ReactiveBodyFilter(new RequestBodies(endpoints::getObject, routes::getObject));
 	}
 
 	@Bean

@@ -1,30 +1,42 @@
 package dev.workhorse.autoconfigure.internal.endpoint.web;
 
+import java.io.UncheckedIOException;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Checks a request before the actuator reads its body without a limit, and before it
- * merges path, body and query so that the last value of a name wins.
+ * Reads a body before the actuator does. The actuator reads it without a limit, takes
+ * only text, and merges path, body and query so that the last value of a name wins.
  */
 final class RequestBodies {
 
@@ -36,16 +48,20 @@ final class RequestBodies {
 	/** Carries the URL-encoded {@code q}, which may be a key, past access logs. */
 	static final String SEARCH_HEADER = "Workhorse-Search";
 
-	private static final List<String> SELECTORS = List.of("collection", "name");
-
 	private static final ObjectMapper mapper = JsonMapper.builder()
 		.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+		.enable(JsonWriteFeature.ESCAPE_NON_ASCII)
 		.build();
 
 	private final SingletonSupplier<String> root;
 
-	RequestBodies(Supplier<PathMappedEndpoints> endpoints) {
+	private final Supplier<RouteTable> routes;
+
+	RequestBodies(Supplier<PathMappedEndpoints> endpoints, Supplier<RouteTable> routes) {
 		this.root = SingletonSupplier.of(() -> endpoints.get().getPath(RouteTable.ENDPOINT) + "/");
+		this.routes = routes;
 	}
 
 	static String decodeSearch(String header) {
@@ -63,54 +79,98 @@ final class RequestBodies {
 	}
 
 	/**
-	 * Check a request whose body is within the limit.
+	 * Read a body that is within the limit.
 	 * @param path the decoded path
 	 * @param query looks up a query parameter
-	 * @return the refusal, or {@code null} if the request may proceed
+	 * @return the body for the actuator, whose members are all text or {@code null}
+	 * @throws InvalidEndpointRequestException if the request is refused
 	 */
-	@Nullable Refusal check(String path, Function<String, @Nullable String> query, byte[] body) {
-		String[] segments = StringUtils.tokenizeToStringArray((path + "/").substring(this.root.obtain().length()), "/",
-				false, true);
-		if (segments.length == 0 || segments[0].equals("page")) {
-			return null;
+	byte[] read(String path, Function<String, @Nullable String> query, byte[] body, @Nullable String contentType) {
+		List<String> segments = List.of(StringUtils
+			.tokenizeToStringArray((path + "/").substring(this.root.obtain().length()), "/", false, true));
+		if (segments.isEmpty() || segments.get(0).equals("page")) {
+			return body;
 		}
-		try {
-			Map<String, String> members = members(body);
-			for (int i = 0; i < Math.min(segments.length, SELECTORS.size()); i++) {
-				String selector = SELECTORS.get(i);
-				requireSame(selector, segments[i], members.put(selector, segments[i]));
+		Charset charset = charset(contentType);
+		ObjectNode members = mapper.createObjectNode();
+		for (Map.Entry<String, JsonNode> member : parse(body, charset).properties()) {
+			String name = member.getKey();
+			String text = text(name, member.getValue(), this.routes.get().shape(segments, name));
+			if (text != null && query.apply(name) != null) {
+				requireSame(name, text, query.apply(name));
 			}
-			members.forEach((name, value) -> requireSame(name, value, query.apply(name)));
-			return null;
+			members.put(name, text);
 		}
-		catch (InvalidEndpointRequestException ex) {
-			return Refusal.badRequest(ex);
+		for (int i = 0; i < Math.min(segments.size(), RouteTable.SELECTORS.size()); i++) {
+			String selector = RouteTable.SELECTORS.get(i);
+			if (members.has(selector)) {
+				requireSame(selector, segments.get(i), members.remove(selector).textValue());
+			}
+			if (query.apply(selector) != null) {
+				requireSame(selector, segments.get(i), query.apply(selector));
+			}
 		}
-		catch (JsonProcessingException ex) {
-			return Refusal.badRequest("The request body is not valid JSON: " + ex.getOriginalMessage());
+		return (body.length > 0) ? write(members).getBytes(charset) : body;
+	}
+
+	private static Charset charset(@Nullable String contentType) {
+		try {
+			Charset declared = (contentType != null) ? MediaType.parseMediaType(contentType).getCharset() : null;
+			return Objects.requireNonNullElse(declared, StandardCharsets.UTF_8);
+		}
+		catch (InvalidMediaTypeException ex) {
+			throw Refusal.of("Content-Type", "must be application/json");
 		}
 	}
 
-	private static Map<String, String> members(byte[] body) throws JsonProcessingException {
-		// decodes leniently, because some clients send Latin-1 or a byte order mark
-		JsonNode json = mapper.readTree(new String(body, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", ""));
-		if (!json.isObject() && !json.isMissingNode() && !json.isNull()) {
-			throw Refusal.of("body", "must be a JSON object");
-		}
-		Map<String, String> members = new HashMap<>();
-		for (Map.Entry<String, JsonNode> member : json.properties()) {
-			if (member.getValue().isContainerNode()) {
-				throw Refusal.of(member.getKey(), "must be a single value");
+	private static JsonNode parse(byte[] body, Charset charset) {
+		try {
+			String text = charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+			// some clients send a byte order mark
+			JsonNode json = mapper.readTree(text.replaceFirst("^\\uFEFF", ""));
+			if (!json.isObject() && !json.isMissingNode() && !json.isNull()) {
+				throw Refusal.of("body", "must be a JSON object");
 			}
-			if (!member.getValue().isNull()) {
-				members.put(member.getKey(), member.getValue().asText());
-			}
+			return json;
 		}
-		return members;
+		catch (CharacterCodingException ex) {
+			throw Refusal.of("body", "is not valid " + charset + "; name its charset in the Content-Type");
+		}
+		catch (JsonProcessingException ex) {
+			throw Refusal.of("body", "is not valid JSON: " + ex.getOriginalMessage());
+		}
+	}
+
+	private static @Nullable String text(String name, JsonNode value, Parameter.Shape shape) {
+		if (!value.isContainerNode()) {
+			return (value.isNull()) ? null : value.asText();
+		}
+		return switch (shape) {
+			case SINGLE -> throw Refusal.of(name, "must be a single value, as in {\"%s\": \"...\"}".formatted(name));
+			case LIST -> join(name, value);
+			case JSON -> write(value);
+		};
+	}
+
+	private static String join(String name, JsonNode list) {
+		if (!list.isArray() || list.valueStream().anyMatch((item) -> item.isContainerNode() || item.isNull())) {
+			throw Refusal.of(name,
+					"must be a list of single values, as in {\"%s\": [\"...\", \"...\"]}".formatted(name));
+		}
+		return list.valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
+	}
+
+	private static String write(JsonNode json) {
+		try {
+			return mapper.writeValueAsString(json);
+		}
+		catch (JsonProcessingException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private static void requireSame(String name, String value, @Nullable String other) {
-		if (other != null && !other.equals(value)) {
+		if (!value.equals(other)) {
 			throw Refusal.of(name, "has different values in the path, the query or the body; give it only once");
 		}
 	}

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.web;
 
 import dev.workhorse.autoconfigure.actuate.WorkhorseEndpoint;
 import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -27,8 +28,8 @@ final class ServletBodyConfiguration {
 
 	@Bean
 	FilterRegistrationBean<ServletBodyFilter> workhorseBodyFilter(ObjectProvider<PathMappedEndpoints> endpoints,
-			ApplicationContext context) {
-		RequestBodies bodies = new RequestBodies(endpoints::getObject);
+			ObjectProvider<RouteTable> routes, ApplicationContext context) {
+		RequestBodies bodies = new RequestBodies(endpoints::getObject, routes::getObject);
 		if (!context.containsLocalBean(JERSEY_FILTER)
 				|| !(context.getBean(JERSEY_FILTER) instanceof FilterRegistrationBean<?> jersey)) {
 			return new FilterRegistrationBean<>(new ServletBodyFilter(bodies, ""));

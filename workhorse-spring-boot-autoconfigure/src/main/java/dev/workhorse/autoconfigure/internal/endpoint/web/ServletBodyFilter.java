@@ -2,6 +2,8 @@ package dev.workhorse.autoconfigure.internal.endpoint.web;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,10 +16,14 @@ import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.http.MediaType;
 import org.springframework.util.StringUtils;
+import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.filter.RequestContextFilter;
 
 /**
  * Applies {@link RequestBodies} to the endpoint and the page in a servlet application.
@@ -45,32 +51,73 @@ final class ServletBodyFilter extends OncePerRequestFilter {
 			return;
 		}
 		byte[] body = request.getInputStream().readNBytes(RequestBodies.MAX_BYTES + 1);
-		Refusal refusal = (body.length > RequestBodies.MAX_BYTES) ? RequestBodies.TOO_LARGE
-				: this.bodies.check(path, request::getParameter, body);
-		if (refusal != null) {
-			response.setStatus(refusal.status());
-			response.setContentType(MediaType.APPLICATION_JSON_VALUE);
-			response.getOutputStream().write(refusal.json(Map.of("path", request.getRequestURI())));
+		if (body.length > RequestBodies.MAX_BYTES) {
+			refuse(request, response, RequestBodies.TOO_LARGE);
 			return;
 		}
-		ServletInputStream buffered = new BufferedBody(body);
-		chain.doFilter(new HttpServletRequestWrapper(request) {
-			@Override
-			public ServletInputStream getInputStream() {
-				return buffered;
-			}
+		try {
+			body = this.bodies.read(path, request::getParameter, body, request.getContentType());
+		}
+		catch (InvalidEndpointRequestException ex) {
+			refuse(request, response, Refusal.badRequest(ex));
+			return;
+		}
+		if (RequestContextHolder.getRequestAttributes() != null) {
+			chain.doFilter(new ReadRequest(request, body), response);
+		}
+		else {
+			// A refusal needs the current request, which Jersey alone does not expose.
+			new RequestContextFilter().doFilter(new ReadRequest(request, body), response, chain);
+		}
+	}
 
-			@Override
-			public Map<String, String[]> getParameterMap() {
-				Map<String, String[]> parameters = new LinkedHashMap<>(super.getParameterMap());
-				String text = getHeader(RequestBodies.SEARCH_HEADER);
-				if (text != null) {
-					parameters.put("q",
-							StringUtils.addStringToArray(parameters.get("q"), RequestBodies.decodeSearch(text)));
-				}
-				return parameters;
+	private static void refuse(HttpServletRequest request, HttpServletResponse response, Refusal refusal)
+			throws IOException {
+		response.setStatus(refusal.status());
+		response.setContentType(MediaType.APPLICATION_JSON_VALUE);
+		response.getOutputStream().write(refusal.json(Map.of("path", request.getRequestURI())));
+	}
+
+	/**
+	 * A request with the body that was read, and with its search header as the parameter
+	 * {@code q}. Spring MVC reads the parameter map, and Jersey the query string.
+	 */
+	private static final class ReadRequest extends HttpServletRequestWrapper {
+
+		private final ServletInputStream body;
+
+		private final @Nullable String search;
+
+		ReadRequest(HttpServletRequest request, byte[] body) {
+			super(request);
+			String header = request.getHeader(RequestBodies.SEARCH_HEADER);
+			this.body = new BufferedBody(body);
+			this.search = (header != null) ? RequestBodies.decodeSearch(header) : null;
+		}
+
+		@Override
+		public ServletInputStream getInputStream() {
+			return this.body;
+		}
+
+		@Override
+		public Map<String, String[]> getParameterMap() {
+			Map<String, String[]> parameters = new LinkedHashMap<>(super.getParameterMap());
+			if (this.search != null) {
+				parameters.put("q", StringUtils.addStringToArray(parameters.get("q"), this.search));
 			}
-		}, response);
+			return parameters;
+		}
+
+		@Override
+		public @Nullable String getQueryString() {
+			String query = super.getQueryString();
+			if (this.search == null) {
+				return query;
+			}
+			return ((query != null) ? query + "&q=" : "q=") + URLEncoder.encode(this.search, StandardCharsets.UTF_8);
+		}
+
 	}
 
 	private static final class BufferedBody extends ServletInputStream {
