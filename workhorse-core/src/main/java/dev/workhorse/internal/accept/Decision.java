@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param jobId the job that stands for the request, or has its slot
  * @param dueMillis how long until the job is due, if the request was taken; {@code null}
  * if nothing new is to be run, or only once another job has ended
- * @param supersededId the job that was failed to make room, {@code null} for none
+ * @param supersededId the job that this request superseded, {@code null} for none
  * @param reason why a debounced request was not taken, {@code null} if it was
  * @param payloadDiffers whether the request was not taken although its payload is a new
  * one

@@ -62,8 +62,7 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 	}
 
 	/**
-	 * The request that stands for this one and an earlier one of the same batch, whose
-	 * place it takes.
+	 * Merge this request with the earlier one of the same batch that it replaces.
 	 */
 	JobRequest after(JobRequest earlier) {
 		RequestKey key = (this.key != null && earlier.key != null) ? this.key.after(earlier.key) : this.key;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.CannotAcquireLockException;
 
 /**
- * Decides requests by their keys, in as many rounds as it takes. One round does unless a
- * key changes hands at the same time.
+ * Decides requests by their keys, in as many rounds as it takes. One round is enough
+ * unless a key changes hands at the same time.
  */
 final class KeyDecider {
 
@@ -44,7 +44,7 @@ final class KeyDecider {
 	 */
 	Decision decide(Session session, JobRequest request) {
 		List<JobRequest> single = List.of(request);
-		for (int round = 0; round < Rounds.MOST; round++) {
+		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(single).verify(session.jdbc(), round);
 			boolean likelyHeld = round == 0 && this.recentKeys.isLikelyHeld(request);
 			List<Decision> decisions = decide(session, single, List.of(ask(session, request, likelyHeld)));
@@ -85,9 +85,9 @@ final class KeyDecider {
 	}
 
 	/**
-	 * Decide a batch, or leave nothing of it. What the caller's transaction did before
-	 * stays. A further round begins anew, without the locks of the one before: they would
-	 * be held while others are waited for that come earlier in the order of keys.
+	 * Decide a whole batch, or roll all of it back. Earlier work of the caller's
+	 * transaction stays. Each round releases the locks of the previous one, because
+	 * keeping them would break the lock order.
 	 * @return the decisions in the order of the batch
 	 */
 	List<Decision> decideAll(Session session, RequestBatch batch) {
@@ -104,7 +104,7 @@ final class KeyDecider {
 	 */
 	List<Decision> decideWithinSavepoint(Session session, RequestBatch batch) {
 		List<JobRequest> requests = batch.distinct();
-		for (int round = 0; round < Rounds.MOST; round++) {
+		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(requests).verify(session.jdbc(), round);
 			boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
 			List<Answer> answers = bounded(session, requests, () -> (held)
@@ -162,7 +162,7 @@ final class KeyDecider {
 	}
 
 	/**
-	 * Make decisions of what the statements have found.
+	 * Turn the answers of the statements into decisions.
 	 * @return a decision for each request, or none at all if a key has changed hands
 	 */
 	private List<Decision> decide(Session session, List<JobRequest> requests, List<Answer> answers) {

@@ -53,7 +53,10 @@ final class PostgresRequests {
 
 	private static final SqlStatement FIND_REQUESTS = SqlStatement.load(PostgresRequests.class, "find-requests.sql");
 
-	/** What is stored has passed the bounds of its time, which may have been wider. */
+	/**
+	 * Has no size limit, because a stored payload may have been accepted under a higher
+	 * one.
+	 */
 	private static final JsonCanonicalizer STORED = new JsonCanonicalizer("payload", Integer.MAX_VALUE);
 
 	/** A single request that took longer has waited; a long batch may just be long. */
@@ -261,8 +264,8 @@ final class PostgresRequests {
 	}
 
 	/**
-	 * The answer of a statement to a request: neither a decision nor a holder where the
-	 * key has just changed hands.
+	 * The answer of a statement to a request: it has neither a decision nor a holder if
+	 * the key has just changed hands.
 	 *
 	 * @param decision what became of the request, {@code null} if that is still open
 	 * @param holder the job that holds the key for what seems to be another request

@@ -9,14 +9,14 @@ import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few thousand keys that this process has lately seen held, each at the place that its
- * hash gives it. Only a hint: it decides which statement comes first, never an outcome.
+ * A few thousand keys that this process has recently seen held, indexed by their hashes.
+ * Only a hint: it decides which statement comes first, never an outcome.
  */
 final class RecentKeys {
 
-	private static final int PLACES = 8_192;
+	private static final int CAPACITY = 8_192;
 
-	private final AtomicReferenceArray<Seen> keys = new AtomicReferenceArray<>(PLACES);
+	private final AtomicReferenceArray<Seen> keys = new AtomicReferenceArray<>(CAPACITY);
 
 	/** Whether the last held key that this process had not seen had a waiting job. */
 	private volatile boolean unseenWasWaiting = true;
@@ -31,7 +31,7 @@ final class RecentKeys {
 		if (unseen && (replaced || decision.supersededId() != null)) {
 			this.unseenWasWaiting = replaced;
 		}
-		this.keys.lazySet(place(key), new Seen(key.digest(), replaced || unseen));
+		this.keys.lazySet(index(key), new Seen(key.digest(), replaced || unseen));
 	}
 
 	boolean isLikelyHeld(JobRequest request) {
@@ -58,12 +58,12 @@ final class RecentKeys {
 	}
 
 	private @Nullable Seen find(RequestKey key) {
-		Seen seen = this.keys.get(place(key));
+		Seen seen = this.keys.get(index(key));
 		return (seen != null && seen.key().equals(key.digest())) ? seen : null;
 	}
 
-	private static int place(RequestKey key) {
-		return key.digest().hashCode() & (PLACES - 1);
+	private static int index(RequestKey key) {
+		return key.digest().hashCode() & (CAPACITY - 1);
 	}
 
 	private record Seen(KeyDigest key, boolean waiting) {

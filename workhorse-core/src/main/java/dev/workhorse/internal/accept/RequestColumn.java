@@ -94,9 +94,9 @@ enum RequestColumn {
 	}
 
 	/**
-	 * The parameters of one request, read where they are: on the way of every request,
-	 * filling a map costs as much as writing the payload.
-	 * @return the parameters, to which those that are no columns can be added
+	 * The parameters of one request. They are read on demand, because filling a map would
+	 * cost as much as writing the payload.
+	 * @return the parameters, to which you can add others
 	 */
 	static MapSqlParameterSource parameters(JobRequest request) {
 		return new Parameters((column) -> column.parameter(request), (column) -> column.sqlType);
@@ -104,7 +104,7 @@ enum RequestColumn {
 
 	/**
 	 * The parameters of several requests, an array for each column.
-	 * @return the parameters, to which those that are no columns can be added
+	 * @return the parameters, to which you can add others
 	 */
 	static MapSqlParameterSource parameters(List<JobRequest> requests) {
 		return new Parameters((column) -> column.parameter(requests), (column) -> Types.ARRAY);

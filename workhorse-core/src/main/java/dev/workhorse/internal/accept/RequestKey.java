@@ -10,7 +10,7 @@ import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key as a request wants to hold it.
+ * The key of a request, with its mode and times.
  *
  * @param digest the hash that is stored
  * @param mode how the key is held, as it is stored
@@ -56,7 +56,7 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 	 */
 	RequestKey after(RequestKey earlier) {
 		Timing timing = (this.timing.preserve()) ? earlier.timing : this.timing;
-		// what one of them is promised holds for the job they share
+		// They share one job, so it follows up if either asks for that.
 		return new RequestKey(this.digest, this.mode, this.key, timing, this.followUp || earlier.followUp);
 	}
 

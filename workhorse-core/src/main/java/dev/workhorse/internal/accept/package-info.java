@@ -1,6 +1,6 @@
 /**
- * The way in for every job: a request is read and checked, decided by the key it comes
- * with, stored, and told of after its commit.
+ * Accepts requests for jobs: validates them, decides them by their keys, stores the jobs,
+ * and notifies workers after the commit.
  */
 @NullMarked
 package dev.workhorse.internal.accept;

@@ -144,7 +144,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 		Instant began = SqlValues.instant(rows, "began");
 		do {
 			if (rows.getString("kind") != null) {
-				reader.add(rows.getInt("place"), rows.getString("queue"), rows.getString("kind"),
+				reader.add(rows.getInt("minute_no"), rows.getString("queue"), rows.getString("kind"),
 						rows.getLong("count"));
 			}
 		}

@@ -152,7 +152,7 @@ public final class PostgresEvents {
 			Supplier<String> shown) {
 		SecretCheck secret = (keys.isEmpty()) ? SecretCheck.NONE : keys.get(0).secret();
 		secret.addTo(values);
-		for (int round = 0; round < Rounds.MOST; round++) {
+		for (int round = 0; round < Rounds.MAX; round++) {
 			secret.verify(session.jdbc(), round);
 			Answer answer = this.keyWait
 				.bounded(session, keys, shown,
@@ -184,8 +184,8 @@ public final class PostgresEvents {
 	}
 
 	/**
-	 * The answer of one statement: the event that it emitted, or the one in its way.
-	 * Nothing of both when another transaction won the key after the statement had begun.
+	 * The result of one statement: the new event, or the one that holds the key. It has
+	 * neither if another transaction has just won the key.
 	 *
 	 * @param emitted the new event
 	 * @param held the event that holds the key
@@ -198,7 +198,7 @@ public final class PostgresEvents {
 					row.getBoolean("held_live"));
 		}
 
-		/** What the call is answered with, {@code null} to emit again. */
+		/** Return the decision, or {@code null} to try again. */
 		@Nullable EmitDecided decided(String event) {
 			if (this.emitted != null) {
 				return new EmitDecided(this.emitted, event, RequestOutcome.EMITTED);

@@ -19,8 +19,8 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Writes down what handlers subscribe to, so that events reach them wherever they are
- * emitted and dispatched, and whichever node happens to be up.
+ * Stores what handlers subscribe to, so that events reach them wherever they are emitted
+ * and dispatched, and whichever node happens to be up.
  */
 public final class PostgresSubscriptions {
 
@@ -37,7 +37,8 @@ public final class PostgresSubscriptions {
 	}
 
 	/**
-	 * Declare what some handlers subscribe to. Nothing is ended by not being among it.
+	 * Declare what some handlers subscribe to. Subscriptions that are not listed are
+	 * kept.
 	 * @param handlers the handlers of this node
 	 */
 	public void declare(Collection<HandlerDefinition> handlers) {

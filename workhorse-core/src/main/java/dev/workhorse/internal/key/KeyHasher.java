@@ -69,7 +69,7 @@ public final class KeyHasher {
 	}
 
 	/**
-	 * Hash what something is known by.
+	 * Hash a key that has several parts.
 	 * @param space the kind of key
 	 * @param parts the parts of the key, none empty
 	 * @return the digest

@@ -126,8 +126,8 @@ public final class KeySecret {
 		return load();
 	}
 
-	// Without a lock: a thread that waited here could hold the connection that the other
-	// one waits for.
+	// Not synchronized: a waiting thread could hold the connection that the loading
+	// thread needs.
 	private Known load() {
 		Stored stored = find();
 		checkBlankPepper(stored);
@@ -210,7 +210,7 @@ public final class KeySecret {
 	 * @param check lets statements notice another secret
 	 * @param bound whether the schema has its check value
 	 * @param upgraded whether an earlier release has used the schema
-	 * @param since when the schema was looked at, in terms of {@link System#nanoTime()}
+	 * @param since when the schema was read, in terms of {@link System#nanoTime()}
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
 	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean bound, boolean upgraded,

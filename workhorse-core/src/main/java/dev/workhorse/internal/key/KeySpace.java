@@ -3,7 +3,7 @@ package dev.workhorse.internal.key;
 import dev.workhorse.Labeled;
 
 /**
- * Keeps keys of different kinds apart, so that equal texts never meet.
+ * Keeps keys of different kinds apart, so that equal texts get different hashes.
  */
 public enum KeySpace implements Labeled {
 

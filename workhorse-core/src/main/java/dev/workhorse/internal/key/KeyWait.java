@@ -21,7 +21,7 @@ public final class KeyWait {
 	/** The longest wait in a transaction of our own unless configured otherwise. */
 	private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
-	/** Enough to be given a lock that nobody holds. */
+	/** Long enough to take a free lock. */
 	private static final Duration AT_ONCE = Duration.ofMillis(100);
 
 	private final @Nullable Duration limit;
@@ -47,7 +47,7 @@ public final class KeyWait {
 	 * @param <T> the type of the answer
 	 * @param session the connection
 	 * @param keys the keys
-	 * @param shown tells the keys as people may see them, for the message
+	 * @param shown supplies the previews of the keys for the message
 	 * @param statement what to run; in a transaction of our own it bounds its waits by
 	 * {@link Session#mostWait()}
 	 * @return the answer
@@ -58,22 +58,22 @@ public final class KeyWait {
 		}
 		Duration limit = (this.limit == null && session.isOwn()) ? DEFAULT_LIMIT : this.limit;
 		Duration ownThreadLimit = ownThreadLimit(session, keys, limit);
-		Duration most = (ownThreadLimit != null) ? ownThreadLimit : limit;
+		Duration maxWait = (ownThreadLimit != null) ? ownThreadLimit : limit;
 		session.hold(keys);
-		if (most == null) {
+		if (maxWait == null) {
 			return statement.get();
 		}
 		try {
 			if (session.isOwn()) {
-				session.limitWaits(most);
+				session.limitWaits(maxWait);
 				return statement.get();
 			}
-			return session.withLockTimeout(most, statement);
+			return session.withLockTimeout(maxWait, statement);
 		}
 		catch (DataAccessException ex) {
 			if (Session.isLockTimeout(ex)) {
 				throw (ownThreadLimit != null) ? EnqueueKeyBusyException.suspended(shown.get())
-						: new EnqueueKeyBusyException(shown.get(), most);
+						: new EnqueueKeyBusyException(shown.get(), maxWait);
 			}
 			throw ex;
 		}

@@ -9,7 +9,7 @@ import org.springframework.dao.CannotAcquireLockException;
 public final class Rounds {
 
 	/** A key that changes hands this often within one call is not decided. */
-	public static final int MOST = 100;
+	public static final int MAX = 100;
 
 	private Rounds() {
 	}
@@ -22,7 +22,7 @@ public final class Rounds {
 	 */
 	public static CannotAcquireLockException exhausted(String keys, String call) {
 		return new CannotAcquireLockException(
-				"%s changed hands %d times during one %s; try again".formatted(keys, MOST, call));
+				"%s changed hands %d times during one %s; try again".formatted(keys, MAX, call));
 	}
 
 }

@@ -136,7 +136,7 @@ public final class Maintenance extends Loop {
 	}
 
 	private void repeat(SqlStatement statement, MapSqlParameterSource values) {
-		values.addValue("most", BATCH);
+		values.addValue("max_rows", BATCH);
 		int rows = BATCH;
 		while (rows >= BATCH && !this.stopping) {
 			rows = this.jdbc

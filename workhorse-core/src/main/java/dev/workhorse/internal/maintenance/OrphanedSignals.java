@@ -26,7 +26,7 @@ final class OrphanedSignals {
 
 	void removeSome(SchemaJdbc jdbc) {
 		List<UUID> next = jdbc.query(REMOVE_ORPHANED_SIGNALS,
-				new MapSqlParameterSource("after", this.cursor).addValue("most", SLICE),
+				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", SLICE),
 				(row, index) -> row.getObject("job_id", UUID.class));
 		this.cursor = (next.isEmpty()) ? START : next.get(0);
 	}

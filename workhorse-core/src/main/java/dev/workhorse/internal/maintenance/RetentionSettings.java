@@ -13,7 +13,7 @@ import dev.workhorse.InvalidRequestException;
  * @param failed how long failed jobs stay
  * @param cancelled how long cancelled jobs stay
  * @param events how long dispatched events stay, and with them their dedupe keys
- * @param interval how often is looked for what is over
+ * @param interval how often to remove expired keys and finished jobs
  */
 public record RetentionSettings(Duration succeeded, Duration failed, Duration cancelled, Duration events,
 		Duration interval) {

@@ -78,7 +78,7 @@ final class Sweep {
 			List<Cursor> jobs = this.jdbc.query(this.find,
 					new MapSqlParameterSource(this.parameters).addValue("after_at", after.at())
 						.addValue("after_id", after.id())
-						.addValue("most", PAGE),
+						.addValue("max_rows", PAGE),
 					Cursor::read);
 			if (jobs.isEmpty()) {
 				return new Page(after, 0, true, false);

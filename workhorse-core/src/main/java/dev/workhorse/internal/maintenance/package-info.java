@@ -1,5 +1,5 @@
 /**
- * Removing what is over: expired keys and finished jobs.
+ * Removes expired keys, finished jobs and other rows whose retention is over.
  */
 @NullMarked
 package dev.workhorse.internal.maintenance;

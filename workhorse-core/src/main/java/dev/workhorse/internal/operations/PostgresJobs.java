@@ -58,7 +58,7 @@ import dev.workhorse.operations.UnhandledType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Jobs} on PostgreSQL.
+ * {@link Jobs} on PostgreSQL. It runs no SQL itself, but delegates to the subpackages.
  */
 public final class PostgresJobs extends JobQueries {
 
@@ -94,13 +94,6 @@ public final class PostgresJobs extends JobQueries {
 
 	private final PostgresActivity activity;
 
-	/**
-	 * Create the operations.
-	 * @param transaction leads to the jobs
-	 * @param hasher hashes keys
-	 * @param wakeUps told of jobs that become ready
-	 * @param activity knows what went on in the last hour
-	 */
 	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity) {
 		super(transaction);
 		this.jobControl = new JobControl(transaction, wakeUps);
@@ -173,10 +166,10 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
-	public List<LiveKey> findKeys(String place, String key) {
+	public List<LiveKey> findKeys(String scopeOrType, String key) {
 		Set<String> queues = new TreeSet<>(Set.of("default"));
 		workers().forEach((node) -> queues.addAll(node.queues()));
-		return this.keys.find(place, key, queues);
+		return this.keys.find(scopeOrType, key, queues);
 	}
 
 	@Override
@@ -281,8 +274,8 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
-	public Page<DeadLetter> deadLetters(DeadLetterFilter filter, @Nullable String after, int most) {
-		return this.deadLetters.list(filter, after, most);
+	public Page<DeadLetter> deadLetters(DeadLetterFilter filter, @Nullable String after, int max) {
+		return this.deadLetters.list(filter, after, max);
 	}
 
 	@Override

@@ -139,7 +139,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	 * Store recurring jobs as far as no declaration of another node is in the way.
 	 * @param declaredBy the node that declares them, {@code null} for those made at run
 	 * time
-	 * @param newest whether it takes the place of what other nodes declare
+	 * @param newest whether to replace the declarations of other nodes
 	 * @return how many were stored
 	 */
 	static int store(SchemaJdbc jdbc, List<RecurringDefinition> definitions, @Nullable UUID declaredBy,
@@ -234,22 +234,22 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	}
 
 	@Override
-	public Page<RecurringJob> list(@Nullable String after, int most) {
-		Bounds.page(most);
+	public Page<RecurringJob> list(@Nullable String after, int max) {
+		Bounds.page(max);
 		// the cursor is the first name of the page
-		List<RecurringJob> jobs = list((after != null) ? Bounds.name("after", after) : null, most + 1, false);
-		return (jobs.size() > most) ? new Page<>(jobs.subList(0, most), jobs.get(most).name()) : new Page<>(jobs, null);
+		List<RecurringJob> jobs = list((after != null) ? Bounds.name("after", after) : null, max + 1, false);
+		return (jobs.size() > max) ? new Page<>(jobs.subList(0, max), jobs.get(max).name()) : new Page<>(jobs, null);
 	}
 
 	@Override
-	public List<RecurringJob> findTroubled(int most) {
-		return list(null, Bounds.page(most), true);
+	public List<RecurringJob> findTroubled(int max) {
+		return list(null, Bounds.page(max), true);
 	}
 
-	private List<RecurringJob> list(@Nullable String from, int most, boolean troubled) {
+	private List<RecurringJob> list(@Nullable String from, int max, boolean troubled) {
 		return this.transaction.query(LIST_RECURRING_JOBS,
 				new MapSqlParameterSource().addValue("from", from, Types.VARCHAR)
-					.addValue("most", most)
+					.addValue("max_rows", max)
 					.addValue("troubled", troubled),
 				(row, index) -> read(row));
 	}

@@ -91,8 +91,8 @@ public final class RecurringDispatcher extends Loop {
 
 	/**
 	 * Declare what the handlers of this node say.
-	 * @param newest whether in the place of what other nodes have declared; otherwise,
-	 * what another node declared later counts until that is gone
+	 * @param newest whether to replace the declarations of other nodes; otherwise those
+	 * stay until they lapse
 	 */
 	public void declare(boolean newest) {
 		if (!this.definitions.isEmpty()) {

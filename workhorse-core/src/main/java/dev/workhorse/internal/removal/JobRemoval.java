@@ -68,7 +68,8 @@ public final class JobRemoval {
 	 * @return how many were removed, not counting those that are claimed ahead
 	 */
 	public long purgeNext(String queue) {
-		// first, so that a job that its node releases meanwhile meets one of the two
+		// Mark claimed jobs first, so that a job that is released in between is not
+		// missed.
 		this.jdbc.update(REQUEST_PURGE, values(queue, null));
 		return purge(values(queue, null));
 	}

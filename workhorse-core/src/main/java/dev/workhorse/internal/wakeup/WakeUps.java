@@ -15,7 +15,7 @@ public final class WakeUps {
 	private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
 	/**
-	 * Be told of accepted jobs.
+	 * Add a listener.
 	 * @param listener the listener
 	 */
 	public void addListener(Listener listener) {
@@ -23,7 +23,7 @@ public final class WakeUps {
 	}
 
 	/**
-	 * Be told no longer.
+	 * Remove a listener.
 	 * @param listener the listener
 	 */
 	public void removeListener(Listener listener) {
@@ -53,7 +53,7 @@ public final class WakeUps {
 	}
 
 	/**
-	 * Tell all listeners of something that is committed.
+	 * Notify all listeners of a committed change.
 	 */
 	public void tell(Consumer<Listener> news) {
 		this.listeners.forEach(news);
@@ -61,14 +61,14 @@ public final class WakeUps {
 
 	/**
 	 * Pass on to the workers of this process what another node has said.
-	 * @param receiver heard it and is not told again
+	 * @param receiver received it, and is not notified
 	 */
 	void received(Listener receiver, Consumer<Listener> news) {
 		this.listeners.stream().filter((listener) -> listener != receiver).forEach(news);
 	}
 
 	/**
-	 * Told that there is, or will be, work.
+	 * Notified that there is, or will be, work.
 	 */
 	public interface Listener {
 

@@ -121,7 +121,7 @@ public final class PostgresSignals {
 		Key key = signal.key();
 		List<KeyDigest> digests = (key != null) ? List.of(key.digest()) : List.of();
 		Supplier<String> shown = () -> PrintableText.of("The key of signal '" + signal.name() + "'");
-		for (int round = 0; round < Rounds.MOST; round++) {
+		for (int round = 0; round < Rounds.MAX; round++) {
 			Answer answer = this.keyWait.bounded(session, digests, shown, () -> session.jdbc()
 				.queryOne(SEND_SIGNAL, values.addValue("most_wait", session.mostWait(), Types.VARCHAR), Answer::read));
 			if (answer.sent()) {

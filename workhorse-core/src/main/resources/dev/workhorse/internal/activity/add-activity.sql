@@ -1,5 +1,7 @@
--- Adds the counts of a node to those of a minute. A node stores them soon after the minute they belong to, so they
--- count for that one. Locks the rows of that minute in the order of the index, for a moment. Index: activity_pk.
+-- Adds a node's counts to the totals of one minute. Nodes store their counts just after a minute ends, so the minute is
+-- that of 30 seconds ago. For :maximum_kind it keeps the greater value instead of the sum.
+-- Locks: the rows of that minute, in index order.
+-- Index: activity_pk.
 insert into workhorse.activity as activity (minute, queue, kind, count)
 select
   date_trunc('minute', workhorse.clock() - interval '30 seconds', 'UTC'), counted.queue, counted.kind, counted.count

@@ -1,5 +1,6 @@
--- Ends waits whose time is over, unless an event has matched in the meantime; the row of the wait decides between the
--- two. Only for an attempt that still has its live fence. Locks the waits.
+-- Marks the named waits of a job as timed out, if their time is over and no event has ended them. Returns 0 and changes
+-- nothing if the attempt has lost its lease.
+-- Locks: the run, as may_write_step does, then the waits.
 -- Indexes: job_run_pk, job_wait_pk.
 with held as materialized (
   select cast(:job_id as uuid) as job_id

@@ -1,6 +1,8 @@
--- Finds a child that cannot start because its parent, or an ancestor, holds the child's key in an ordered queue. Tells
--- whether every job from that holder down waits for the next, so that waiting for the child would never end.
--- Locks nothing. Indexes: job_pk, job_run_pk, job_wait_pk.
+-- Finds one of the given children that cannot start, because this job or an ancestor holds the child's key in an
+-- ordered queue. waits is true if each job from that holder down to this one waits for the next; waiting for the child
+-- would then be a deadlock.
+-- Locks: none.
+-- Indexes: job_pk, job_run_pk, job_wait_pk.
 with recursive ancestor (job_id, waits) as (
   select cast(:job_id as uuid), true
   union all

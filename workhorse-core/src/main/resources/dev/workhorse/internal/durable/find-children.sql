@@ -1,13 +1,14 @@
--- Tells how the children of a job stand that it knows by these names, in their order, and how long it has waited for
--- them. A child that is neither live nor has an outcome was purged. Leaves out long results once the earlier ones
--- fill the given bytes. Locks nothing.
+-- Reads the state and the result or error of a job's children, in the order of the given names, and whether the wait
+-- for each has timed out. A child with neither a run nor an outcome was purged. Once the results reach :max_bytes in
+-- total, it omits those longer than :short_bytes.
+-- Locks: none.
 -- Indexes: checkpoint_pk, job_run_pk, job_outcome_pk, job_wait_pk.
 select
   checkpoint.name, checkpoint.child_id, coalesce(job_outcome.state, job_run.state, 'purged') as state,
   job_run.job_id is not null as live,
   result.bytes as result_bytes,
   case
-    when result.bytes <= :short_bytes or sum(result.bytes) over (order by given.place) - result.bytes < :max_bytes
+    when result.bytes <= :short_bytes or sum(result.bytes) over (order by given.ord) - result.bytes < :max_bytes
     then cast(job_outcome.result as text)
   end as result,
   job_outcome.error ->> 'type' as error_type,
@@ -15,7 +16,7 @@ select
   job_wait.job_id is not null as awaited, job_wait.until,
   job_wait.ended_at is not null
     or (job_run.job_id is not null and coalesce(job_wait.until <= (select workhorse.clock()), false)) as late
-from unnest(cast(:names as text[])) with ordinality as given (name, place)
+from unnest(cast(:names as text[])) with ordinality as given (name, ord)
 join workhorse.checkpoint
   on checkpoint.job_id = :job_id
   and checkpoint.name = given.name
@@ -25,4 +26,4 @@ left join workhorse.job_wait
   on job_wait.job_id = checkpoint.job_id
   and job_wait.name = checkpoint.name
 cross join lateral (select octet_length(cast(job_outcome.result as text)) as bytes offset 0) as result
-order by given.place
+order by given.ord

@@ -1,4 +1,6 @@
--- Reads the value of one checkpoint or awaited event. Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
+-- Reads the value of one step: a checkpoint's result, or the payload of an awaited event.
+-- Locks: none.
+-- Indexes: checkpoint_pk, job_wait_pk.
 select coalesce(value_text, cast(value as text)) as value
 from workhorse.checkpoint
 where job_id = :job_id

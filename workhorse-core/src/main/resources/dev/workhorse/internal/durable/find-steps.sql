@@ -1,5 +1,8 @@
--- Reads what the handler of a job has done before: its checkpoints, waits and children, in the order they were first
--- reached. Leaves out long values beyond the given bytes. Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
+-- Reads the steps that a job has stored: its checkpoints, children and waits, in the order in which it first reached
+-- them. Beyond :max_bytes in total, it omits values longer than :short_bytes; find-step-value.sql reads those on
+-- demand.
+-- Locks: none.
+-- Indexes: checkpoint_pk, job_wait_pk.
 select
   kind, name, seq, child_id, until, ended, event_id, in_order,
   case

@@ -1,5 +1,6 @@
--- Finds the run of an attempt if it still has its live fence. Locks the run until the transaction ends, so that the
--- fence cannot rise in between. Waits for whoever has locked it, and looks at the fence once more afterwards.
+-- Returns the run of an attempt, or no row if the attempt has lost its lease.
+-- Locks: the run, for update, so the attempt keeps its lease until the transaction ends. After a wait for the lock, it
+-- checks the fence again.
 -- Index: job_run_pk.
 select job_run.job_id, job_run.fence
 from workhorse.job_run

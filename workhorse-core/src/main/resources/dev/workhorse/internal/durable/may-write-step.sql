@@ -1,2 +1,4 @@
--- Tells whether an attempt has its lease, for a write in the same transaction. Index: job_run_pk.
+-- Returns whether an attempt still has its lease, before the same transaction writes something for it.
+-- Locks: the run, as may_write_step does.
+-- Index: job_run_pk.
 select workhorse.may_write_step(:job_id, :fence)

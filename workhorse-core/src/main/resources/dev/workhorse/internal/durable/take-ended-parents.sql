@@ -1,5 +1,6 @@
--- Takes jobs that have ended and whose children are to be cancelled, a bounded number at a time; those that ended
--- well, or failed by themselves, are only crossed off. Passes over those another node has taken.
+-- Deletes up to :most requests to cancel children whose parent has ended. Returns the parents whose children must now
+-- be cancelled: those that were cancelled, superseded or purged, but not those that succeeded or failed.
+-- Locks: the requests; skips locked ones.
 -- Indexes: follow_up_pk, job_run_pk, job_outcome_pk.
 with taken as materialized (
   select follow_up.id

@@ -1,5 +1,6 @@
--- Writes what a handler subscribes to. What is stored already stays as it is; what has changed, or was ended, is
--- replaced. Locks one subscription, so that nodes that start at once cannot wait for each other.
+-- Stores a handler's subscription to an event. It replaces one that differs or was ended, and leaves an equal one
+-- unchanged.
+-- Locks: that subscription only, so nodes that start together cannot deadlock.
 -- Index: subscription_pk.
 insert into workhorse.subscription (event, type, queue, filter, payload_fields, options, declared_at)
 select

@@ -1,8 +1,8 @@
--- Emits an event unless its key is held. Answers with one row: the new event, or the event that holds the key, or
--- neither when another transaction won the key in the meantime (emit again in a new statement).
--- Locks nothing that exists; waits only for an open transaction that is emitting with the same key. Where the key is
--- held nothing is written. Index: event_key_hash_uq.
--- Stores no key that was hashed with a secret which the schema no longer has.
+-- Inserts an event unless its key is held. Returns one row with the id of the new event, or of the event that holds the
+-- key. Both are null if another transaction has just won the key, or if the key was hashed with an outdated secret; the
+-- caller then tries again.
+-- Locks: no existing row. Waits up to :most_wait for an open transaction that emits the same key.
+-- Indexes: event_key_hash_uq, key_secret_pk.
 with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 ),

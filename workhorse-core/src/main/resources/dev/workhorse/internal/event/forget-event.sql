@@ -1,5 +1,6 @@
--- Removes a dispatched event whose key is remembered no longer, so that a new event can hold the key. Locks its row; of
--- several callers at the same instant the first one wins, and the others find it gone. Index: event_pk.
+-- Deletes a dispatched event whose retention is over, so that a new event can take its key.
+-- Locks: the event, waiting up to :most_wait. If callers race, one deletes it and the others find it gone.
+-- Index: event_pk.
 with bound as materialized (
   select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
 )

@@ -1,4 +1,5 @@
--- Lists the next finished jobs of a state whose handler's retention is over. Locks nothing.
+-- Lists the next finished jobs of one state after a cursor whose own retention, set by their handler, is over.
+-- Locks: none.
 -- Index: job_outcome_kept_idx.
 select job_outcome.keep_until as at, job_outcome.job_id as id
 from workhorse.job_outcome
@@ -7,4 +8,4 @@ where job_outcome.state = :state
   and job_outcome.keep_until >= cast(:after_at as timestamptz)
   and (job_outcome.keep_until > cast(:after_at as timestamptz) or job_outcome.job_id > :after_id)
 order by job_outcome.keep_until, job_outcome.job_id
-limit :most
+limit :max_rows

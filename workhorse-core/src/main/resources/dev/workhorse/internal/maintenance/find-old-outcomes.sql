@@ -1,5 +1,7 @@
--- Lists the next finished jobs of a state that are older than its retention, and have no retention of their own.
--- Locks nothing. Index: job_outcome_finished_idx.
+-- Lists the next finished jobs of one state after a cursor that have no retention of their own and are older than the
+-- retention of that state.
+-- Locks: none.
+-- Index: job_outcome_finished_idx.
 select job_outcome.finished_at as at, job_outcome.job_id as id
 from workhorse.job_outcome
 where job_outcome.state = :state
@@ -8,4 +10,4 @@ where job_outcome.state = :state
   and job_outcome.finished_at >= cast(:after_at as timestamptz)
   and (job_outcome.finished_at > cast(:after_at as timestamptz) or job_outcome.job_id > :after_id)
 order by job_outcome.finished_at, job_outcome.job_id
-limit :most
+limit :max_rows

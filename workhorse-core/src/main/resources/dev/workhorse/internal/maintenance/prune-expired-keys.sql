@@ -1,6 +1,8 @@
--- Takes the keys from those of the given jobs whose ttl or window is over. A debounced job keeps its key while it
--- lives, so that a late request meets it. A dead letter keeps a key that passes on, so that a later request is known to
--- be newer. Skips locked rows. Indexes: job_pk, job_outcome_pk.
+-- Frees the expired keys of the given jobs. Idempotency and throttle keys are always freed. A debounce key stays while
+-- its job is live, so that a late request finds the job. It also stays on a dead letter, so that a later request is
+-- recorded as newer.
+-- Locks: the jobs; skips locked ones.
+-- Indexes: job_pk, job_outcome_pk.
 update workhorse.job
 set key_hash = null
 where job.id = any (array(

@@ -1,6 +1,7 @@
--- Removes events that were dispatched longer ago than their keys are remembered, a bounded number at a time. One that a
--- job was woken for stays until that job has come to read it, which takes long if its queue is paused. Passes over
--- locked rows. Indexes: event_dispatched_idx, job_wait_filter_idx, job_run_pk.
+-- Deletes up to :max_rows dispatched events whose retention is over. It keeps an event while a job that it woke has not
+-- read it yet, which can take long in a paused queue.
+-- Locks: the events; skips locked ones.
+-- Indexes: event_dispatched_idx, job_wait_filter_idx, job_run_pk.
 with old as materialized (
   select event.id
   from workhorse.event
@@ -11,7 +12,7 @@ with old as materialized (
       where (select job_run.state <> 'waiting' from workhorse.job_run where job_run.job_id = waiter.id)
     )
   order by event.dispatched_at
-  limit :most
+  limit :max_rows
   for update of event skip locked
 )
 delete from workhorse.event

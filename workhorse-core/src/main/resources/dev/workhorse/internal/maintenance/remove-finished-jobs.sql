@@ -1,7 +1,13 @@
--- Removes those of the given jobs whose retention is over, that of their state or their handler's own, with all that
--- belongs to them. A job that a live key answers with stays, and so does a child whose parent is live, the last one of
--- a recurring job, and for 14 days one that was redriven, which answers a repeated request; one of the conductor takes
--- its key along. Locks jobs and skips locked ones. Indexes: job_outcome_pk, job_pk, recurring_job_pk.
+-- Deletes those of the given finished jobs whose retention is over, with their outcomes, steps, signals, progress and
+-- history. A dedupe or slot key goes with its job. It keeps:
+-- - a job whose idempotency, debounce or throttle key has not expired;
+-- - a child whose parent is live or has failed;
+-- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
+-- - the last job of a recurring job;
+-- - a job that a dependent or a callback still needs.
+-- Locks: the jobs, then the children that outlive them; skips locked ones.
+-- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, and the primary keys of
+-- the other tables.
 with moment as materialized (
   select workhorse.clock() as at
 ),

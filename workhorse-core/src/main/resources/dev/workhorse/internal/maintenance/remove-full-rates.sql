@@ -1,10 +1,11 @@
--- Removes rates that nodes of schema version 1 have left and that are fully available again, a bounded number at a
--- time. Skips locked rows. Index: start_rate_pk.
+-- Deletes up to :max_rows rate counters of schema version 1 nodes that have refilled completely.
+-- Locks: the counters; skips locked ones.
+-- Index: start_rate_pk; it scans that table to find them.
 with unused as materialized (
   select start_rate.queue, start_rate.concurrency_key
   from workhorse.start_rate
   where start_rate.full_at < (select workhorse.clock())
-  limit :most
+  limit :max_rows
   for update skip locked
 )
 delete from workhorse.start_rate

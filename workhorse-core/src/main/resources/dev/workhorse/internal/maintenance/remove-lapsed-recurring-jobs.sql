@@ -1,11 +1,13 @@
--- Removes recurring jobs that no node has declared for 30 days, a bounded number at a time. A paused one stays, so that
--- it does not run when it comes back. The table is small.
+-- Deletes up to :max_rows recurring jobs that no node has declared for 30 days. It keeps paused ones, so that they are
+-- still paused if a node declares them again.
+-- Locks: the recurring jobs; skips locked ones.
+-- Index: recurring_job_pk; it scans that table to find them.
 delete from workhorse.recurring_job
 where recurring_job.name in (
   select lapsed.name
   from workhorse.recurring_job as lapsed
   where lapsed.declared_until < (select workhorse.clock()) - interval '30 days'
     and lapsed.paused is null
-  limit :most
+  limit :max_rows
   for update skip locked
 )

@@ -1,9 +1,11 @@
--- Removes starts that no rate counts any more, a bounded number at a time. Index: start_log_kept_idx.
+-- Deletes up to :max_rows entries of the start log that are too old to count for any rate limit.
+-- Locks: the deleted rows.
+-- Index: start_log_kept_idx.
 delete from workhorse.start_log
 where start_log.ctid = any (array(
   select old.ctid
   from workhorse.start_log as old
   where old.keep_until < (select workhorse.clock())
   order by old.keep_until
-  limit :most
+  limit :max_rows
 ))

@@ -1,11 +1,13 @@
--- Looks at a bounded number of signals after a cursor, removes those whose job is gone, and returns the next cursor:
--- none at the end. Skips locked rows. Indexes: event_job_idx, job_pk.
+-- Scans up to :max_rows signals after a cursor, and deletes those whose job no longer exists. Returns the next cursor,
+-- or no row at the end of the table.
+-- Locks: the deleted signals; skips locked ones.
+-- Indexes: event_job_idx, job_pk.
 with seen as materialized (
   select event.job_id
   from workhorse.event
   where event.job_id > :after
   order by event.job_id
-  limit :most
+  limit :max_rows
 ),
 removed as (
   delete from workhorse.event
@@ -21,4 +23,4 @@ removed as (
     ) as orphan
   ))
 )
-select job_id from seen order by job_id offset :most - 1
+select job_id from seen order by job_id offset :max_rows - 1

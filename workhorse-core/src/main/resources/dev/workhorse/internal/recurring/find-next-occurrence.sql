@@ -1,4 +1,6 @@
--- How long until the next occurrence that this node may run and that is not due yet. Index: recurring_job_next_idx.
+-- Returns the milliseconds until the next future occurrence that this node can start.
+-- Locks: none.
+-- Index: recurring_job_next_idx.
 select ceil(date_part('epoch', recurring_job.next_at - workhorse.clock()) * 1000) as delay_ms
 from workhorse.recurring_job
 where recurring_job.next_at > (select workhorse.clock())

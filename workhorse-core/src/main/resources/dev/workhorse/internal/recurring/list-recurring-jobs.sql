@@ -1,6 +1,8 @@
--- Lists recurring jobs from a name on, with the state of their last jobs, or only those that need somebody: they are
--- late although a living node declares them, or have not succeeded for more than an hour. Locks nothing. Indexes:
--- recurring_job_pk, job_run_pk, job_outcome_pk.
+-- Lists recurring jobs by name, starting at :from, with the state of the last job of each. With :troubled it lists only
+-- those that are over a minute late or have been unsuccessful for over an hour, unless they are paused or their
+-- declaration has lapsed.
+-- Locks: none.
+-- Indexes: recurring_job_pk, job_run_pk, job_outcome_pk.
 select
   recurring_job.name, recurring_job.type, recurring_job.queue, recurring_job.cron, recurring_job.every_s,
   recurring_job.zone, recurring_job.overlap, recurring_job.catch_up, recurring_job.declared_by is not null as declared,
@@ -35,4 +37,4 @@ where recurring_job.name >= coalesce(cast(:from as text), '')
     )
   )
 order by recurring_job.name
-limit :most
+limit :max_rows

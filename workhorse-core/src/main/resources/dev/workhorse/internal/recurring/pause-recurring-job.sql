@@ -1,5 +1,7 @@
--- Pauses a recurring job unless it is paused, and keeps who did so and why. A run that somebody has asked for still
--- takes place. Index: recurring_job_pk.
+-- Pauses a recurring job, and records the actor and the reason. A run that an operator has requested still starts.
+-- Returns no row if it is unknown or already paused.
+-- Locks: the recurring job.
+-- Index: recurring_job_pk.
 update workhorse.recurring_job
 set next_at = case when recurring_job.run_now is not null then recurring_job.next_at end,
     paused = cast(:details as jsonb) || jsonb_build_object('at', workhorse.clock())

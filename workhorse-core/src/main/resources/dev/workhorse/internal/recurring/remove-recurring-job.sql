@@ -1,5 +1,7 @@
--- Removes a recurring job that no living node declares. Its jobs stay, and the last one is remembered for a new
--- recurring job of that name. Indexes: recurring_job_pk, removed_recurring_job_pk.
+-- Deletes a recurring job unless a live node declares it. Its jobs stay. It records the last job, so that a new
+-- recurring job of the same name does not overlap with it.
+-- Locks: the recurring job, then its record in removed_recurring_job.
+-- Indexes: recurring_job_pk, removed_recurring_job_pk.
 with removed as (
   delete from workhorse.recurring_job
   where recurring_job.name = :name

@@ -1,4 +1,7 @@
--- Resumes a paused recurring job, unless a run that somebody has asked for comes first. Index: recurring_job_pk.
+-- Resumes a paused recurring job at :next_at, or earlier if an operator has requested a run. Returns no row if it is
+-- not paused.
+-- Locks: the recurring job.
+-- Index: recurring_job_pk.
 update workhorse.recurring_job
 set next_at = least(recurring_job.next_at, cast(:next_at as timestamptz)),
     paused = null

@@ -1,8 +1,12 @@
--- Stores recurring jobs: those that a node declares, or one made at run time. A declaration holds until another node
--- declares anew, or until it lapses because its node is gone; only then may the others, which renew theirs regularly,
--- take its place. One made at run time never takes the place of a declaration that holds. A planned time stays unless
--- the times have changed, and stays even then once it is due, so that a deployment misses nothing. Locks the rows in
--- the order of their names. One that was removed keeps its last job. Indexes: recurring_job_pk, job_pk.
+-- Inserts or updates recurring jobs that a node declares, or that the application puts at run time. Returns the number
+-- of stored rows.
+-- - With :newest, as when a node starts, it replaces any stored row. Otherwise it replaces only a row with the same
+--   declarer, or one whose declaration has lapsed.
+-- - The next planned time changes only with the schedule, and never while it is due or paused, so a deployment misses
+--   no run.
+-- - A recurring job that was removed earlier gets its last job back.
+-- Locks: the recurring jobs, in name order.
+-- Indexes: recurring_job_pk, removed_recurring_job_pk, job_pk.
 insert into workhorse.recurring_job (
   name, type, queue, payload, priority, concurrency_key, tags, options,
   cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at, last_job_id, last_at

@@ -1,2 +1,3 @@
--- Reads the time. Locks nothing.
+-- Reads the database's time.
+-- Locks: none.
 select workhorse.clock() as at

@@ -1,5 +1,5 @@
--- Finds those of the given jobs that are not live. A job without a state does not exist. It takes one job after the
--- other and stops once their results fill the given bytes, so that it reads no result that it does not return.
+-- Returns the outcomes of those of the given jobs that are no longer live. The state is null for a job that does not
+-- exist. It stops after the job whose result reaches :max_bytes in total, and does not read the results of the rest.
 -- Locks: none.
 -- Indexes: job_run_pk, job_outcome_pk, job_pk.
 with recursive ended as materialized (
@@ -11,7 +11,9 @@ with recursive ended as materialized (
   union all
   select
     jobs + 1, next.job_id,
-    bytes + coalesce((select octet_length(cast(result as text)) from workhorse.job_outcome where job_id = next.job_id), 0)
+    bytes + coalesce(
+      (select octet_length(cast(result as text)) from workhorse.job_outcome where job_id = next.job_id), 0
+    )
   from taken, lateral (select (select ids from ended)[jobs + 1] as job_id offset 0) as next
   where next.job_id is not null and bytes < :max_bytes
 )

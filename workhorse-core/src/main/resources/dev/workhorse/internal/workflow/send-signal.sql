@@ -1,6 +1,8 @@
--- Stores a signal and requests a wake-up, unless its key is held, the job is not live or has too many signals. If none
--- of these explains why nothing was sent, another transaction has just won the key. Locks nothing that exists; waits
--- only for an open transaction that uses the same key. Indexes: event_key_hash_uq, event_job_idx, job_pk, job_run_pk.
+-- Stores a signal and asks for its job to be woken. It stores nothing if the signal's key is held, the job is not live,
+-- or the job has :max_signals already. Returns one row that tells which of these applies. If none does and nothing was
+-- sent, another transaction has just won the key.
+-- Locks: no existing row. Waits up to :most_wait for an open transaction that uses the same key.
+-- Indexes: event_key_hash_uq, event_job_idx, job_pk, job_run_pk.
 with found as materialized (
   select
     case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most_wait,

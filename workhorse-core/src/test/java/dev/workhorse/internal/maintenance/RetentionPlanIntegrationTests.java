@@ -68,7 +68,7 @@ class RetentionPlanIntegrationTests {
 
 	private static int buffers(Connection connection, String file) {
 		SqlStatement sql = SqlStatement.load(Maintenance.class, file);
-		MapSqlParameterSource values = new MapSqlParameterSource("most", 1_000).addValue("state", "succeeded")
+		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", 1_000).addValue("state", "succeeded")
 			.addValue("after_at", "-infinity")
 			.addValue("after_id", new UUID(0, 0))
 			.addValue("retention_ms", 86_400_000L);

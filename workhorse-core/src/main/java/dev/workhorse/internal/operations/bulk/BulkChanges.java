@@ -21,8 +21,8 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
 
 /**
- * Changes the jobs of one step with the statements of the single actions, and gathers
- * what to notify the nodes of after the commit.
+ * Changes the jobs of one step with the statements of the single actions, and collects
+ * the wake-ups to send after the commit.
  */
 final class BulkChanges {
 

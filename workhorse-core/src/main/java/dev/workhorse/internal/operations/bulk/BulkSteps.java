@@ -59,7 +59,7 @@ public final class BulkSteps {
 		return step(actionId, audit, MAX_JOBS).or(() -> step(actionId, audit, 1)).orElseThrow();
 	}
 
-	// Returns nothing if somebody else holds the first of several jobs.
+	// Returns nothing if another transaction has locked the first of several jobs.
 	private Optional<PreparedAction> step(UUID actionId, Audit audit, int maxJobs) {
 		BulkChanges changes = new BulkChanges(this.retries.request(actionId.toString(), audit));
 		Optional<PreparedAction> progress = this.transaction.write("apply a bulk action", (session) -> {

@@ -29,7 +29,7 @@ public final class KeyControl {
 	}
 
 	/**
-	 * Free the key of a job, or a key whose job is not known.
+	 * Release a key. Pass either its job or the key itself.
 	 */
 	public boolean release(@Nullable UUID jobId, @Nullable EnqueueKey key, Audit audit) {
 		byte[] hash = (key != null) ? this.hasher.digest(KeySpace.ENQUEUE, key).bytes() : null;

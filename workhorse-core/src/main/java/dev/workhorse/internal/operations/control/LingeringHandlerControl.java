@@ -15,7 +15,7 @@ import dev.workhorse.operations.LingeringHandler;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Lists lingering handlers and frees their places.
+ * Lists lingering handlers and releases them, so that limits no longer count them.
  */
 public final class LingeringHandlerControl {
 

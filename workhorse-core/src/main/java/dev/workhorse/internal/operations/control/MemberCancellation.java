@@ -42,7 +42,7 @@ public final class MemberCancellation {
 		List<Member> slice = membersBefore(groupId, Integer.MAX_VALUE);
 		while (!slice.isEmpty()) {
 			cancelled += cancel(slice, details);
-			slice = membersBefore(groupId, slice.get(slice.size() - 1).place());
+			slice = membersBefore(groupId, slice.get(slice.size() - 1).position());
 		}
 		return cancelled;
 	}
@@ -62,9 +62,9 @@ public final class MemberCancellation {
 		return (long) running.size() + outcomes.getOrDefault(CancelOutcome.CANCELLED, List.of()).size();
 	}
 
-	private List<Member> membersBefore(UUID groupId, int place) {
+	private List<Member> membersBefore(UUID groupId, int position) {
 		return this.transaction.query(LIST_OWN_MEMBERS,
-				new MapSqlParameterSource("id", groupId).addValue("before", place).addValue("most", SLICE),
+				new MapSqlParameterSource("id", groupId).addValue("before", position).addValue("max_rows", SLICE),
 				(row, index) -> new Member(row.getInt("place"), row.getObject("job_id", UUID.class)));
 	}
 
@@ -76,7 +76,7 @@ public final class MemberCancellation {
 		this.wakeUps.tell(WakeUps.Listener::onLinks);
 	}
 
-	private record Member(int place, UUID jobId) {
+	private record Member(int position, UUID jobId) {
 	}
 
 }

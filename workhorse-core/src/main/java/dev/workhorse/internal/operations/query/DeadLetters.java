@@ -39,14 +39,15 @@ public final class DeadLetters {
 		this.transaction = transaction;
 	}
 
-	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int most) {
-		MapSqlParameterSource values = filtered(Listed.values(after, most), filter);
-		return Listed.page(this.transaction.query(LIST_DEAD_LETTERS, values, DeadLetters::listed), most);
+	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int max) {
+		MapSqlParameterSource values = filtered(Listed.values(after, max), filter);
+		return Listed.page(this.transaction.query(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
 		return this.transaction.query(GROUP_DEAD_LETTERS,
-				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", false),
+				filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter).addValue("by_cause",
+						false),
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
@@ -54,13 +55,14 @@ public final class DeadLetters {
 
 	public Excerpt<ErrorGroup> byError(DeadLetterFilter filter) {
 		List<ErrorGroup> groups = this.transaction.query(GROUP_DEAD_LETTERS,
-				filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter).addValue("by_cause", true),
+				filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter).addValue("by_cause",
+						true),
 				ErrorGroups::deadLetters);
 		return new Excerpt<>(groups, groups.size() >= Bounds.MAX_PAGE || areCountsCapped(filter));
 	}
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {
-		MapSqlParameterSource values = filtered(new MapSqlParameterSource("looked", Listed.LOOKED), filter);
+		MapSqlParameterSource values = filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter);
 		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> row.getString("job_id"))
 			.isEmpty();
 	}

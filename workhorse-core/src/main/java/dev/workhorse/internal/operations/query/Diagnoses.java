@@ -73,8 +73,8 @@ final class Diagnoses {
 
 	private List<Child> children(UUID jobId) {
 		return this.transaction.query(LIST_CHILDREN,
-				new MapSqlParameterSource("id", jobId).addValue("looked", Jobs.COUNT_LIMIT)
-					.addValue("most", MAX_CHILDREN),
+				new MapSqlParameterSource("id", jobId).addValue("max_scanned", Jobs.COUNT_LIMIT)
+					.addValue("max_rows", MAX_CHILDREN),
 				(row, index) -> new Child(row.getObject("id", UUID.class), row.getString("child_name"),
 						JobState.of(row.getString("state")), row.getString("error_type"),
 						row.getString("error_message"), row.getLong("jobs")));

@@ -29,7 +29,8 @@ final class ErrorGroups {
 	}
 
 	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
-		List<Row> rows = transaction.query(GROUP_RETRYING_JOBS, new MapSqlParameterSource("looked", Listed.LOOKED),
+		List<Row> rows = transaction.query(GROUP_RETRYING_JOBS,
+				new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED),
 				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row)),
 						row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));

@@ -31,8 +31,8 @@ import org.springframework.jdbc.core.ColumnMapRowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Counts jobs and keys. Statistics are taken by whichever node first finds the stored
- * ones too old, and read by all others.
+ * Counts jobs and keys. The counts are cached in the database: the first node that finds
+ * them too old counts again, and all others read its result.
  */
 public final class JobCounts {
 
@@ -47,7 +47,7 @@ public final class JobCounts {
 
 	private static final SqlStatement COUNT_DEAD_LETTERS = SqlStatement.load(JobCounts.class, "count-dead-letters.sql");
 
-	private static final SqlStatement COUNT_LIVING_NODES = SqlStatement.load(JobCounts.class, "count-living-nodes.sql");
+	private static final SqlStatement COUNT_LIVE_NODES = SqlStatement.load(JobCounts.class, "count-live-nodes.sql");
 
 	private static final SqlStatement COUNT_RETRYING_JOBS = SqlStatement.load(JobCounts.class,
 			"count-retrying-jobs.sql");
@@ -56,10 +56,10 @@ public final class JobCounts {
 
 	private static final SqlStatement STORE_STATISTICS = SqlStatement.load(JobCounts.class, "store-statistics.sql");
 
-	/** What is counted, by its name in the stored statistics. */
+	/** The counts, by their names in the stored statistics. */
 	private static final Map<String, SqlStatement> COUNTS = Map.of("jobs", COUNT_LIVE_JOBS, "unhandled",
 			LIST_UNHANDLED_TYPES, "oldestReady", FIND_OLDEST_READY, "keys", COUNT_LIVE_KEYS, "deadLetters",
-			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVING_NODES, "retrying", COUNT_RETRYING_JOBS);
+			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVE_NODES, "retrying", COUNT_RETRYING_JOBS);
 
 	private static final JobStatistics NONE = new JobStatistics(Instant.EPOCH, List.of(), Map.of(), Map.of(), List.of(),
 			List.of(), 0);
@@ -73,7 +73,7 @@ public final class JobCounts {
 	}
 
 	/**
-	 * Count now, and nothing else.
+	 * Take one count, without the cache.
 	 * @param name what to count, as it is called in the stored statistics
 	 */
 	public JobStatistics only(String name) {
@@ -81,8 +81,8 @@ public final class JobCounts {
 	}
 
 	private ObjectNode count(Session session, Set<String> names) {
-		MapSqlParameterSource limits = new MapSqlParameterSource("most", Jobs.COUNT_LIMIT).addValue("looked",
-				Listed.LOOKED);
+		MapSqlParameterSource limits = new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT).addValue("max_scanned",
+				Listed.MAX_SCANNED);
 		ObjectNode content = mapper.createObjectNode();
 		COUNTS.forEach((name, statement) -> {
 			if (names.contains(name)) {
@@ -143,7 +143,7 @@ public final class JobCounts {
 	}
 
 	/**
-	 * Count unless another node is at it, or has just done so.
+	 * Count, unless another node is counting or has just counted.
 	 */
 	private @Nullable Stored take(Session session, Duration maxAge) {
 		session.begin();

@@ -68,7 +68,7 @@ final class JobHistory {
 	}
 
 	private MapSqlParameterSource values(long rows) {
-		return new MapSqlParameterSource("id", this.jobId).addValue("most", rows);
+		return new MapSqlParameterSource("id", this.jobId).addValue("max_rows", rows);
 	}
 
 	// The statements read one row more than is shown, to tell whether there are more.

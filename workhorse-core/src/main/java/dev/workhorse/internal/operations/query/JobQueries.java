@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * The part of {@link Jobs} that looks at what is stored and changes nothing.
+ * The methods of {@link Jobs} that read jobs, keys, nodes and subscriptions.
  */
 public abstract class JobQueries implements Jobs {
 
@@ -75,7 +75,7 @@ public abstract class JobQueries implements Jobs {
 		List<AttemptError> errors = new ArrayList<>();
 		MapSqlParameterSource id = new MapSqlParameterSource("id", jobId);
 		List<JobDetails> found = this.transaction.query(FIND_JOB, id, (row, index) -> FoundJob.read(row, errors));
-		// after the job: what made it fail is stored together with its end
+		// Read after the job, so that a failed job always has its last error.
 		errors.addAll(this.transaction.query(FIND_ATTEMPT_ERRORS, id,
 				(row, index) -> new AttemptError(row.getInt("attempt"), SqlValues.instant(row, "at"),
 						row.getString("kind"), row.getString("type"), row.getString("message"),
@@ -109,10 +109,10 @@ public abstract class JobQueries implements Jobs {
 	}
 
 	@Override
-	public Page<JobSummary> list(JobFilter filter, @Nullable String after, int most) {
+	public Page<JobSummary> list(JobFilter filter, @Nullable String after, int max) {
 		JobState state = filter.state();
 		SqlStatement statement = (state != null && !state.isFinished()) ? LIST_LIVE_JOBS : LIST_JOBS;
-		MapSqlParameterSource values = Listed.values(after, most)
+		MapSqlParameterSource values = Listed.values(after, max)
 			.addValue("queue", filter.queue(), Types.VARCHAR)
 			.addValue("type", filter.type(), Types.VARCHAR)
 			.addValue("tag", filter.tag(), Types.VARCHAR)
@@ -120,15 +120,16 @@ public abstract class JobQueries implements Jobs {
 			.addValue("from", firstId(filter.acceptedFrom()), Types.OTHER)
 			.addValue("until", firstId(filter.acceptedUntil()), Types.OTHER);
 		List<Listed<JobSummary>> rows = this.transaction.query(statement, values, ListedJob::read);
-		if (filter.tag() != null && rows.size() < most) {
-			// few of the latest jobs have the tag, so all that do can be read
+		if (filter.tag() != null && rows.size() < max) {
+			// The tag is rare among the latest jobs, so use its index.
 			rows = this.transaction.query(LIST_TAGGED_JOBS, values, ListedJob::read);
 		}
-		return Listed.page(rows, most);
+		return Listed.page(rows, max);
 	}
 
 	/**
-	 * The lowest id of a job that was accepted at a time: ids begin with it.
+	 * Return the lowest id that a job accepted at the given time can have. Ids start with
+	 * that time.
 	 */
 	private static @Nullable UUID firstId(@Nullable Instant at) {
 		return (at != null) ? new UUID(at.toEpochMilli() << 16, 0) : null;
@@ -138,20 +139,20 @@ public abstract class JobQueries implements Jobs {
 	public Map<JobState, Long> countFinished() {
 		Map<JobState, Long> counts = new EnumMap<>(JobState.class);
 		this.transaction
-			.query(COUNT_FINISHED_JOBS, new MapSqlParameterSource("most", COUNT_LIMIT),
+			.query(COUNT_FINISHED_JOBS, new MapSqlParameterSource("max_rows", COUNT_LIMIT),
 					(row, index) -> Map.entry(JobState.of(row.getString("state")), row.getLong("jobs")))
 			.forEach((count) -> counts.put(count.getKey(), count.getValue()));
 		return counts;
 	}
 
 	@Override
-	public Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int most) {
-		MapSqlParameterSource values = Listed.values(after, most)
+	public Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int max) {
+		MapSqlParameterSource values = Listed.values(after, max)
 			.addValue("scope", (scope != null) ? Bounds.name("scope", scope) : null, Types.VARCHAR);
 		return Listed.page(this.transaction.query(LIST_LIVE_KEYS, values, (row, index) -> {
 			LiveKey key = KeyQueries.liveKey(row, index);
 			return Listed.of(row, key, SqlValues.instant(row, "until"), key.jobId());
-		}), most);
+		}), max);
 	}
 
 	@Override
@@ -180,7 +181,7 @@ public abstract class JobQueries implements Jobs {
 	}
 
 	/**
-	 * A job as a list has it.
+	 * A row of a job list.
 	 */
 	private record ListedJob(UUID id, String queue, String type, JobState state, int priority, int attempt,
 			List<String> tags, Instant createdAt, @Nullable Instant runAt,
@@ -197,7 +198,7 @@ public abstract class JobQueries implements Jobs {
 	}
 
 	/**
-	 * A job as it was found.
+	 * A row of {@code find-job.sql}.
 	 */
 	private record FoundJob(UUID id, String queue, String type, JobState state, int priority, int attempt,
 			int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,

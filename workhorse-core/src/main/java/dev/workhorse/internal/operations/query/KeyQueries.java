@@ -108,14 +108,14 @@ public final class KeyQueries {
 	}
 
 	/**
-	 * The enqueue key of a scope and the dedupe keys of a job type, as far as they are
-	 * held.
+	 * Find a key as the enqueue key of a scope, and as the dedupe key of a job type in
+	 * each of the queues.
 	 */
-	public List<LiveKey> find(String place, String key, Collection<String> queues) {
-		EnqueueKey scoped = new EnqueueKey(place, key);
+	public List<LiveKey> find(String scopeOrType, String key, Collection<String> queues) {
+		EnqueueKey scoped = new EnqueueKey(scopeOrType, key);
 		List<byte[]> hashes = new ArrayList<>();
 		hashes.add(this.hasher.digest(KeySpace.ENQUEUE, scoped).bytes());
-		queues.forEach((queue) -> hashes.add(this.hasher.dedupe(place, queue, scoped).bytes()));
+		queues.forEach((queue) -> hashes.add(this.hasher.dedupe(scopeOrType, queue, scoped).bytes()));
 		return this.transaction.query(FIND_KEYS,
 				new MapSqlParameterSource("hashes", SqlArrays.of("bytea", hashes.toArray())), KeyQueries::liveKey);
 	}
@@ -129,7 +129,7 @@ public final class KeyQueries {
 	}
 
 	/**
-	 * The held keys with a digest, two at the most.
+	 * Find up to two held keys whose hash starts with the digest.
 	 */
 	public List<LiveKey> find(@Nullable String scope, String digest) {
 		if (!DIGEST.matcher(digest).matches()) {

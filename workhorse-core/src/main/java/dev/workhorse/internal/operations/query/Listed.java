@@ -19,38 +19,40 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * One row of a list that looks at a bounded number of rows.
+ * One row of a paged list. A page scans a bounded number of rows, so it can be short and
+ * still have a next page.
  *
- * @param item what it holds
- * @param passes whether it passes the filter; the last row looked at is there in any case
- * @param place the number of the row, from 1
- * @param next where the page behind it begins: the time and the id of the row
- * @param <T> what is listed
+ * @param item the listed item
+ * @param passes whether it matches the filter; the last scanned row is returned even if
+ * it does not
+ * @param number the number of the row, from 1
+ * @param next the cursor of the page that follows this row: its time and id
+ * @param <T> the type of the item
  */
-record Listed<T>(T item, boolean passes, int place, String next) {
+record Listed<T>(T item, boolean passes, int number, String next) {
 
-	/** How many rows one page looks at. */
-	static final int LOOKED = 10_000;
+	/** The max number of rows that one page scans. */
+	static final int MAX_SCANNED = 10_000;
 
-	/** The years that PostgreSQL and Java both know. */
+	/** The years that are valid in both PostgreSQL and Java. */
 	private static final ValueRange YEARS = ValueRange.of(1970, 9999);
 
 	static <T> Listed<T> of(ResultSet row, T item, Instant at, UUID id) throws SQLException {
-		return new Listed<>(item, row.getBoolean("passes"), row.getInt("place"), at + "_" + id);
+		return new Listed<>(item, row.getBoolean("passes"), row.getInt("row_no"), at + "_" + id);
 	}
 
-	static <T> Page<T> page(List<Listed<T>> rows, int most) {
+	static <T> Page<T> page(List<Listed<T>> rows, int max) {
 		Listed<T> last = (rows.isEmpty()) ? null : rows.get(rows.size() - 1);
-		boolean more = last != null && (rows.size() == most || last.place == LOOKED);
+		boolean more = last != null && (rows.size() == max || last.number == MAX_SCANNED);
 		return new Page<>(rows.stream().filter(Listed::passes).map(Listed::item).toList(),
 				(more && last != null) ? last.next : null);
 	}
 
 	/**
 	 * The parameters of a page.
-	 * @param after the {@code next} of the page before
+	 * @param after the {@code next} of the previous page
 	 */
-	static MapSqlParameterSource values(@Nullable String after, int most) {
+	static MapSqlParameterSource values(@Nullable String after, int max) {
 		OffsetDateTime at = null;
 		UUID id = null;
 		if (after != null) {
@@ -64,7 +66,7 @@ record Listed<T>(T item, boolean passes, int place, String next) {
 				throw new InvalidRequestException("after", "the 'next' cursor from the same list", "something else");
 			}
 		}
-		return new MapSqlParameterSource("most", Bounds.page(most)).addValue("looked", LOOKED)
+		return new MapSqlParameterSource("max_rows", Bounds.page(max)).addValue("max_scanned", MAX_SCANNED)
 			.addValue("after_at", at, Types.TIMESTAMP_WITH_TIMEZONE)
 			.addValue("after_id", id, Types.OTHER);
 	}

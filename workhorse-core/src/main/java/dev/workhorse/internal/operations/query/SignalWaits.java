@@ -30,12 +30,12 @@ public final class SignalWaits {
 		this.transaction = transaction;
 	}
 
-	public Page<SignalWait> list(@Nullable String after, int most) {
-		MapSqlParameterSource values = Listed.values(after, most).addValue("nil", new UUID(0, 0));
+	public Page<SignalWait> list(@Nullable String after, int max) {
+		MapSqlParameterSource values = Listed.values(after, max).addValue("nil", new UUID(0, 0));
 		return Listed.page(this.transaction.query(LIST_SIGNAL_WAITS, values, (row, index) -> {
 			SignalWait wait = read(row, index);
 			return Listed.of(row, wait, wait.since(), wait.jobId());
-		}), most);
+		}), max);
 	}
 
 	public Optional<SignalWait> find(UUID jobId) {

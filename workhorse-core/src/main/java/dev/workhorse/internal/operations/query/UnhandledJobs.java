@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of due jobs that no living node would take, once for each queue and type. As the
- * name may be misspelt, the warning has the nearest one that a node knows.
+ * Warns of due jobs that no live node would take, once for each queue and type. The name
+ * may be misspelled, so the warning suggests the closest one that a node knows.
  */
 public final class UnhandledJobs implements Runnable {
 
@@ -23,7 +23,7 @@ public final class UnhandledJobs implements Runnable {
 
 	private final Jobs jobs;
 
-	/** The jobs that were unhandled at the last look. */
+	/** The jobs that were unhandled at the last check. */
 	private Set<List<String>> warned = Set.of();
 
 	public UnhandledJobs(Jobs jobs) {
@@ -44,11 +44,11 @@ public final class UnhandledJobs implements Runnable {
 	}
 
 	private String warning(String queue, String type) {
-		List<WorkerNode> living = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
-		List<WorkerNode> handling = living.stream().filter((node) -> node.types().contains(type)).toList();
+		List<WorkerNode> live = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
+		List<WorkerNode> handling = live.stream().filter((node) -> node.types().contains(type)).toList();
 		if (handling.isEmpty()) {
 			return "No live node handles job type '%s', which is due in queue '%s'; %s".formatted(type, queue,
-					hint(type, living.stream().map(WorkerNode::types), "add a handler for it"));
+					hint(type, live.stream().map(WorkerNode::types), "add a handler for it"));
 		}
 		return "No live node that handles job type '%s' works on queue '%s', where it is due; %s".formatted(type, queue,
 				hint(queue, handling.stream().map(WorkerNode::queues), "add the queue to workhorse.worker.queues"));

@@ -59,7 +59,8 @@ final class OpenLetters {
 
 	private long forEach(DeadLetterFilter filter, boolean recoverableOnly, ToLongFunction<OpenLetter> action) {
 		Instant startedAt = this.transaction.execute((session) -> session.jdbc().now());
-		MapSqlParameterSource values = DeadLetters.filtered(new MapSqlParameterSource("most", this.pageSize), filter)
+		MapSqlParameterSource values = DeadLetters
+			.filtered(new MapSqlParameterSource("max_rows", this.pageSize), filter)
 			.addValue("recoverable_only", recoverableOnly)
 			.addValue("started_at", SqlValues.utc(startedAt))
 			.addValue("after_at", null, Types.TIMESTAMP_WITH_TIMEZONE)

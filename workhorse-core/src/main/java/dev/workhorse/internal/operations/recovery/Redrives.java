@@ -106,7 +106,7 @@ public final class Redrives {
 	}
 
 	private static Answer decide(SchemaJdbc jdbc, UUID jobId, MapSqlParameterSource values, boolean once) {
-		for (int round = 0; round < Rounds.MOST; round++) {
+		for (int round = 0; round < Rounds.MAX; round++) {
 			Answer answer = jdbc.query(REDRIVE_JOB, values, Answer::read).get(0);
 			if (answer.job() != null) {
 				if (answer.passesKey()) {
@@ -140,8 +140,8 @@ public final class Redrives {
 	 * @param redriveOf the dead letter that the job was made of
 	 * @param passesKey whether the dead letter holds a key that is to pass on to the new
 	 * job
-	 * @param dead whether the dead letter is one
-	 * @param newer the newer job that has taken its place, {@code null} for none
+	 * @param dead whether the given job is a dead letter
+	 * @param newer the newer job that has replaced it, {@code null} for none
 	 * @param obstacle what else prevents the redrive, {@code null} for nothing
 	 */
 	private record Answer(@Nullable UUID job, @Nullable String queue, @Nullable UUID redriveOf, boolean passesKey,

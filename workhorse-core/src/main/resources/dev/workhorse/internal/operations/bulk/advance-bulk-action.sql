@@ -1,4 +1,6 @@
--- Removes the next jobs from a bulk action and counts them. The caller has locked the action.
+-- Removes the next :handled jobs from the list of a bulk action, and counts them as applied or skipped. Returns the
+-- action.
+-- Locks: the removed entries. The caller has locked the action.
 -- Indexes: bulk_action_pk, bulk_action_job_pk.
 with handled as (
   delete from workhorse.bulk_action_job

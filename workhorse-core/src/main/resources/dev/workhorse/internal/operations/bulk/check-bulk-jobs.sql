@@ -1,5 +1,8 @@
--- Returns the jobs that an action still applies to and that no request has replaced since the count, and those that it
--- may have changed together with a relative. The caller has locked them. Indexes: job_pk, job_outcome_pk.
+-- Returns those of the given jobs that a bulk action should still count as its own: it applies to them, or it may
+-- already have cancelled or retried them together with a relative. Omits jobs that a request has replaced since they
+-- were selected.
+-- Locks: none. The caller has locked the jobs.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk.
 select given.id
 from unnest(cast(:ids as uuid[]), cast(:replacements as integer[])) as given (id, replacements)
 where (select job.replacements = given.replacements from workhorse.job where job.id = given.id)

@@ -1,5 +1,7 @@
--- Stores how many jobs change with the selected ones: the given ones, and the live children and dependents that end
--- with them. Locks the action. Indexes: bulk_action_pk, bulk_action_job_pk, job_child_uq, job_link_job_idx, job_run_pk.
+-- Stores how many unselected jobs a bulk action will change, and returns the action. For a cancel or a purge, these are
+-- the live children and dependents that end with the selected jobs. For a retry, the caller passes the number.
+-- Locks: the action.
+-- Indexes: bulk_action_pk, bulk_action_job_pk, job_child_uq, job_link_job_idx, job_run_pk.
 with recursive affected as (
   select job_id from workhorse.bulk_action_job where action_id = :id and :kind in ('cancel', 'purge')
   union

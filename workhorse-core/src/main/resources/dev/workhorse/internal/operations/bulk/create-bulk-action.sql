@@ -1,4 +1,6 @@
--- Stores a bulk action without jobs, and returns the expired ones. Locks nothing that exists.
+-- Inserts a bulk action without jobs. Returns the ids of the actions that are a day old, which the caller discards.
+-- Locks: no existing row.
+-- Indexes: none; it scans bulk_action, which is small.
 with created as (
   insert into workhorse.bulk_action (id, kind, run_at, prepared_at)
   values (:id, :kind, :run_at, workhorse.clock())

@@ -1,4 +1,5 @@
--- Removes a bulk action and its list of jobs. Locks the action first, so it waits for a step in progress.
+-- Deletes a bulk action and its list of jobs.
+-- Locks: the action first, so it waits for a step in progress.
 -- Indexes: bulk_action_pk, bulk_action_job_pk.
 with discarded as (
   delete from workhorse.bulk_action where id = :id returning id

@@ -1,4 +1,6 @@
--- Finds the selected jobs that have a parent, children or links. Locks nothing.
+-- Lists the jobs of a bulk action that may have relatives: those with a parent, a child or a link, and those that a
+-- redrive created.
+-- Locks: none.
 -- Indexes: bulk_action_job_pk, job_pk, job_child_uq, job_link_pk, job_link_job_idx.
 select selected.job_id
 from workhorse.bulk_action_job as selected

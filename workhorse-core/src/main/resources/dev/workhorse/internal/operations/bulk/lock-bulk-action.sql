@@ -1,5 +1,7 @@
--- Locks a bulk action unless it has expired, so that its steps follow each other. In a transaction of its own, the
--- step plans as workers do, since planning costs more than changing a job. Index: bulk_action_pk.
+-- Returns a bulk action unless it has expired. If the transaction is Workhorse's own (:own), it also applies the
+-- worker's planner settings, because planning costs more than changing a job.
+-- Locks: the action, so that its steps run one at a time.
+-- Index: bulk_action_pk.
 select
   bulk_action.*,
   case when :own then concat(

@@ -1,4 +1,6 @@
--- Lists the next jobs of a bulk action. A job goes alone if the action may wait for rows of other jobs. Locks nothing.
+-- Lists the next jobs of a bulk action, in order. alone marks a job that needs a step of its own, because changing it
+-- may wait for the rows of other jobs.
+-- Locks: none.
 -- Indexes: bulk_action_job_pk, job_pk, job_run_pk, job_link_job_idx.
 select
   next.job_id, next.replacements, next.turn < 0 as postponed,

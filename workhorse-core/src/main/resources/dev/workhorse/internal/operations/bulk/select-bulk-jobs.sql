@@ -1,6 +1,8 @@
--- Adds the jobs that a bulk action applies to, in the order of their places. A redriven dead letter is as old as the
--- job that it started over. Jobs that are postponed go newest first, or later jobs of an ordered key would overtake
--- them between two steps. Locks the action. Indexes: job_pk, job_run_pk, bulk_action_pk.
+-- Adds those of the given jobs that a bulk action applies to, to its list. turn and place encode their order, which is
+-- that of the queue: due time, then id. A redriven job ranks as the first job of its chain. Jobs that the action
+-- postpones go newest first; otherwise later jobs of an ordered key would overtake them between two steps.
+-- Locks: the action.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk.
 with selected as (
   insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)
   select

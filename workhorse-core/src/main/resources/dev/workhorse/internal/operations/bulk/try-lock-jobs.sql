@@ -1,5 +1,7 @@
--- Locks jobs, then their runs, without waiting; for a recovery, their ancestors too. Returns the jobs for which others
--- hold a lock. Indexes: job_pk, job_run_pk.
+-- Tries to lock the given jobs, and with :with_ancestors their ancestors too. Returns the jobs for which another
+-- transaction holds one of these locks.
+-- Locks: each job, then its run. Never waits.
+-- Indexes: job_pk, job_run_pk.
 select given.id
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join lateral (

@@ -1,4 +1,6 @@
--- Ends a subscription unless it has ended, and keeps who did so and why. Locks its row. Index: subscription_pk.
+-- Ends a subscription, and records the actor and the reason. Returns no row if it is unknown or has ended.
+-- Locks: the subscription.
+-- Index: subscription_pk.
 update workhorse.subscription
 set ended_at = workhorse.clock(),
     ended_by = :by,

@@ -1,5 +1,7 @@
--- Reads the override of a queue, and the configuration of its newest live node. Locks nothing.
--- Index: queue_override_pk.
+-- Reads the override of a queue's limits with its history, and the limits configured on the newest live node that
+-- serves the queue. Always returns one row.
+-- Locks: none.
+-- Index: queue_override_pk; it scans worker, which is small.
 select
   queue_override.limits, queue_override.changes,
   (

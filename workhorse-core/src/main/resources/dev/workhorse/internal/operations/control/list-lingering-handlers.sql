@@ -1,4 +1,6 @@
--- Lists the lingering handlers of live nodes, oldest first. Locks nothing. Both tables are small.
+-- Lists the lingering handlers of live nodes, oldest first.
+-- Locks: none.
+-- Indexes: none; it scans lingering_handler and worker, which are small.
 select handler.job_id, handler.queue, handler.type, handler.cause, handler.since, worker.name as node
 from workhorse.live_lingering_handler as handler
 join workhorse.worker on worker.id = handler.worker

@@ -1,9 +1,11 @@
--- Lists the live members that a group created, from the last one backwards, since workers start with the first.
--- Locks nothing. Indexes: job_link_pk, job_outcome_pk, job_run_pk.
+-- Lists the live members that a group created, before a position in its list. It goes from last to first, because
+-- workers start with the first.
+-- Locks: none.
+-- Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk.
 select link.place, link.job_id
 from workhorse.links_of(:id) as link
 where link.place < :before
   and link.own
   and link.state in ('scheduled', 'ready', 'running', 'waiting')
 order by link.place desc
-limit :most
+limit :max_rows

@@ -1,5 +1,7 @@
--- Sets or resets the override of a queue, and keeps the last 20 changes. Returns no row if nothing changes. Locks the
--- queue's row. Index: queue_override_pk.
+-- Overrides the limits of a queue, or resets them if :limits is null. Keeps a history of the last 20 changes. Returns
+-- no row if nothing changes.
+-- Locks: the queue's override.
+-- Index: queue_override_pk.
 insert into workhorse.queue_override (queue, limits, changes)
 select
   :queue, given.limits,

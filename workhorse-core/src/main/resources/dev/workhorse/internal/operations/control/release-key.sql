@@ -1,7 +1,10 @@
--- Takes a key from the job that holds it, found by its id or by the key, and notes who did so and why. A job that has
--- failed, or still may, keeps the expired hash of a dedupe or debounce key, so that the next request is known to be
--- newer. A live job also gets a mode that no request has, so that none replaces, follows or supersedes it; a retry or
--- a redrive restores the mode. Locks the job's row. Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
+-- Frees the key of a job, found by :id or by :key_hash, and records the actor and the reason. Returns no row if no key
+-- is held.
+-- A dedupe or debounce key of a live or failed job is only expired, and its hash stays, so that the next request is
+-- recorded as newer. On a live job its mode also gets the prefix released-, so that no request replaces, follows or
+-- supersedes the job. A retry or a redrive removes the prefix.
+-- Locks: the job.
+-- Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),

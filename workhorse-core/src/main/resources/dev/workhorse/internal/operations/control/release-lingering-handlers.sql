@@ -1,5 +1,7 @@
--- Stops counting the lingering handlers of a job. Records who did it, unless retention has removed the job. Locks the
--- handlers' rows, and keeps the job from being removed. Indexes: lingering_handler_pk, job_pk.
+-- Deletes the lingering handlers of a job, so that limits no longer count them. Records the actor and the reason if the
+-- job is still stored. Returns their queues.
+-- Locks: the handlers, then the job for key share, so that retention cannot remove it meanwhile.
+-- Indexes: lingering_handler_pk, job_pk.
 with released as (
   delete from workhorse.lingering_handler
   where lingering_handler.job_id = :id

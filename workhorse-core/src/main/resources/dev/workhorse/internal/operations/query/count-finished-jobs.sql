@@ -1,4 +1,5 @@
--- Counts finished jobs by state, each up to the given number. Locks nothing.
+-- Counts finished jobs by state, up to :max_rows for each state.
+-- Locks: none.
 -- Indexes: job_outcome_finished_idx, job_outcome_kept_idx.
 select states.state, (
   select count(*)
@@ -8,7 +9,7 @@ select states.state, (
       from workhorse.job_outcome
       where job_outcome.state = states.state
         and job_outcome.keep_until is null
-      limit :most
+      limit :max_rows
     )
     union all
     (
@@ -16,9 +17,9 @@ select states.state, (
       from workhorse.job_outcome
       where job_outcome.state = states.state
         and job_outcome.keep_until is not null
-      limit :most
+      limit :max_rows
     )
-    limit :most
+    limit :max_rows
   ) as finished
 ) as jobs
 from unnest(array['succeeded', 'failed', 'cancelled']) as states (state)

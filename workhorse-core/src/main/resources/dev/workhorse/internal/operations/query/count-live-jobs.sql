@@ -3,14 +3,14 @@
 -- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq.
 with recursive head as (
   (
-    select job_run.queue, 1 as place
+    select job_run.queue, 1 as row_no
     from workhorse.job_run
     where job_run.state = 'ready'
     order by job_run.queue
     limit 1
   )
   union all
-  select next.queue, head.place + 1
+  select next.queue, head.row_no + 1
   from head
   cross join lateral (
     select job_run.queue
@@ -20,13 +20,13 @@ with recursive head as (
     order by job_run.queue
     limit 1
   ) as next
-  where head.place < 1000
+  where head.row_no < 1000
 ),
 running as (
   select queue
   from workhorse.job_run
   where state = 'running'
-  limit :most
+  limit :max_rows
 ),
 later as (
   (
@@ -35,14 +35,14 @@ later as (
     where state in ('scheduled', 'waiting')
       and after_id is null
     order by run_at
-    limit :most
+    limit :max_rows
   )
   union all
   (
     select queue, state
     from workhorse.job_run
     where after_id is not null
-    limit :most
+    limit :max_rows
   )
 )
 select head.queue, 'ready' as state, (
@@ -52,7 +52,7 @@ select head.queue, 'ready' as state, (
     from workhorse.job_run
     where job_run.state = 'ready'
       and job_run.queue = head.queue
-    limit :most
+    limit :max_rows
   ) as ready
 ) as jobs
 from head

@@ -1,6 +1,7 @@
--- Counts held keys by mode: up to the given number of those that expire, and of those that do not. If there are more,
--- the same 2,000 pages or so of the table are a sample to estimate them from, so that an estimate does not jump.
--- Locks nothing. Index: job_key_expiry_idx.
+-- Counts held keys by mode. It counts up to :max_rows keys that expire, and as many that do not. From :max_rows keys
+-- on, it estimates from a sample of about 2,000 pages, which is repeatable so that the estimate does not jump.
+-- Locks: none.
+-- Index: job_key_expiry_idx.
 with counted as materialized (
   select held.key_mode, count(*) as keys
   from (
@@ -9,7 +10,7 @@ with counted as materialized (
       from workhorse.job
       where job.key_hash is not null
         and job.key_expires_at > (select workhorse.clock())
-      limit :most
+      limit :max_rows
     )
     union all
     (
@@ -17,7 +18,7 @@ with counted as materialized (
       from workhorse.job
       where job.key_hash is not null
         and job.key_expires_at is null
-      limit :most
+      limit :max_rows
     )
   ) as held
   group by held.key_mode
@@ -30,7 +31,7 @@ estimated as (
   from workhorse.job tablesample system (100 * (select sample.part from sample)) repeatable (0)
   where job.key_hash is not null
     and (job.key_expires_at is null or job.key_expires_at > (select workhorse.clock()))
-    and (select sum(counted.keys) from counted) >= :most
+    and (select sum(counted.keys) from counted) >= :max_rows
   group by job.key_mode
 )
 select key_mode, cast(greatest(counted.keys, estimated.keys) as bigint) as keys

@@ -1,4 +1,6 @@
--- Tells who holds a key. Locks nothing. Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk.
+-- Reads the job that holds a key, whether the key is still live, and whether the job has yet to start.
+-- Locks: none.
+-- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk.
 select
   job.id, job.key_mode, job.created_at, job.key_expires_at,
   job.key_expires_at > (select workhorse.clock()) as live,

@@ -1,4 +1,6 @@
--- Reads what was out of the ordinary with a job's attempts, oldest first. Locks nothing. Index: job_event_pk.
+-- Lists the attempts of a job that failed, lost their lease, were released or were superseded, oldest first.
+-- Locks: none.
+-- Index: job_event_pk.
 select
   coalesce(attempt, 0) as attempt, at, kind,
   details ->> 'type' as type, details ->> 'message' as message, details ->> 'stack' as stack

@@ -1,5 +1,7 @@
--- Finds what a live job waits for, apart from the limits of its queue. Locks nothing.
--- Indexes: job_run_pk, job_pk, job_wait_pk, queue_control_pk; the table of workers is small.
+-- Lists what keeps a live job from running: a step that it waits in, another job, its debounce window, a lingering
+-- handler, a pause, or the lack of a handler. find-reached-limits.sql covers the limits of its queue.
+-- Locks: none.
+-- Indexes: job_run_pk, job_pk, job_wait_pk, queue_control_pk; it scans worker, which is small.
 with run as materialized (
   select * from workhorse.job_run where job_id = :id and worker is null
 ),

@@ -1,6 +1,7 @@
--- Reads a job wherever it stands. Its number of attempts is that of the request, else that of the handler on the node
--- that started last, else the default. Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk, job_progress_pk,
--- job_event_pk; the table of workers is small.
+-- Reads one job, live or finished. max_attempts is taken from the request, then the handler on the newest node, then
+-- the default that was stored with the job.
+-- Locks: none.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_progress_pk, job_event_pk; it scans worker, which is small.
 select
   job.id, job.queue, job.type, job.payload, job.priority, job.tags, job.created_at,
   case

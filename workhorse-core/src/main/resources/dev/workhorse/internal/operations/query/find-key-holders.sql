@@ -1,4 +1,7 @@
--- Finds the jobs that hold a key whose hash begins with a digest. Locks nothing. Index: job_key_hash_uq.
+-- Finds the jobs that hold a key whose hash starts with :digest. It returns at most two, which is enough to tell that a
+-- digest is ambiguous.
+-- Locks: none.
+-- Index: job_key_hash_uq.
 select id, key_scope, key_preview, key_hash, key_mode, key_expires_at
 from workhorse.job
 where key_hash between decode(rpad(:digest, 64, '0'), 'hex') and decode(rpad(:digest, 64, 'f'), 'hex')

@@ -1,4 +1,6 @@
--- Finds held keys by their hashes. Locks nothing. Index: job_key_hash_uq.
+-- Finds the jobs that hold the keys with the given hashes.
+-- Locks: none.
+-- Index: job_key_hash_uq.
 select id, key_scope, key_preview, key_hash, key_mode, key_expires_at
 from workhorse.job
 where key_hash = any (:hashes)

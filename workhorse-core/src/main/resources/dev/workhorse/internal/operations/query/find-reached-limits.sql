@@ -1,5 +1,6 @@
--- Finds the limits of its queue that keep a due job from starting. Counts as claims do, but locks nothing. A null limit
--- does not apply. Indexes: job_run_pk, job_run_running_idx, job_run_order_idx, start_log_pk.
+-- Lists the limits that keep a ready job from starting. It counts as a claim does. A limit that is null does not apply.
+-- Locks: none.
+-- Indexes: job_run_pk, job_run_running_idx, job_run_order_idx, start_log_pk.
 with run as materialized (
   select job_id, queue, concurrency_key, workhorse.clock() as at
   from workhorse.job_run

@@ -1,4 +1,6 @@
--- Finds the signal that a job is waiting for. Locks nothing. Indexes: job_run_pk, job_wait_pk.
+-- Finds the signal that a job is waiting for.
+-- Locks: none.
+-- Indexes: job_run_pk, job_wait_pk.
 select
   job_run.job_id, job_run.queue, job_run.type, job_wait.name as step, workhorse.signal_name(job_wait.event) as signal,
   job_wait.since, job_wait.until

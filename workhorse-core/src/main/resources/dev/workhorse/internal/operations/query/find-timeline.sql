@@ -1,8 +1,9 @@
--- Reads the latest history of a job and its key: what is out of the ordinary from the events, the rest from the
--- rows that exist anyway. Locks nothing. Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk,
--- job_wait_pk, job_child_uq, event_job_idx.
+-- Lists the latest :max_rows entries of a job's history, oldest first. job_event has only the unusual entries; the
+-- others are derived from the job, its steps, signals and children, and its run or outcome.
+-- Locks: none.
+-- Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk, job_wait_pk, job_child_uq, event_job_idx.
 with entry as (
-  select 0 as place, job.created_at as at, 'accepted' as kind, cast(null as smallint) as attempt,
+  select 0 as sort_key, job.created_at as at, 'accepted' as kind, cast(null as smallint) as attempt,
     job.occurrence ->> 'by' as by,
     coalesce(
       job.occurrence ->> 'reason',
@@ -64,6 +65,6 @@ with entry as (
 )
 select at, kind, attempt, by, reason
 from (
-  select *, row_number() over () as tie from entry order by at desc, place desc, tie desc limit :most
+  select *, row_number() over () as tie from entry order by at desc, sort_key desc, tie desc limit :max_rows
 ) as latest
-order by at, place, tie
+order by at, sort_key, tie

@@ -1,8 +1,9 @@
--- Groups failed jobs that pass a filter by type, class of the last exception and optionally its root cause.
--- Skips dismissed, redriven and replaced ones. Looks at a bounded number of them, the latest; the limits of one
--- keep the planner from reading whole tables for a join. Locks nothing.
--- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
-with looked as materialized (
+-- Groups the dead letters that match a filter by job type, exception class and, with :by_cause, root cause. It skips
+-- dismissed, redriven and replaced ones, and scans only the latest :max_scanned. Each "limit 1" keeps the planner from
+-- joining whole tables.
+-- Locks: none.
+-- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk.
+with scanned as materialized (
   select job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type, job_outcome.error, job_outcome.attempt
   from workhorse.job_outcome
   where job_outcome.state = 'failed'
@@ -11,24 +12,24 @@ with looked as materialized (
     and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
     and workhorse.error_may_match(job_outcome.error_type, cast(:error_type as text))
   order by job_outcome.finished_at desc, job_outcome.job_id desc
-  limit :looked
+  limit :max_scanned
 ),
--- siblings share their parent's successor, so it is looked up once for all of them
+-- siblings share their parent's successor, so it is scanned up once for all of them
 family as materialized (
   select
-    dead.type, looked.error_type, case when :by_cause then workhorse.error_cause(looked.error) end as cause,
-    dead.parent_id, dead.redrive_of, count(*) as jobs, max(looked.attempt) as highest_attempt,
-    min(looked.finished_at) as first_at, max(looked.finished_at) as latest_at,
-    (array_agg(looked.job_id order by looked.finished_at desc))[1] as latest_id
-  from looked
+    dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
+    dead.parent_id, dead.redrive_of, count(*) as jobs, max(scanned.attempt) as highest_attempt,
+    min(scanned.finished_at) as first_at, max(scanned.finished_at) as latest_at,
+    (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id
+  from scanned
   cross join lateral (
-    select queue, type, newer_id, parent_id, redrive_of from workhorse.job where job.id = looked.job_id limit 1
+    select queue, type, newer_id, parent_id, redrive_of from workhorse.job where job.id = scanned.job_id limit 1
   ) as dead
   where (cast(:queue as text) is null or dead.queue = :queue)
     and (cast(:type as text) is null or dead.type = :type)
-    and (cast(:error_type as text) is null or workhorse.error_matches(looked.error, :error_type))
+    and (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type))
     and dead.newer_id is null
-    and (select true from workhorse.job_event where job_id = looked.job_id and kind = 'redriven' limit 1) is null
+    and (select true from workhorse.job_event where job_id = scanned.job_id and kind = 'redriven' limit 1) is null
   group by 1, 2, 3, 4, 5
 ),
 grouped as (

@@ -1,25 +1,27 @@
--- Groups the jobs that are being retried by type, class and root cause of their last error, the largest group first.
--- Looks at a bounded number of jobs, those due first, and at the latest 25 failures of each. Locks nothing.
+-- Groups the live jobs whose last attempt failed by job type, exception class and root cause, the largest group first.
+-- It scans only the first :max_scanned jobs by due time. Each group's failures per minute come from the latest 25
+-- failures of each job.
+-- Locks: none.
 -- Indexes: job_run_retrying_idx, job_event_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
-looked as materialized (
+scanned as materialized (
   select job_id, type, state, run_at
   from workhorse.job_run
   where attempt > case when state = 'running' then 1 else 0 end and not suspended
   order by run_at
-  limit :looked
+  limit :max_scanned
 ),
 failing as materialized (
   select
-    looked.*, last.id as event_id, last.at, last.attempt, last.details ->> 'type' as error_type,
+    scanned.*, last.id as event_id, last.at, last.attempt, last.details ->> 'type' as error_type,
     workhorse.error_cause(last.details) as cause
-  from looked
+  from scanned
   cross join lateral (
     select id, kind, at, attempt, details
     from workhorse.job_event
-    where job_event.job_id = looked.job_id and kind in ('attempt-failed', 'retried')
+    where job_event.job_id = scanned.job_id and kind in ('attempt-failed', 'retried')
     order by id desc
     limit 1
   ) as last
@@ -39,7 +41,7 @@ select
   type, error_type, cause, workhorse.error_name(error_type, cause) as error_name, jobs, highest_attempt, latest_at,
   next_attempt_at, ids[1] as latest_id, curve.*,
   (select details ->> 'message' from workhorse.job_event where job_id = ids[1] and id = latest_event) as error_message,
-  groups > 1000 or (select count(*) from looked) = :looked as capped
+  groups > 1000 or (select count(*) from scanned) = :max_scanned as capped
 from grouped
 cross join lateral (
   select min(first_at) as first_at, array_agg(minutes_ago) as minutes_ago, array_agg(failures) as failures

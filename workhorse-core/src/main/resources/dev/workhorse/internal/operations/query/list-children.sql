@@ -1,5 +1,7 @@
--- Counts a bounded number of a job's children by state, and lists the first few of each state, the failed ones first.
--- Locks nothing. Indexes: job_child_uq, job_run_pk, job_outcome_pk.
+-- Counts up to :max_scanned children of a job by state, and lists the first :max_rows of each state, the failed ones
+-- first.
+-- Locks: none.
+-- Indexes: job_child_uq, job_run_pk, job_outcome_pk.
 with child as materialized (
   select
     job.id, job.child_name,
@@ -10,14 +12,14 @@ with child as materialized (
   from workhorse.job
   where job.parent_id = :id
   order by job.child_name
-  limit :looked
+  limit :max_scanned
 )
 select
   counted.state, counted.jobs, listed.id, listed.child_name, failure.error_type,
   failure.error ->> 'message' as error_message
 from (select state, count(*) as jobs from child group by state) as counted
 cross join lateral (
-  select id, child_name from child where child.state = counted.state order by id limit :most
+  select id, child_name from child where child.state = counted.state order by id limit :max_rows
 ) as listed
 left join lateral (
   select error_type, error from workhorse.job_outcome where job_id = listed.id and counted.state = 'failed' limit 1

@@ -1,10 +1,12 @@
--- Lists failed jobs that pass a filter, the latest first, from behind a place, looking at a bounded number of them; the
--- last one looked at is there in any case. Skips dismissed ones. Locks nothing.
+-- Lists a page of the dead letters that match a filter and are not dismissed, latest first. It scans up to :max_scanned
+-- rows after the cursor. If it reaches that bound, it also returns the last scanned row, with passes = false unless it
+-- matches, as the next cursor.
+-- Locks: none.
 -- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
-with looked as materialized (
+with scanned as materialized (
   select
     job_outcome.job_id, job_outcome.attempt, job_outcome.finished_at, job_outcome.error, job_outcome.error_type,
-    row_number() over (order by job_outcome.finished_at desc, job_outcome.job_id desc) as place
+    row_number() over (order by job_outcome.finished_at desc, job_outcome.job_id desc) as row_no
   from workhorse.job_outcome
   where job_outcome.state = 'failed'
     and not job_outcome.dismissed
@@ -15,18 +17,18 @@ with looked as materialized (
       coalesce(cast(:after_id as uuid), 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     )
   order by job_outcome.finished_at desc, job_outcome.job_id desc
-  limit :looked
+  limit :max_scanned
 ),
 judged as (
   select
-    job.id, job.queue, job.type, job.tags, looked.attempt, looked.finished_at, job.redrive_of, job.newer_id,
-    job.parent_id, looked.place,
-    looked.error_type, looked.error ->> 'message' as error_message,
+    job.id, job.queue, job.type, job.tags, scanned.attempt, scanned.finished_at, job.redrive_of, job.newer_id,
+    job.parent_id, scanned.row_no,
+    scanned.error_type, scanned.error ->> 'message' as error_message,
     (cast(:queue as text) is null or job.queue = :queue)
       and (cast(:type as text) is null or job.type = :type)
-      and (cast(:error_type as text) is null or workhorse.error_matches(looked.error, :error_type)) as passes
-  from looked
-  join workhorse.job on job.id = looked.job_id
+      and (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type)) as passes
+  from scanned
+  join workhorse.job on job.id = scanned.job_id
 )
 select
   judged.*,
@@ -42,6 +44,6 @@ select
   ) as redriven_as
 from judged
 where judged.passes
-  or judged.place = :looked
+  or judged.row_no = :max_scanned
 order by judged.finished_at desc, judged.id desc
-limit :most
+limit :max_rows

@@ -1,30 +1,31 @@
--- Lists jobs that pass a filter, the latest first, from behind a place, looking at a bounded number of them; the last
--- one looked at is there in any case, so that the next page can begin behind it. The limits of one keep the planner
--- from reading whole tables for a join. Locks nothing.
+-- Lists a page of the jobs that match a filter, latest first. It scans up to :max_scanned rows after the cursor. If it
+-- reaches that bound, it also returns the last scanned row, with passes = false unless it matches, as the next cursor.
+-- Each "limit 1" keeps the planner from joining whole tables.
+-- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk.
-with looked as materialized (
+with scanned as materialized (
   select
     job.id, job.queue, job.type, job.priority, job.tags, job.created_at,
-    row_number() over (order by job.id desc) as place
+    row_number() over (order by job.id desc) as row_no
   from workhorse.job
   where job.id < least(cast(:after_id as uuid), cast(:until as uuid), 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     and job.id >= coalesce(cast(:from as uuid), '00000000-0000-0000-0000-000000000000')
   order by job.id desc
-  limit :looked
+  limit :max_scanned
 ),
 judged as (
   select
-    looked.*, coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt,
+    scanned.*, coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt,
     run.run_at, outcome.finished_at,
-    (cast(:queue as text) is null or looked.queue = :queue)
-      and (cast(:type as text) is null or looked.type = :type)
-      and (cast(:tag as text) is null or :tag = any (looked.tags))
+    (cast(:queue as text) is null or scanned.queue = :queue)
+      and (cast(:type as text) is null or scanned.type = :type)
+      and (cast(:tag as text) is null or :tag = any (scanned.tags))
       and (cast(:state as text) is null or coalesce(run.state, outcome.state) = :state) as passes
-  from looked
+  from scanned
   left join lateral (
     select job_run.state, job_run.attempt, job_run.run_at
     from workhorse.job_run
-    where job_run.job_id = looked.id
+    where job_run.job_id = scanned.id
     limit 1
   ) as run on true
   left join lateral (
@@ -32,13 +33,13 @@ judged as (
       case job_outcome.state when 'superseded' then 'failed' else job_outcome.state end as state,
       job_outcome.attempt, job_outcome.finished_at
     from workhorse.job_outcome
-    where job_outcome.job_id = looked.id
+    where job_outcome.job_id = scanned.id
     limit 1
   ) as outcome on true
 )
 select *
 from judged
 where passes
-  or place = :looked
+  or row_no = :max_scanned
 order by id desc
-limit :most
+limit :max_rows

@@ -1,6 +1,9 @@
--- Lists held keys from behind a place, those that hold longest first, beginning with those that hold as long as their
--- jobs are stored. Looks at a bounded number of them; the last one looked at is there in any case. Locks nothing.
--- Only dedupe keys are held without an end; saying so tells the planner how many there are. Index: job_key_expiry_idx.
+-- Lists a page of the held keys: first those that never expire, then the others by expiry, latest first. It scans up to
+-- :max_scanned rows after the cursor. If it reaches that bound, it also returns the last scanned row, with passes =
+-- false unless it matches, as the next cursor. Only dedupe keys never expire; the condition on key_mode tells the
+-- planner how many there are.
+-- Locks: none.
+-- Index: job_key_expiry_idx.
 with unbounded as (
   select
     id, key_scope, key_preview, key_hash, key_mode, key_expires_at,
@@ -12,7 +15,7 @@ with unbounded as (
     and cast('9999-12-31T23:59:59.999999Z' as timestamptz) <= coalesce(cast(:after_at as timestamptz), 'infinity')
     and id < coalesce(cast(:after_id as uuid), 'ffffffff-ffff-ffff-ffff-ffffffffffff')
   order by id desc
-  limit :looked
+  limit :max_scanned
 ),
 bounded as (
   select id, key_scope, key_preview, key_hash, key_mode, key_expires_at, key_expires_at as until
@@ -24,22 +27,22 @@ bounded as (
       coalesce(cast(:after_id as uuid), 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     )
   order by key_expires_at desc, id desc
-  limit :looked
+  limit :max_scanned
 ),
-looked as (
-  select held.*, row_number() over (order by held.until desc, held.id desc) as place
+scanned as (
+  select held.*, row_number() over (order by held.until desc, held.id desc) as row_no
   from (
     select * from unbounded
     union all
     select * from bounded
   ) as held
   order by held.until desc, held.id desc
-  limit :looked
+  limit :max_scanned
 )
-select looked.*, (cast(:scope as text) is null or key_scope is not distinct from :scope) as passes
-from looked
+select scanned.*, (cast(:scope as text) is null or key_scope is not distinct from :scope) as passes
+from scanned
 where cast(:scope as text) is null
   or key_scope = :scope
-  or place = :looked
+  or row_no = :max_scanned
 order by until desc, id desc
-limit :most
+limit :max_rows

@@ -1,4 +1,6 @@
--- Lists the paused queues. Locks nothing; the table is small.
+-- Lists the paused queues.
+-- Locks: none.
+-- Indexes: none; it scans queue_control, which is small.
 select queue, paused_at, paused_by, reason
 from workhorse.queue_control
 order by queue

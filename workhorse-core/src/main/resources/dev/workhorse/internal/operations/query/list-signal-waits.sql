@@ -1,22 +1,24 @@
--- Lists the jobs that wait for a signal, longest wait first. Looks at a bounded number of undecided waits, since those
--- of cancelled jobs stay undecided, and always returns the last of these. Locks nothing.
+-- Lists a page of the jobs that wait for a signal, longest wait first. The waits of cancelled jobs stay open, and do
+-- not match. It scans up to :max_scanned rows after the cursor. If it reaches that bound, it also returns the last
+-- scanned row, with passes = false unless it matches, as the next cursor.
+-- Locks: none.
 -- Indexes: job_wait_signal_idx, job_run_pk.
 select
   wait.job_id, run.queue, run.type, wait.name as step, workhorse.signal_name(wait.event) as signal, wait.since,
-  wait.until, wait.place, run.queue is not null as passes
+  wait.until, wait.row_no, run.queue is not null as passes
 from (
-  select job_id, fence, name, event, since, until, row_number() over (order by since, job_id) as place
+  select job_id, fence, name, event, since, until, row_number() over (order by since, job_id) as row_no
   from workhorse.job_wait
   where ended_at is null
     and event ~ '^workhorse[.]signal/'
     and (since, job_id)
       > (coalesce(cast(:after_at as timestamptz), '-infinity'), coalesce(cast(:after_id as uuid), :nil))
   order by since, job_id
-  limit :looked
+  limit :max_scanned
 ) as wait
 left join lateral (
   select queue, type, state, fence from workhorse.job_run where job_run.job_id = wait.job_id limit 1
 ) as run on run.state = 'waiting' and run.fence = wait.fence
-where run.queue is not null or wait.place = :looked
+where run.queue is not null or wait.row_no = :max_scanned
 order by wait.since, wait.job_id
-limit :most
+limit :max_rows

@@ -1,5 +1,7 @@
--- Lists the first or the latest steps of a durable handler in order: what it has done, the children it has started,
--- and what it waits or has waited for. Locks nothing. Indexes: checkpoint_pk, job_wait_pk, job_run_pk, job_outcome_pk.
+-- Lists the first :max_rows steps of a job in order, or with :latest the last ones: its checkpoints, children and
+-- waits, each with its state.
+-- Locks: none.
+-- Indexes: checkpoint_pk, job_wait_pk, job_run_pk, job_outcome_pk.
 with step as (
   select
     seq, name, case when child_id is null then 'checkpoint' else 'child' end as kind,
@@ -39,6 +41,6 @@ from (
   select *
   from step
   order by case when :latest then at end desc, case when :latest then seq end desc, at, seq
-  limit :most
+  limit :max_rows
 ) as listed
 order by at, seq

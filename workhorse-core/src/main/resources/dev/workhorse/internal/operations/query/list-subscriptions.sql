@@ -1,4 +1,6 @@
--- Lists who subscribes to what, ended subscriptions too. Locks nothing. Index: subscription_pk, for the order.
+-- Lists all subscriptions, including ended ones.
+-- Locks: none.
+-- Index: subscription_pk.
 select event, type, queue, filter, payload_fields, declared_at, ended_at, ended_by, end_reason
 from workhorse.subscription
 order by event, type

@@ -1,5 +1,7 @@
--- Lists jobs with a tag that pass a filter, as list-jobs.sql does, however old they are. It reads every job with the
--- tag, so it is for tags that few jobs have. Locks nothing. Indexes: job_tags_idx, job_run_pk, job_outcome_pk.
+-- Lists a page of the jobs with a tag, as list-jobs.sql does, however old they are. It reads every job with that tag,
+-- so use it only for rare tags.
+-- Locks: none.
+-- Indexes: job_tags_idx, job_run_pk, job_outcome_pk.
 with tagged as materialized (
   select job.id, job.queue, job.type, job.priority, job.tags, job.created_at
   from workhorse.job
@@ -7,24 +9,24 @@ with tagged as materialized (
     and job.id < least(cast(:after_id as uuid), cast(:until as uuid), 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     and job.id >= coalesce(cast(:from as uuid), '00000000-0000-0000-0000-000000000000')
 ),
-looked as materialized (
-  select tagged.*, row_number() over (order by tagged.id desc) as place
+scanned as materialized (
+  select tagged.*, row_number() over (order by tagged.id desc) as row_no
   from tagged
   order by tagged.id desc
-  limit :looked
+  limit :max_scanned
 ),
 judged as (
   select
-    looked.*, coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt,
+    scanned.*, coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt,
     run.run_at, outcome.finished_at,
-    (cast(:queue as text) is null or looked.queue = :queue)
-      and (cast(:type as text) is null or looked.type = :type)
+    (cast(:queue as text) is null or scanned.queue = :queue)
+      and (cast(:type as text) is null or scanned.type = :type)
       and (cast(:state as text) is null or coalesce(run.state, outcome.state) = :state) as passes
-  from looked
+  from scanned
   left join lateral (
     select job_run.state, job_run.attempt, job_run.run_at
     from workhorse.job_run
-    where job_run.job_id = looked.id
+    where job_run.job_id = scanned.id
     limit 1
   ) as run on true
   left join lateral (
@@ -32,13 +34,13 @@ judged as (
       case job_outcome.state when 'superseded' then 'failed' else job_outcome.state end as state,
       job_outcome.attempt, job_outcome.finished_at
     from workhorse.job_outcome
-    where job_outcome.job_id = looked.id
+    where job_outcome.job_id = scanned.id
     limit 1
   ) as outcome on true
 )
 select *
 from judged
 where passes
-  or place = :looked
+  or row_no = :max_scanned
 order by id desc
-limit :most
+limit :max_rows

@@ -1,14 +1,15 @@
--- Counts due jobs that no living node would take, by queue and type, looking at no more than the given number of them.
--- Locks nothing. Index: job_run_ready_idx; the table of workers is small.
+-- Counts the ready jobs that no live node can run, by queue and type. It scans up to :max_rows jobs.
+-- Locks: none.
+-- Index: job_run_ready_idx; it scans worker, which is small.
 with ready as materialized (
-  select looked.queue, looked.type, count(*) as jobs
+  select scanned.queue, scanned.type, count(*) as jobs
   from (
     select job_run.queue, job_run.type
     from workhorse.job_run
     where job_run.state = 'ready'
-    limit :most
-  ) as looked
-  group by looked.queue, looked.type
+    limit :max_rows
+  ) as scanned
+  group by scanned.queue, scanned.type
 )
 select ready.queue, ready.type, ready.jobs
 from ready

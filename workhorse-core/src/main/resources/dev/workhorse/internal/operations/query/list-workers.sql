@@ -1,4 +1,6 @@
--- Lists the nodes, the living first. Locks nothing; the table is small.
+-- Lists the worker nodes, the live ones first.
+-- Locks: none.
+-- Indexes: none; it scans worker, which is small.
 select
   id, name, queues, types, slots, started_at, alive_until,
   alive_until > (select workhorse.clock()) as alive

@@ -1,4 +1,6 @@
--- Finds the queue of a job and the node that runs it. Locks nothing. Indexes: job_pk, job_run_pk, worker_pk.
+-- Reads the queue of a job, and the name of the node that is running it.
+-- Locks: none.
+-- Indexes: job_pk, job_run_pk, worker_pk.
 select job.queue, worker.name as node
 from workhorse.job
 left join workhorse.job_run on job_run.job_id = job.id

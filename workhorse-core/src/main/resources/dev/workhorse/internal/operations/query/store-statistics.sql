@@ -1,4 +1,6 @@
--- Puts counts in the place of those before. Locks the only row. Index: job_statistics_pk.
+-- Replaces the cached statistics, and returns them.
+-- Locks: the only row of job_statistics.
+-- Index: job_statistics_pk.
 insert into workhorse.job_statistics (id, taken_at, content)
 values (1, workhorse.clock(), cast(:content as jsonb))
 on conflict (id) do update

@@ -1,4 +1,6 @@
--- Marks a dead letter as dismissed and records who did it. The caller has locked the job. Index: job_outcome_pk.
+-- Marks a dead letter as dismissed, and records the actor and the reason.
+-- Locks: its outcome. The caller has locked the job.
+-- Index: job_outcome_pk.
 with dismissed as (
   update workhorse.job_outcome
   set dismissed = true

@@ -1,7 +1,9 @@
--- Finds the dead letters that are retried together with one: the ancestors that failed because of it and can continue,
--- and all failed descendants that any of these need. A dismissed descendant is included only if it is the named job, or
--- is below a named job that was dismissed too. Also returns the parent that an obstacle keeps from continuing, if any.
--- Locks nothing. Indexes: job_pk, job_child_uq, job_outcome_pk.
+-- Lists the dead letters that are retried together with a job: the ancestors that failed because of it and can
+-- continue, and the failed descendants that any of them needs. A dismissed descendant is included only if it is the
+-- given job, or if it lies below the given job and that is dismissed too. blocked_parent is the first ancestor that
+-- needs the group but cannot continue, if any.
+-- Locks: none.
+-- Indexes: job_pk, job_child_uq, job_outcome_pk.
 with recursive top as (
   select line.id, case when parent.blocked then job.parent_id end as blocked_parent
   from (select line.id from workhorse.lineage(:id) as line order by line.distance offset 0) as line

@@ -1,4 +1,6 @@
--- Tells whether a job can be retried, and whether this request has already retried it. Locks nothing.
+-- Reads what decides the retry of a job: whether it is a dead letter, is dismissed, or was already retried by this
+-- request, and any successor or other obstacle.
+-- Locks: none.
 -- Indexes: job_outcome_pk, job_event_pk, job_pk.
 select
   exists (select from workhorse.job_outcome where job_id = :id and concat(state) = 'failed') as dead,

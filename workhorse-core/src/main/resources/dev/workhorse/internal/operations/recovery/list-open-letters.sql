@@ -1,6 +1,8 @@
--- Lists the dead letters of a filter that nobody has dismissed, redriven or replaced, oldest first, after a cursor. A
--- job is as old as its acceptance, a delayed job as its due time, and a redrive as the job that it started over. Tells
--- whether an ancestor is in the list too. Locks nothing. Indexes: job_outcome_open_idx, job_pk, job_event_pk.
+-- Lists the next dead letters after a cursor that match a filter and are not dismissed, redriven or replaced. They are
+-- ordered by the time at which they were first due; a redriven job ranks as the first job of its chain. ancestor_listed
+-- tells whether an ancestor matches too.
+-- Locks: none.
+-- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
 with letter as materialized (
   select job.id, origin.parent_id, origin.due_at, origin.id as origin_id
   from workhorse.job_outcome
@@ -51,4 +53,4 @@ where cast(:after_id as uuid) is null
   or (letter.due_at, letter.origin_id, letter.id)
     > (cast(:after_at as timestamptz), cast(:after_origin as uuid), cast(:after_id as uuid))
 order by letter.due_at, letter.origin_id, letter.id
-limit :most
+limit :max_rows

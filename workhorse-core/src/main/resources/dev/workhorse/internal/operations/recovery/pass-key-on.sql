@@ -1,5 +1,7 @@
--- Passes the dedupe or debounce key of a dead letter on to the job that was just made of it, so that later requests
--- meet that one. Locks the dead letter and its new job. Index: job_pk.
+-- Moves the dedupe or debounce key of a dead letter to the job that its redrive has just created, so that later
+-- requests find the new job.
+-- Locks: the dead letter, then the new job.
+-- Index: job_pk.
 with holder as materialized (
   select job.*, replace(job.key_mode, 'released-', '') as mode
   from workhorse.job

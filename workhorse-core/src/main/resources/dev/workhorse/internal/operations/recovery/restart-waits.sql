@@ -1,6 +1,8 @@
--- Forgets the waits of dead letters that timed out or met a failed child, so that they start again with their full
--- timeout. A wait whose failure the handler caught stays: later steps depend on that result. The caller has locked the
--- jobs. Indexes: job_outcome_pk, job_wait_pk.
+-- Deletes the failed waits of dead letters that are being retried, so that they start again with their full timeout:
+-- waits for a child that is retried too, and waits that timed out. A timeout that the handler caught stays, because
+-- later steps depend on it.
+-- Locks: the waits. The caller has locked the jobs.
+-- Indexes: job_outcome_pk, job_wait_pk.
 delete from workhorse.job_wait
 using workhorse.job_outcome
 where job_outcome.job_id = any (cast(:ids as uuid[]))

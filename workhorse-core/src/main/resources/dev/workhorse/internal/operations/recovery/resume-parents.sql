@@ -1,6 +1,8 @@
--- Lets the live parents of retried children wait for them again with a full timeout. A parent whose last attempt failed
--- at a child does not sit out its backoff. Locks the parents' runs and skips locked ones: their next attempt finds the
--- child anyway. Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
+-- Lets the live parents of retried children wait for them again, with a full timeout. A parent that is waiting to retry
+-- because a child failed becomes due now.
+-- Locks: the parents' runs, then their waits. It skips running and locked parents, whose next attempt finds the child
+-- anyway.
+-- Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
 with parent as materialized (
   select job_run.job_id, job_run.state, job_run.fence
   from workhorse.job_run
