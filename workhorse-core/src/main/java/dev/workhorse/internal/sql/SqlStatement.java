@@ -27,7 +27,7 @@ import org.springframework.util.StringUtils;
  * One statement, read from a {@code .sql} resource beside the class that runs it and
  * prepared for one schema. Parameters are named ({@code :job_id}). As in psql, a line
  * {@code \ir file} includes a part, relative to the file that has the line. A part can
- * include others.
+ * include others, and a comma after its name follows its text.
  */
 public final class SqlStatement {
 
@@ -36,7 +36,7 @@ public final class SqlStatement {
 
 	private static final Pattern COMMENT = Pattern.compile("--[^\n]*");
 
-	private static final Pattern INCLUDE = Pattern.compile("(?m)^ *\\\\ir (\\S+)$");
+	private static final Pattern INCLUDE = Pattern.compile("(?m)^ *\\\\ir (\\S+\\.sql)");
 
 	private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
