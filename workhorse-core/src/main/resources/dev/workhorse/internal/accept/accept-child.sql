@@ -1,5 +1,7 @@
--- Accepts a child of a running attempt that still has its live fence, once for each name. Answers with the child, or
--- with nothing for a stale attempt. Indexes: job_run_pk, job_child_uq.
+-- Accepts a child of a running attempt, once for each name, and stores it as a step of the parent. Returns the new or
+-- existing child, or no row if the attempt has lost its lease.
+-- Locks: the parent's run, as may_write_step does.
+-- Indexes: job_run_pk, job_child_uq.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -7,44 +9,37 @@ parent as materialized (
   select cast(:parent_id as uuid) as job_id
   where workhorse.may_write_step(:parent_id, :fence)
 ),
-accepted as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
-    parent_id, child_name, cancel_with_parent, depth,
-    trace_context
-  )
+new_job as (
   select
-    :id, :queue, :type, cast(:payload as jsonb), :priority, :concurrency_key, cast(:run_at as timestamptz),
-    cast(:tags as text[]), cast(:options as jsonb), moment.at,
-    parent.job_id, :child_name, :cancel_with_parent, :depth,
-    cast(:trace_context as jsonb)
+    cast(:id as uuid) as id, :queue as queue, :type as type, :payload as payload, cast(:priority as bigint) as priority,
+    :concurrency_key as concurrency_key, cast(:run_at as timestamptz) as run_at, :tags as tags, :options as options,
+    :trace_context as trace_context, moment.at as created_at, parent.job_id as parent_id, :child_name as child_name,
+    cast(:cancel_with_parent as boolean) as cancel_with_parent, cast(:depth as integer) as depth
   from parent
   cross join moment
+),
+new_run as (
+  \ir ../state/insert-job.part.sql
   on conflict (parent_id, child_name) where parent_id is not null do nothing
   returning
-    id, created_at,
-    coalesce(
-      run_at, created_at + make_interval(secs => cast(options ->> 'delay' as bigint) / 1000.0), created_at
-    ) as run_at
+    id, queue, type, priority, concurrency_key, run_at, cast(options ->> 'delay' as bigint) as delay_ms,
+    created_at as at, created_at as placed_at
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at)
-  select
-    accepted.id, :queue, :type, case when accepted.run_at > accepted.created_at then 'scheduled' else 'ready' end,
-    :priority, :concurrency_key, accepted.run_at, accepted.created_at
-  from accepted
+  \ir ../state/insert-run.part.sql
+  returning job_id, run_at, placed_at
 ),
 step as (
   insert into workhorse.checkpoint (job_id, name, seq, child_id, stored_at)
-  select parent.job_id, :child_name, 0, accepted.id, accepted.created_at
-  from accepted
+  select parent.job_id, :child_name, 0, run.job_id, run.placed_at
+  from run
   cross join parent
 )
 select
-  coalesce(accepted.id, child.id) as job_id,
-  extract(epoch from accepted.run_at - accepted.created_at) * 1000 as delay_ms
+  coalesce(run.job_id, child.id) as job_id,
+  extract(epoch from run.run_at - run.placed_at) * 1000 as delay_ms
 from parent
-left join accepted on true
+left join run on true
 left join workhorse.job as child
   on child.parent_id = parent.job_id
   and child.child_name = :child_name

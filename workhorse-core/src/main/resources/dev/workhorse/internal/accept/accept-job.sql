@@ -1,38 +1,33 @@
--- Accepts one request whose job is due at once or after a delay, unless its key is held: the fast form of
--- accept-jobs.sql. Returns one row if there is a new job, and none where the key is held or another transaction has
--- just won it; the next statement sees who holds it. It does not look first: a statement that also looks costs every
--- new key a tenth more. The row tells whether it waited. Locks nothing that exists; waits only for an open
--- transaction that is inserting the same key, as long as it is told to. Where the key is held nothing is written.
+-- Accepts one request whose job is due at once or after a delay: the fast form of accept-jobs.sql. Returns one row if
+-- it inserted the job, which tells whether the insert had to wait. Returns no row and writes nothing if the key is
+-- held, or was hashed with an outdated secret. It does not look for the key first, which would cost every new key a
+-- tenth more.
+-- Locks: no existing row. Waits up to :most_wait for an open transaction that inserts the same key.
 -- Index: job_key_hash_uq.
--- Stores no key that was hashed with a secret which the schema no longer has.
-with accepted as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
-    key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    secret_tag, trace_context, key_exclusive
-  )
+with moment as materialized (
   select
-    :id, :queue, :type, cast(:payload as jsonb), :priority, :concurrency_key, cast(:run_at as timestamptz),
-    cast(:tags as text[]), cast(:options as jsonb), moment.at,
-    :key_hash, :key_mode, :key_scope, :key_preview, :key_length, :key_fingerprint, cast(:key_window_ms as bigint),
-    moment.at + cast(:key_window_ms as bigint) * interval '1 millisecond',
-    :secret_tag, cast(:trace_context as jsonb), :follow_up
-  from (
-    select
-      workhorse.clock() as at,
-      case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most_wait
-    offset 0
-  ) as moment
-  where cast(:secret_check as bytea) is null
-    or :secret_check = (select check_value from workhorse.key_secret where id = 1)
+    workhorse.clock() as at,
+    \ir limit-wait.part.sql
+),
+new_job as (
+  select
+    cast(:id as uuid) as id, :queue as queue, :type as type, :payload as payload, cast(:priority as bigint) as priority,
+    :concurrency_key as concurrency_key, :tags as tags, :options as options, :trace_context as trace_context,
+    cast(:key_hash as bytea) as key_hash, :key_mode as key_mode, :key_scope as key_scope, :key_preview as key_preview,
+    cast(:key_length as bigint) as key_length, cast(:key_fingerprint as bytea) as key_fingerprint,
+    cast(:key_window_ms as bigint) as key_window_ms, cast(:hold_ms as bigint) as hold_ms,
+    cast(:secret_tag as bytea) as secret_tag, cast(:follow_up as boolean) as follow_up, moment.at as created_at
+  from moment
+  where
+    \ir secret-is-current.part.sql
+),
+accepted as (
+  \ir ../state/insert-job.part.sql
   on conflict (key_hash) where key_hash is not null do nothing
-  returning id, queue, type, priority, concurrency_key, created_at
+  returning id, queue, type, priority, concurrency_key, created_at as at
+),
+new_run as (
+  select accepted.*, cast(:delay_ms as bigint) as delay_ms from accepted
 )
-insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at)
-select
-  accepted.id, accepted.queue, accepted.type,
-  case when cast(:delay_ms as bigint) is null then 'ready' else 'scheduled' end,
-  accepted.priority, accepted.concurrency_key,
-  accepted.created_at + coalesce(cast(:delay_ms as bigint), 0) * interval '1 millisecond'
-from accepted
+\ir ../state/insert-run.part.sql
 returning workhorse.clock() - run_at > cast(:waited_after_ms as float8) * interval '1 millisecond' as waited

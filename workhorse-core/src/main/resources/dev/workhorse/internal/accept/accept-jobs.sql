@@ -1,10 +1,12 @@
--- Accepts requests of any kind, no key twice, as far as their keys are free. Answers with the new jobs; the keys of the
--- others are held, for decide-held.sql to decide. It does not look first, so no plan that was made while the tables
--- were small reads all of them when they have grown.
--- Locks nothing that exists; inserts in the order of the key hashes. Index: job_key_hash_uq.
--- Stores no key that was hashed with a secret which the schema no longer has.
+-- Accepts the requests of a batch whose keys are free, and returns the new jobs. No two requests may have the same key.
+-- decide-held.sql decides the others. Inserts nothing if the keys were hashed with an outdated secret. It does not look
+-- for the keys first, because a plan made for a small table would keep reading all of it.
+-- Locks: no existing row. Inserts in the order of the key hashes, and waits up to :most_wait for an open transaction
+-- that inserts one of the keys.
+-- Index: job_key_hash_uq.
 with bound as materialized (
-  select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
+  select
+    \ir limit-wait.part.sql
 ),
 moment as materialized (
   select clock.at as began_at, coalesce(cast(:batch_at as timestamptz), clock.at) as at
@@ -26,49 +28,27 @@ request as materialized (
     key_window_ms, hold_ms, slot_ms, occurrence, follow_up
   )
 ),
-accepted as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
-    key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    secret_tag, trace_context, occurrence, key_exclusive
-  )
-  select
-    request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
-    request.concurrency_key, request.run_at, cast(request.tags as text[]),
-    cast(request.options as jsonb), moment.at,
-    request.key_hash, request.key_mode, request.key_scope, request.key_preview, request.key_length,
-    request.key_fingerprint, request.key_window_ms,
-    coalesce(
-      workhorse.slot_end(moment.at, request.slot_ms), moment.at + make_interval(secs => request.hold_ms / 1000.0)
-    ),
-    request.secret_tag, cast(request.trace_context as jsonb), cast(request.occurrence as jsonb), request.follow_up
+new_job as (
+  select request.*, moment.at as created_at
   from request
   cross join moment
-  where cast(:secret_check as bytea) is null
-    or :secret_check = (select check_value from workhorse.key_secret where id = 1)
-  order by request.key_hash
+  where
+    \ir secret-is-current.part.sql
+),
+new_run as (
+  \ir ../state/insert-job.part.sql
+  order by given.key_hash
   on conflict (key_hash) where key_hash is not null do nothing
   returning
-    id, queue, type, priority, concurrency_key, created_at,
-    -- an occurrence is not committed before it is due
-    occurrence is not null as due,
-    case
-      when key_mode in ('debounce', 'debounce-slot') then key_expires_at
-      else coalesce(
-        run_at, created_at + make_interval(secs => cast(options ->> 'delay' as bigint) / 1000.0), created_at
-      )
-    end as run_at
+    id, queue, type, priority, concurrency_key, run_at, cast(options ->> 'delay' as bigint) as delay_ms, key_mode,
+    key_expires_at, created_at as at, created_at as placed_at, occurrence is not null as due_at_commit
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at)
-  select
-    accepted.id, accepted.queue, accepted.type,
-    case when accepted.run_at > accepted.created_at and not accepted.due then 'scheduled' else 'ready' end,
-    accepted.priority, accepted.concurrency_key, accepted.run_at, accepted.created_at
-  from accepted
+  \ir ../state/insert-run.part.sql
+  returning job_id, state, run_at, placed_at
 )
 select
-  accepted.id, accepted.created_at,
+  run.job_id as id, run.placed_at as created_at,
   workhorse.clock() - (select moment.began_at from moment) > make_interval(secs => :wait_ms / 1000.0) as waited,
-  case when accepted.due then 0 else extract(epoch from accepted.run_at - accepted.created_at) * 1000 end as delay_ms
-from accepted
+  case when run.state = 'ready' then 0 else extract(epoch from run.run_at - run.placed_at) * 1000 end as delay_ms
+from run

@@ -1,20 +1,23 @@
 package dev.workhorse.internal.sql;
 
-import java.util.Arrays;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Every statement that makes a job, or gives one another request, knows all columns of a
@@ -33,53 +36,60 @@ class JobColumnsIntegrationTests {
 			"occurrence");
 
 	/** The columns that a statement leaves out, and why. */
-	private static final Map<String, Map<String, String>> LEFT_OUT = Map.of("redrive-job.sql",
-			Map.of("run_at", "a dead letter runs again at once"), "dispatch-events.sql",
+	private static final Map<String, Map<String, String>> LEFT_OUT = Map.of("accept-job.sql",
+			Map.of("run_at", "accept-jobs.sql takes such a request", "slot_ms", "accept-jobs.sql takes such a request"),
+			"redrive-job.sql", Map.of("run_at", "a dead letter runs again at once"), "dispatch-events.sql",
 			Map.of("run_at", "a job of an event runs at once", "concurrency_key", "a subscription has none", "tags",
 					"a subscription has none"));
 
-	private static final Pattern INSERT = Pattern.compile("insert into workhorse\\.job \\(([^)]*)\\)");
+	private static final Set<String> OF_A_KEY = Set.of("key_hash", "key_mode", "key_scope", "key_preview", "key_length",
+			"key_fingerprint", "key_window_ms", "hold_ms", "slot_ms", "follow_up", "secret_tag");
 
-	private static final Pattern REPLACE = Pattern.compile("update workhorse\\.job\\n *set queue = (.*?)\\n *from ",
-			Pattern.DOTALL);
-
-	private static final Pattern ASSIGNED = Pattern.compile("(?m)^ {4,6}(\\w+) = ");
+	private static final String INSERT_JOB = part("insert-job");
 
 	@Test
-	void everyStatementThatMakesAJobNamesAllColumnsOfARequest() {
-		Set<String> columns = columnsOfARequest();
-		assertThat(columns).contains("payload", "options");
-		List<SqlFile> inserting = SqlFile.all()
-			.stream()
-			.filter((file) -> INSERT.matcher(file.statement().toString()).find())
-			.toList();
-		assertThat(inserting).hasSizeGreaterThan(4);
-		for (SqlFile file : inserting) {
-			String name = file.path().getFileName().toString();
-			Matcher insert = INSERT.matcher(file.statement().toString());
-			while (insert.find()) {
-				Set<String> named = new TreeSet<>(Arrays.asList(insert.group(1).strip().split(",\\s+")));
-				named.addAll(LEFT_OUT.getOrDefault(name, Map.of()).keySet());
-				assertThat(named).as(name).containsAll(columns);
-			}
+	void insertNamesAllColumnsOfARequest() {
+		assertThat(columnsOfARequest()).contains("payload", "options");
+		String columns = INSERT_JOB.substring(INSERT_JOB.indexOf('(') + 1, INSERT_JOB.indexOf(')'));
+		assertThat(columns.strip().split(",\\s+")).containsAll(columnsOfARequest());
+	}
+
+	static List<SqlFile> inserting() {
+		return SqlFile.all().stream().filter((file) -> file.statement().toString().contains(INSERT_JOB)).toList();
+	}
+
+	/**
+	 * Without the default of a column, only a statement that supplies it is valid.
+	 */
+	@ParameterizedTest
+	@MethodSource("inserting")
+	void statementThatMakesAJobSuppliesAllColumnsOfARequest(SqlFile file) throws SQLException {
+		Set<String> required = columnsOfARequest();
+		if (file.statement().parameters().contains("key_hash")) {
+			required.addAll(OF_A_KEY);
+		}
+		required.removeAll(LEFT_OUT.getOrDefault(file.path().getFileName().toString(), Map.of()).keySet());
+		String withoutDefaults = INSERT_JOB.replaceAll("\\) as (%s)\\b".formatted(String.join("|", required)),
+				") as no_$1");
+		assertThat(withoutDefaults).contains("no_trace_context");
+		try (Connection connection = database.database().newConnection();
+				PreparedStatement prepared = connection
+					.prepareStatement(file.statement().text().replace(INSERT_JOB, withoutDefaults))) {
+			assertThatNoException().isThrownBy(prepared::getParameterMetaData);
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "decide-held.sql", "replace-waiting.sql" })
-	void requestThatReplacesAnotherReplacesAllColumns(String name) {
-		String statement = SqlFile.all()
-			.stream()
-			.filter((file) -> file.path().endsWith(name))
-			.findFirst()
-			.orElseThrow()
-			.statement()
-			.toString();
-		Matcher replace = REPLACE.matcher(statement);
-		assertThat(replace.find()).isTrue();
-		Set<String> assigned = new TreeSet<>(Set.of("queue"));
-		ASSIGNED.matcher(replace.group(1)).results().forEach((match) -> assigned.add(match.group(1)));
+	@Test
+	void requestThatReplacesAnotherReplacesAllColumns() {
+		Stream<String> assigned = Pattern.compile("(?m)^(?:set| {3}) (\\w+) = ")
+			.matcher(part("replace-job"))
+			.results()
+			.map((match) -> match.group(1));
 		assertThat(assigned).containsAll(columnsOfARequest());
+	}
+
+	private static String part(String name) {
+		return SqlStatement.read("dev/workhorse/internal/state/" + name + ".part.sql").toString();
 	}
 
 	private static Set<String> columnsOfARequest() {

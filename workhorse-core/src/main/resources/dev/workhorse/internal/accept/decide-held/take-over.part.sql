@@ -1,5 +1,7 @@
--- Passes keys on to new jobs. One that is to run after a started job waits, and ending that job wakes it. Inserts only
--- under keys that it has just freed, and so waits for nobody.
+-- Passes the keys that were judged free on to new jobs. A new job that follows a started one waits until that one ends.
+-- It inserts only under keys that it has just freed, so it never waits for another transaction.
+-- Expects request and judged. Defines accepted (id, created_at) and started (job_id, run_at), where run_at is null for
+-- a job that follows another.
 followed_run as (
   update workhorse.job_run
   set next_id = request.id
@@ -17,52 +19,32 @@ freed as (
   where job.id = judged.id
     and judged.decision = 'free'
   returning
-    judged.ord, judged.at, judged.placed_at, case when judged.fate = 'followed' then judged.id end as followed_id
+    judged.ord, request.id as request_id, judged.at, judged.placed_at,
+    case when judged.fate = 'followed' then judged.id end as followed_id
 ),
-accepted as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, concurrency_key, run_at, tags, options, created_at,
-    key_hash, key_mode, key_scope, key_preview, key_length, key_fingerprint, key_window_ms, key_expires_at,
-    secret_tag, trace_context, key_exclusive, due_at
-  )
+new_job as (
   select
-    request.id, request.queue, request.type, cast(request.payload as jsonb), request.priority,
-    request.concurrency_key, request.run_at, cast(request.tags as text[]),
-    cast(request.options as jsonb), freed.at,
-    request.key_hash, request.key_mode, request.key_scope, request.key_preview, request.key_length,
-    request.key_fingerprint, request.key_window_ms,
-    coalesce(workhorse.slot_end(freed.at, request.slot_ms), freed.at + make_interval(secs => request.hold_ms / 1000.0)),
-    request.secret_tag, cast(request.trace_context as jsonb), request.follow_up,
+    request.*, freed.at as created_at,
     case when request.key_mode not in ('debounce', 'debounce-slot') then greatest(
       request.run_at,
       freed.placed_at
         + make_interval(secs => coalesce(cast(cast(request.options as jsonb) ->> 'delay' as bigint), 0) / 1000.0)
-    ) end
+    ) end as due_at
   from freed
   join request on request.ord = freed.ord
+),
+accepted as (
+  \ir ../../state/insert-job.part.sql
   returning
-    id, created_at,
-    case
-      when key_mode in ('debounce', 'debounce-slot') then key_expires_at
-      else coalesce(
-        run_at,
-        (select moment.placed_at from moment)
-          + make_interval(secs => coalesce(cast(options ->> 'delay' as bigint), 0) / 1000.0)
-      )
-    end as run_at
+    id, queue, type, priority, concurrency_key, run_at, cast(options ->> 'delay' as bigint) as delay_ms, key_mode,
+    key_expires_at, created_at
+),
+new_run as (
+  select accepted.*, freed.at, freed.placed_at, freed.followed_id as after_id
+  from accepted
+  join freed on freed.request_id = accepted.id
 ),
 started as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, placed_at, after_id)
-  select
-    accepted.id, request.queue, request.type,
-    case
-      when freed.followed_id is not null then 'waiting'
-      when accepted.run_at > accepted.created_at then 'scheduled'
-      else 'ready'
-    end,
-    request.priority, request.concurrency_key, accepted.run_at, freed.placed_at, freed.followed_id
-  from accepted
-  join request on request.id = accepted.id
-  join freed on freed.ord = request.ord
+  \ir ../../state/insert-run.part.sql
   returning job_id, case when after_id is null then run_at end as run_at
 )

@@ -1,8 +1,9 @@
--- Starts a dead letter over as a new job without a deadline, and links the two. Creates nothing if this request has
--- already done so, or if another job has taken its key or the work of a failed ancestor. A bulk action (once) also
--- skips what was redriven or dismissed. The new job replaces the old one as the last job of a schedule. A superseded
--- job is read only to name the newer one. The caller has locked the lineage; waits for an open transaction with the
--- same request. Indexes: job_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk.
+-- Runs a dead letter again as a new job without a deadline, and links the two. The new job replaces the old one as the
+-- last job of its schedule. Creates nothing if this request has already done so, or if another job has taken over the
+-- key or the work of a failed ancestor. With :once, as in a bulk action, it also skips a dead letter that was redriven
+-- or dismissed. For a superseded job it only returns the newer one.
+-- Locks: the caller has locked the job and its ancestors. Waits for an open transaction with the same request.
+-- Indexes: job_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -21,28 +22,28 @@ held as materialized (
   from workhorse.job
   where job.redrive_request = :request
 ),
-accepted as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, concurrency_key, tags, options, created_at,
-    redrive_of, redrive_request, trace_context, event, occurrence
-  )
+new_job as (
   select
-    :new_id, dead.queue, dead.type, dead.payload, dead.priority, dead.concurrency_key, dead.tags,
-    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts'], moment.at,
-    dead.id, :request, dead.trace_context, dead.event, dead.occurrence
+    cast(:new_id as uuid) as id, dead.queue, dead.type, dead.payload, dead.priority, dead.concurrency_key, dead.tags,
+    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts'] as options, moment.at as created_at,
+    dead.id as redrive_of, cast(:request as bytea) as redrive_request, dead.trace_context, dead.event, dead.occurrence
   from dead
   cross join moment
   where dead.successor_id is null
     and dead.obstacle is null
     and not exists (select from held)
     and not (:once and (dead.dismissed or workhorse.successor(dead.id) is not null))
+),
+accepted as (
+  \ir ../../state/insert-job.part.sql
   on conflict (redrive_request) where redrive_request is not null do nothing
-  returning id, queue, type, priority, concurrency_key, created_at, redrive_of
+  returning id, queue, type, priority, concurrency_key, created_at as at, redrive_of
+),
+new_run as (
+  select * from accepted
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at)
-  select id, queue, type, 'ready', priority, concurrency_key, created_at
-  from accepted
+  \ir ../../state/insert-run.part.sql
 ),
 recurring as (
   update workhorse.recurring_job

@@ -1,5 +1,7 @@
--- Makes dead letters live again under their own ids, with no attempt used and without a deadline that has passed. The
--- caller has locked their lineage. Indexes: job_outcome_pk, job_pk, job_wait_pk.
+-- Makes dead letters live again under their own ids, with no attempts used, and sets aside a deadline that has passed.
+-- Returns the queue of each.
+-- Locks: the caller has locked the jobs and their ancestors.
+-- Indexes: job_outcome_pk, job_pk, job_wait_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -30,7 +32,7 @@ revived as (
   where job.id = dead.job_id
   returning
     job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, job.place_id, dead.error_type,
-    -- A job with a concurrency key returns to its place before the later jobs of that key.
+    -- A job with a concurrency key returns to its position before the later jobs of that key.
     least(moment.at, case when job.concurrency_key is not null then workhorse.first_due_at(job) end) as due_at
 ),
 event as (
@@ -39,22 +41,23 @@ event as (
     revived.id, moment.at, 'retried', cast(:details as jsonb) || jsonb_build_object('request', cast(:request as text))
   from revived
   cross join moment
+),
+new_run as (
+  select
+    revived.id, revived.queue, revived.type, revived.priority, revived.concurrency_key, revived.place_id, moment.at,
+    greatest(revived.due_at, sleep.until) as run_at, revived.retry_fence as fence
+  from revived
+  cross join moment
+  -- A job whose deadline cut a sleep short sleeps for the rest of it.
+  left join lateral (
+    select case when job_wait.kind = 'sleep' and job_wait.until > moment.at then job_wait.until end as until
+    from workhorse.job_wait
+    where job_wait.job_id = revived.id
+      and revived.error_type = 'deadline-passed'
+    order by job_wait.fence desc
+    limit 1
+  ) as sleep on true
 )
-insert into workhorse.job_run (job_id, queue, type, state, priority, concurrency_key, run_at, fence, place_id)
-select
-  revived.id, revived.queue, revived.type, case when sleep.until > moment.at then 'scheduled' else 'ready' end,
-  revived.priority, revived.concurrency_key, greatest(revived.due_at, sleep.until), revived.retry_fence,
-  revived.place_id
-from revived
-cross join moment
--- A job whose deadline cut a sleep short sleeps for the rest of it.
-left join lateral (
-  select case when job_wait.kind = 'sleep' and job_wait.until > moment.at then job_wait.until end as until
-  from workhorse.job_wait
-  where job_wait.job_id = revived.id
-    and revived.error_type = 'deadline-passed'
-  order by job_wait.fence desc
-  limit 1
-) as sleep on true
-order by revived.id
+\ir ../../state/insert-run.part.sql
+order by given.id
 returning job_run.queue

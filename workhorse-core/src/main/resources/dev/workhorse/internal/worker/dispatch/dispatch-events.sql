@@ -1,8 +1,8 @@
--- Makes the jobs of pending events, the oldest first: one job of each subscriber whose filter the payload matches, for
--- a bounded number of subscribers of each event at a time. How far an event has got is kept in its row, in the same
--- statement as the jobs; and the id of a job follows from event and type, so that there cannot be a second one.
--- Suspended jobs that wait for such an event get a wake-up request. Locks the events and passes over those others
--- hold. Indexes: event_pending_idx, subscription_pk, job_wait_filter_idx.
+-- Turns pending events into jobs, oldest first: one job for each subscriber whose filter matches the payload. Handles a
+-- limited number of subscribers of each event, and stores in the event's row how far it got. A job's id derives from
+-- event and type, so a duplicate is impossible. Also requests a wake-up for the suspended jobs that await the event.
+-- Locks: the events; skips locked ones.
+-- Indexes: event_pending_idx, subscription_pk, job_wait_filter_idx.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -29,15 +29,12 @@ subscriber as materialized (
     limit :most_subscribers
   ) as next
 ),
-made as (
-  insert into workhorse.job (
-    id, queue, type, payload, priority, options, created_at, event, trace_context
-  )
+new_job as (
   select
     cast(
       substr(cast(picked.id as text), 1, 19) || '8' || substr(digest.hex, 1, 3) || '-' || substr(digest.hex, 4, 12)
       as uuid
-    ),
+    ) as id,
     subscriber.queue, subscriber.type,
     case
       when subscriber.payload_fields is null then picked.payload
@@ -47,13 +44,13 @@ made as (
         from jsonb_each(picked.payload) as member
         where member.key = any (subscriber.payload_fields)
       )
-    end,
-    0, subscriber.options, moment.at,
+    end as payload,
+    0 as priority, subscriber.options, moment.at as created_at,
     jsonb_build_object(
       'id', picked.id,
       'name', picked.name,
       'emittedAt', to_char(picked.emitted_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')
-    ) || jsonb_strip_nulls(jsonb_build_object('emittedBy', picked.emitted_by)),
+    ) || jsonb_strip_nulls(jsonb_build_object('emittedBy', picked.emitted_by)) as event,
     picked.trace_context
   from subscriber
   join picked on picked.id = subscriber.event_id
@@ -62,12 +59,14 @@ made as (
   ) as digest
   cross join moment
   where subscriber.wanted
-  returning id, queue, type, created_at
 ),
-run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
-  select made.id, made.queue, made.type, 'ready', 0, made.created_at
-  from made
+new_run as (
+  \ir ../../state/insert-job.part.sql
+  returning id, queue, type, priority, created_at as at
+),
+made as (
+  \ir ../../state/insert-run.part.sql
+  returning queue
 ),
 awaited as (
   insert into workhorse.follow_up (job_id, kind)
