@@ -1,10 +1,14 @@
--- Decides requests of any kind whose keys are held, no key twice. Each decision has a part of its own; together they
--- are one statement, so that no lock is held across a round trip. Answers with one row for each request, in their
--- order: what became of it, or the request to compare it with; nothing where the key is free or has just changed hands.
--- All jobs of a batch take their places at one moment. A request that is only repeated locks and writes nothing.
+-- Decides the requests of a batch whose keys are held. No two requests may have the same key. Each decision has its own
+-- part, but together they are one statement, so no lock is held across a round trip.
+-- Returns one row for each request, in their order: its outcome, or 'held' with the holder to compare it with. The
+-- outcome is null if the key is free or has just passed to another job. All jobs of a batch join their queues at one
+-- time.
+-- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :most_wait for each. A
+-- request that is only a repeat locks and writes nothing.
 -- Indexes: job_key_hash_uq, job_pk, job_run_pk, job_outcome_pk.
 with bound as materialized (
-  select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
+  select
+    \ir limit-wait.part.sql
 ),
 moment as materialized (
   select clock.at, coalesce(cast(:batch_at as timestamptz), clock.at) as placed_at
@@ -28,7 +32,7 @@ request as materialized (
 ),
 \ir decide-held/judge.part.sql
 \ir decide-held/replace.part.sql
-\ir decide-held/supersede.part.sql
+\ir decide-held/supersede.part.sql,
 \ir decide-held/take-over.part.sql
 select
   decided.outcome, coalesce(accepted.id, held.id) as job_id, held.key_fingerprint,

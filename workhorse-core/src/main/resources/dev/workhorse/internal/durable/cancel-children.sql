@@ -1,7 +1,7 @@
--- Cancels the children of jobs that were cancelled or superseded, where the parent asked for that: waiting ones at
--- once, running ones by a request to their handlers. Never waits: it passes over locked rows and requests another look
--- at their parents. Answers with the children that ended, whose own children are next. Locks runs in the order of their
--- ids. Indexes: job_child_uq, job_run_pk.
+-- Cancels those children of cancelled or superseded jobs that are to be cancelled with their parent. A running child
+-- gets a request to stop, and any other ends at once. Returns the children that ended, whose own children are next.
+-- Locks: the children's runs, in the order of their ids. Skips locked ones, and requests a follow-up for their parents.
+-- Indexes: job_child_uq, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -17,29 +17,25 @@ child as materialized (
     and (select true from workhorse.job_run where job_run.job_id = job.id)
 ),
 held as materialized (
-  select child.id, child.details, run.state
+  select child.id, child.details, run.state, run.type
   from (select child.id, child.details from child order by child.id) as child
   cross join lateral (
-    select job_run.state
+    select job_run.state, job_run.type
     from workhorse.job_run
     where job_run.job_id = child.id
     for no key update skip locked
   ) as run
 ),
-removed as (
-  delete from workhorse.job_run
-  where job_run.job_id = any (array(select held.id from held where held.state <> 'running'))
-  returning job_run.job_id, job_run.type, job_run.attempt
-),
-outcome as (
-  insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at, keep_until)
+ending as (
   select
-    removed.job_id, 'cancelled', removed.attempt, held.details, moment.at,
-    workhorse.cancelled_until(removed.type, moment.at)
-  from removed
-  join held on held.id = removed.job_id
+    held.id as job_id, 'cancelled' as state, moment.at, held.details as error,
+    workhorse.cancelled_until(held.type, moment.at) as keep_until
+  from held
   cross join moment
+  -- with <> 'running', the planner expects so many rows that it may read all runs
+  where held.state in ('scheduled', 'ready', 'waiting')
 ),
+\ir ../state/end.part.sql,
 asked as (
   update workhorse.job_run
   set cancel_request = held.details
@@ -49,18 +45,12 @@ asked as (
     -- with the join alone, a plan made for an empty table reads all runs
     and job_run.job_id = any (array(select held.id from held where held.state = 'running'))
     and job_run.cancel_request is null
-  returning job_run.job_id
+  returning job_run.job_id, job_run.cancel_request
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)
-  select
-    held.id, moment.at, case when held.state = 'running' then 'cancel-requested' else 'cancelled' end, held.details
-  from (
-    select removed.job_id from removed
-    union all
-    select asked.job_id from asked
-  ) as told
-  join held on held.id = told.job_id
+  select asked.job_id, moment.at, 'cancel-requested', asked.cancel_request
+  from asked
   cross join moment
 ),
 later as (
@@ -72,4 +62,4 @@ later as (
   from child
   where not exists (select from held where held.id = child.id)
 )
-select job_id from removed
+select job_id from ended

@@ -1,9 +1,10 @@
--- Moves recurring jobs on to their next planned times and notes what became of the occurrences that were due. One whose
--- next time cannot be found is paused. The first occurrence that has not succeeded stays noted until a later one does;
--- jobs that may overlap are judged once they have ended. Where a new job was made, it takes the place of the last one
--- that has not begun, or waits for a retry; its children are left to a follow-up. Touches rows that the caller has
--- locked. If the last one was due, the new job inherits its place in the queue.
--- Indexes: recurring_job_pk, job_outcome_pk, job_run_pk.
+-- Moves recurring jobs on to their next planned times, and records what became of the occurrences that were due. Pauses
+-- one whose next time cannot be computed.
+-- A new job supersedes the last one if that has not begun or waits for a retry. If the last one was due, the new job
+-- inherits its position in the queue. unsuccessful_since keeps the first occurrence that did not succeed until a later
+-- one does; occurrences that may overlap count only once they have ended.
+-- Locks: the caller has locked the recurring jobs and the runs to supersede, with take-due.sql.
+-- Indexes: recurring_job_pk, job_outcome_pk, job_run_pk, job_pk.
 with moved as materialized (
   select given.*, workhorse.clock() as at
   from unnest(
@@ -11,13 +12,20 @@ with moved as materialized (
     cast(:job_ids as uuid[]), cast(:waiting_ids as uuid[]), cast(:skipped as boolean[])
   ) as given (name, next_at, planned, job_id, waiting_id, skipped)
 ),
-superseded as (
-  delete from workhorse.job_run
-  using moved
-  where job_run.job_id = moved.waiting_id
-    and moved.job_id is not null
-  returning job_run.*, moved.job_id as newer_id, moved.at
+superseded as materialized (
+  select run.*, moved.job_id as newer_id, moved.at
+  from moved
+  cross join lateral (
+    select * from workhorse.job_run where job_run.job_id = moved.waiting_id limit 1
+  ) as run
+  where moved.job_id is not null
 ),
+ending as (
+  select
+    superseded.job_id, 'superseded' as state, superseded.at, superseded.newer_id, 'the next occurrence' as superseded_by
+  from superseded
+),
+\ir ../state/end.part.sql,
 inherited as (
   update workhorse.job_run
   set run_at = least(job_run.run_at, superseded.run_at),
@@ -35,25 +43,6 @@ remembered as (
       place_id = inherited.place_id
   from inherited
   where job.id = inherited.job_id
-),
-event as (
-  insert into workhorse.job_event (job_id, at, kind, attempt, details)
-  select
-    superseded.job_id, superseded.at, 'superseded', superseded.attempt,
-    jsonb_build_object('message', 'superseded by the next occurrence', 'as', superseded.newer_id)
-  from superseded
-),
-children as (
-  insert into workhorse.follow_up (job_id, kind)
-  select superseded.job_id, 'cancel-children'
-  from superseded
-),
-outcome as (
-  insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at)
-  select
-    superseded.job_id, 'superseded', superseded.attempt,
-    jsonb_build_object('type', 'superseded', 'message', 'superseded by the next occurrence'), superseded.at
-  from superseded
 )
 update workhorse.recurring_job
 set next_at = case when recurring_job.paused is null then moved.next_at end,

@@ -1,9 +1,9 @@
--- Cancels a job that is waiting to run, or suspended, and frees its key if it never started, unless it is a dedupe key;
--- asks the handler of a running one to give up, unless somebody did so before. A repeat keeps the first reason, but may
--- ask for the interrupt that the first request went without. A parent that waits for it, and a job behind it, are left
--- to a follow-up. One that waits behind a started job gives the key back to that, as if it had never been asked for.
--- Locks the job, then its run, then those of the job before it; what becomes of the job at the same instant is decided
--- by its run under that lock. Indexes: job_pk, job_run_pk.
+-- Cancels one job. Returns whether it ended, was asked to stop or had already finished, and no row for an unknown job.
+-- A job that is not running ends at once. If it never started, its key is freed, unless that is a dedupe key or a
+-- group's. If it waited behind a started job, the key returns to that job.
+-- A running job gets a request to stop. A second request keeps the first reason, but can add the interrupt.
+-- Locks: the job, then its run, then the run and the job that it waited behind. Waits for each.
+-- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -14,19 +14,24 @@ locked as materialized (
   for no key update
 ),
 run as materialized (
-  select job_run.job_id, job_run.state
+  select
+    job_run.job_id, job_run.state, job_run.type, job_run.after_id, locked.parent_id,
+    job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0) as unstarted
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
   for no key update of job_run
 ),
+ending as (
+  select
+    run.job_id, 'cancelled' as state, moment.at, cast(:details as jsonb) as error, run.parent_id,
+    workhorse.cancelled_until(run.type, moment.at) as keep_until
+  from run
+  cross join moment
+  where run.state <> 'running'
+),
+\ir ../state/end.part.sql,
 removed as (
-  delete from workhorse.job_run
-  using run
-  where job_run.job_id = run.job_id
-    and run.state <> 'running'
-  returning
-    job_run.job_id, job_run.type, job_run.attempt, job_run.after_id, job_run.next_id,
-    job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0) as unstarted
+  select run.* from run join ended on ended.job_id = run.job_id
 ),
 before as (
   update workhorse.job_run
@@ -34,14 +39,6 @@ before as (
   from removed
   where job_run.job_id = removed.after_id
   returning job_run.job_id
-),
-outcome as (
-  insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at, keep_until)
-  select
-    removed.job_id, 'cancelled', removed.attempt, cast(:details as jsonb), moment.at,
-    workhorse.cancelled_until(removed.type, moment.at)
-  from removed
-  cross join moment
 ),
 asked as (
   update workhorse.job_run
@@ -67,38 +64,22 @@ freed as (
     and ((removed.unstarted and job.key_mode <> 'dedupe') or exists (select from before))
   returning job.id
 ),
-given_back as (
-  update workhorse.job
-  set key_hash = locked.key_hash,
-      -- a key that was released stays released
-      key_mode = locked.key_mode,
-      key_expires_at = case when locked.key_mode = job.key_mode then job.key_expires_at else locked.key_expires_at end,
-      newer_id = null
+returning_key as (
+  select before.job_id, locked.key_hash, locked.key_mode, locked.key_expires_at
   from before
   cross join freed
   join locked on locked.id = freed.id
-  where job.id = before.job_id
+),
+key_returned as (
+  \ir return-key.part.sql
 ),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)
-  select locked.parent_id, 'wake'
-  from removed
-  join locked on locked.id = removed.job_id
-  where locked.parent_id is not null
-  union all
-  select removed.next_id, 'wake'
-  from removed
-  where removed.next_id is not null
-  union all
   select asked.job_id, 'cancel-children'
   from asked
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)
-  select removed.job_id, moment.at, 'cancelled', cast(:details as jsonb)
-  from removed
-  cross join moment
-  union all
   select asked.job_id, moment.at, 'cancel-requested', cast(:details as jsonb)
   from asked
   cross join moment

@@ -1,11 +1,12 @@
--- Removes waiting and suspended jobs of a queue with the keys they hold, their steps and their history, a bounded
--- number at a time, and notes who did so and why. Their parents, their children and the jobs behind them are left to a
--- follow-up. One that waits behind a started job gives the key back to that. Locks jobs, then their runs, and passes
--- over those that others hold. Given a job, it removes only that one. Indexes: job_run_ready_idx, job_pk.
+-- Removes a limited number of a queue's jobs that are not running, or only the job :id, with their keys, steps and
+-- history. Leaves a note of who purged each and why, and returns how many it removed. Requests follow-ups for their
+-- parents, their children and the jobs behind them. If a job waited behind a started one, its key returns to that job.
+-- Locks: the jobs, skipping locked ones; then their runs, and the runs and jobs that they waited behind.
+-- Indexes: job_run_ready_idx, job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
-chosen as materialized (
+purging as materialized (
   select job.id, job.parent_id
   from (
     select job_run.job_id
@@ -21,38 +22,23 @@ chosen as materialized (
   ) as job
   limit :most
 ),
-removed as (
-  delete from workhorse.job_run
-  using chosen
-  where job_run.job_id = chosen.id
-    and job_run.state in ('scheduled', 'ready', 'waiting')
-  returning job_run.job_id, job_run.after_id, job_run.next_id
-),
+\ir ../state/purge.part.sql,
 before as (
   update workhorse.job_run
   set next_id = null
   from removed
   where job_run.job_id = removed.after_id
-    and not exists (select from chosen where chosen.id = removed.after_id)
+    and not exists (select from purging where purging.id = removed.after_id)
   returning job_run.job_id, removed.job_id as behind_id
 ),
-gone as (
-  delete from workhorse.job
-  using removed
-  where job.id = removed.job_id
-  returning job.id, job.key_hash, job.key_mode, job.key_expires_at
-),
-given_back as (
-  update workhorse.job
-  set key_hash = gone.key_hash,
-      -- a key that was released stays released
-      key_mode = gone.key_mode,
-      key_expires_at = case when gone.key_mode = job.key_mode then job.key_expires_at else gone.key_expires_at end,
-      newer_id = null
+returning_key as (
+  select before.job_id, gone.key_hash, gone.key_mode, gone.key_expires_at
   from before
   join gone on gone.id = before.behind_id
-  where job.id = before.job_id
-    and gone.key_hash is not null
+  where gone.key_hash is not null
+),
+key_returned as (
+  \ir return-key.part.sql
 ),
 checkpoint as (
   delete from workhorse.checkpoint
@@ -75,10 +61,10 @@ progress as (
 ),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)
-  select chosen.parent_id, 'wake'
+  select purging.parent_id, 'wake'
   from removed
-  join chosen on chosen.id = removed.job_id
-  where chosen.parent_id is not null
+  join purging on purging.id = removed.job_id
+  where purging.parent_id is not null
   union all
   select removed.next_id, 'wake'
   from removed

@@ -1,7 +1,8 @@
--- Finds the holders and decides each request, in `held` if a look is enough and otherwise in `judged`.
--- Locks the jobs whose keys may have to be given up, then their runs, each in the order of the key hashes; no run of a
--- started job that a debounced request leaves alone, since its worker would have to wait. Reads the clock again under
--- the locks.
+-- Finds the holder of each request's key, and decides the request. Expects request and moment.
+-- Defines held, whose answer is set if no lock is needed, and judged, with the others. decision tells what becomes of
+-- the request ('free' gives it a new job), and fate what becomes of a holder that has started.
+-- Locks the holders that may change, then their runs, and reads the clock again. It does not lock the run of a started
+-- job that a debounced request leaves alone, because its worker would have to wait.
 held as materialized (
   select
     request.ord, request.key_hash, job.id, job.key_fingerprint, job.key_mode, job.retry_fence,
@@ -46,12 +47,12 @@ locked as materialized (
 ),
 run as materialized (
   select
-    job_run.job_id, job_run.state, job_run.run_at, job_run.attempt, job_run.started_at, job_run.fence, job_run.worker,
+    job_run.job_id, job_run.state, job_run.run_at, job_run.attempt, job_run.fence, job_run.worker,
     job_run.queue, job_run.type, job_run.concurrency_key,
     case
       when job_run.after_id is not null then 'behind'
       when job_run.state in ('running', 'waiting') or job_run.suspended then 'started'
-      -- one that was given back has no attempt to show for what it has done
+      -- a released attempt is not counted, but may have stored steps
       when job_run.attempt > 0
         or replaceable.retry_fence is not null
         or (replaceable.forced and job_run.fence > 0 and not job_run.ahead)
@@ -78,7 +79,7 @@ run as materialized (
 ),
 judged as materialized (
   select
-    locked.*, seen.at, run.stage, run.attempt, run.started_at, run.run_at, run.fence, run.worker, run.queue, run.type,
+    locked.*, seen.at, run.stage, run.attempt, run.run_at, run.fence, run.worker, run.queue, run.type,
     run.concurrency_key, (select moment.placed_at from moment),
     case
       when not locked.replaceable then

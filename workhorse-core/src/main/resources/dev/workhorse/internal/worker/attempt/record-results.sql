@@ -1,19 +1,19 @@
--- Records how a batch of attempts ended, whatever mix of results it is but suspensions. An attempt counts only with its
--- live fence; a row that another transaction has locked is passed over and recorded later. An attempt that is to be
--- cancelled ends its job unless it succeeded. A released job keeps its place in the queue and its number of attempts. A
--- job behind which another waits is not retried, and requests the wake-up of that one when it ends. Locks job_run rows
--- in the order of their ids and finds them again by ctid: a row that moved in the meantime is recorded later. Each row
--- is looked up by itself and what is known of it is handed on, so that no plan compares all with all. Answers with the
--- attempts that were recorded and how they ended. Index: job_run_pk.
+-- Records how the attempts of a batch ended, except for suspensions. Returns the attempts that it recorded, how each
+-- ended, and whether another job waits for it. An attempt that has lost its lease changes nothing.
+-- A job whose cancellation was requested is cancelled, unless the attempt succeeded. A job that fails while a newer one
+-- waits behind it is superseded instead of retried. A released job keeps its position in the queue.
+-- Locks: the runs, in the order of their ids. Skips one that is locked or has just changed, which the caller records
+-- later.
+-- Index: job_run_pk. Each run is looked up by itself and its values are passed on, so no plan joins the batch to
+-- itself.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 held as materialized (
   select
-    run.place, run.job_id, run.attempt, run.started_at, run.next_id, run.watched,
-    given.attempts, cast(given.result as jsonb) as result, given.delay_ms, ending.name as ending,
-    case when ending.name = 'cancelled' then run.cancel_request else cast(given.error as jsonb) end as error,
-    case ending.name
+    run.*, given.attempts, cast(given.result as jsonb) as result, given.delay_ms, decided.ending,
+    case when decided.ending = 'cancelled' then run.cancel_request else cast(given.error as jsonb) end as error,
+    case decided.ending
       when 'cancelled' then given.cancelled_retention_ms
       when 'superseded' then null
       else given.retention_ms
@@ -28,13 +28,8 @@ held as materialized (
     order by row.job_id
   ) as given
   cross join lateral (
-    select
-      job_run.ctid as place, job_run.job_id, job_run.attempt, job_run.started_at, job_run.cancel_request,
-      job_run.next_id, job_run.watched
-    from workhorse.job_run
-    where job_run.job_id = given.job_id
-      and job_run.fence = given.fence
-      and job_run.worker is not null
+    select job_run.ctid as row_id, job_run.attempt, job_run.run_at, job_run.cancel_request, job_run.next_id
+    \ir ../leased-run.part.sql
     for update skip locked
   ) as run
   cross join lateral (
@@ -43,83 +38,43 @@ held as materialized (
         when run.cancel_request is not null and given.ending <> 'succeeded' then 'cancelled'
         when run.next_id is not null and given.ending in ('failed', 'retried') then 'superseded'
         else given.ending
-      end as name
-  ) as ending
+      end as ending
+  ) as decided
 ),
-finished as (
-  delete from workhorse.job_run
-  using held
-  where job_run.ctid = held.place
-    and held.ending in ('succeeded', 'failed', 'cancelled', 'superseded')
-  returning job_run.fence, held.*
-),
-outcome as (
-  insert into workhorse.job_outcome (job_id, state, attempt, result, error, started_at, finished_at, keep_until)
+ending as (
   select
-    finished.job_id, finished.ending, finished.attempts, finished.result,
-    case
-      when finished.ending = 'superseded'
-      then jsonb_build_object('type', 'superseded', 'message', 'superseded by reinvoke')
-      else finished.error
-    end,
-    finished.started_at, moment.at, moment.at + make_interval(secs => finished.retention_ms / 1000.0)
-  from finished
-  cross join moment
+    held.row_id, held.ending as state, moment.at, held.attempts as attempt, held.result, held.error,
+    moment.at + held.retention_ms * interval '1 millisecond' as keep_until
+  from moment
+  cross join held
+  where held.ending in ('succeeded', 'failed', 'cancelled', 'superseded')
 ),
-follow_up as (
-  insert into workhorse.follow_up (job_id, kind)
-  select finished.next_id, 'wake'
-  from finished
-  where finished.next_id is not null
-  union all
-  select finished.job_id, 'cancel-children'
-  from finished
-  where finished.ending = 'superseded'
+\ir ../../state/end.part.sql,
+putting_back as (
+  select
+    held.row_id, held.ending as reason, held.attempts as attempt, held.attempt as claimed_attempt, held.error,
+    case
+      when held.ending = 'released' then held.run_at
+      else (select moment.at from moment) + held.delay_ms * interval '1 millisecond'
+    end as run_at
+  from held
+  where held.ending in ('retried', 'released')
 ),
 again as (
-  update workhorse.job_run
-  set state = case when held.delay_ms > 0 then 'scheduled' else 'ready' end,
-      run_at = case
-        when held.ending = 'released' then job_run.run_at
-        else moment.at + make_interval(secs => held.delay_ms / 1000.0)
-      end,
-      attempt = held.attempts,
-      suspended = held.ending = 'released' and job_run.suspended,
-      ahead = false,
-      worker = null,
-      started_at = null,
-      lease_until = null
-  from held
-  cross join moment
-  where job_run.ctid = held.place
-    and held.ending in ('retried', 'released')
-  returning job_run.fence, held.*
-),
-recorded as (
-  select * from finished
-  union all
-  select * from again
+  \ir ../../state/put-back.part.sql
+  from putting_back
+  where job_run.ctid = putting_back.row_id
+  returning
+    job_run.job_id, job_run.fence, job_run.watched, putting_back.reason, putting_back.error,
+    case when putting_back.reason = 'released' then putting_back.claimed_attempt else job_run.attempt end as attempt
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)
   select
-    recorded.job_id, moment.at,
-    case recorded.ending
-      when 'released' then 'attempt-released'
-      when 'cancelled' then 'cancelled'
-      else 'attempt-failed'
-    end,
-    case when recorded.ending = 'released' then recorded.attempt else recorded.attempts end,
-    recorded.error
-  from recorded
-  cross join moment
-  where recorded.ending <> 'succeeded'
-  union all
-  select
-    finished.job_id, moment.at, 'superseded', finished.attempts,
-    jsonb_build_object('message', 'superseded by reinvoke', 'as', finished.next_id)
-  from finished
-  cross join moment
-  where finished.ending = 'superseded'
+    again.job_id, (select moment.at from moment),
+    case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt, again.error
+  from again
 )
-select job_id, fence, ending, (next_id is not null or watched) and ending <> 'released' as followed from recorded
+select job_id, fence, state as ending, next_id is not null or watched as followed from ended
+union all
+select job_id, fence, reason, watched and reason = 'retried' from again

@@ -1,38 +1,35 @@
--- Makes claimed jobs ready again whose handlers have not begun, in their old places and with their attempts back.
--- Answers with what an operator has asked for meanwhile, which the same transaction then applies as to any waiting job.
--- Locks each run, and the job of one with such a request, and skips those that others hold.
--- Indexes: job_pk, job_run_pk.
-with held as materialized (
+-- Releases claimed jobs whose handlers have not begun. They keep their positions in the queue, and the claim counts as
+-- no attempt. Returns any request to cancel or purge them, which the caller applies in the same transaction.
+-- Locks: each run, then the job if there is such a request; skips locked ones.
+-- Indexes: job_run_pk, job_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+held as materialized (
   select run.*
   from unnest(cast(:job_ids as uuid[]), cast(:fences as bigint[])) as given (job_id, fence)
   cross join lateral (
-    select job_run.ctid as place, job_run.attempt, job_run.cancel_request, job_run.purge_request
-    from workhorse.job_run
-    where job_run.job_id = given.job_id
-      and job_run.fence = given.fence
-      and job_run.worker is not null
+    select job_run.ctid as row_id, job_run.run_at, job_run.attempt, job_run.cancel_request, job_run.purge_request
+    \ir ../leased-run.part.sql
     for no key update skip locked
   ) as run
   where coalesce(run.cancel_request, run.purge_request) is null
     or (select true from workhorse.job where job.id = given.job_id for update skip locked)
 ),
+putting_back as (
+  select held.*, 'unbegun' as reason from held
+),
 released as (
-  update workhorse.job_run
-  set state = 'ready',
-      attempt = job_run.attempt - case when job_run.suspended then 0 else 1 end,
-      ahead = true,
+  \ir ../../state/put-back.part.sql,
       cancel_request = null,
-      purge_request = null,
-      worker = null,
-      started_at = null,
-      lease_until = null
-  from held
-  where job_run.ctid = held.place
-  returning job_run.job_id, job_run.fence, held.attempt, held.cancel_request, held.purge_request
+      purge_request = null
+  from putting_back
+  where job_run.ctid = putting_back.row_id
+  returning job_run.job_id, job_run.fence, putting_back.attempt, putting_back.cancel_request, putting_back.purge_request
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, attempt)
-  select released.job_id, workhorse.clock(), 'attempt-released', released.attempt
+  select released.job_id, (select moment.at from moment), 'attempt-released', released.attempt
   from released
   where released.cancel_request is null
 )

@@ -1,13 +1,14 @@
--- Stores that attempts are suspended, and what they wait for; a wait they have been in before keeps its time. One with
--- a live fence that nobody asked to be cancelled counts; a row that another transaction has locked is passed over. A
--- wait for a child or an event requests its own wake-up, as either may have come meanwhile. Locks job_run rows in the
--- order of their ids. Answers with the attempts that were suspended. Indexes: job_run_pk, job_pk, job_wait_pk.
+-- Suspends attempts and stores what they wait for. A wait that was stored before keeps its timeout. A wait for a child
+-- or an event requests its own wake-up, because either may have arrived meanwhile. Returns the attempts that it
+-- suspended: not those that have lost their lease, or whose cancellation was requested.
+-- Locks: the runs, in the order of their ids; skips locked ones.
+-- Indexes: job_run_pk, job_pk, job_wait_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 held as materialized (
   select
-    run.place, given.wait,
+    run.row_id, run.attempt, given.wait,
     coalesce(
       cast(given.wait ->> 'until' as timestamptz),
       moment.at + make_interval(secs => cast(given.wait ->> 'delayMs' as bigint) / 1000.0)
@@ -21,31 +22,28 @@ held as materialized (
   ) as given
   cross join moment
   cross join lateral (
-    select job_run.ctid as place
-    from workhorse.job_run
-    where job_run.job_id = given.job_id
-      and job_run.fence = given.fence
-      and job_run.worker is not null
+    select job_run.ctid as row_id, job_run.attempt
+    \ir ../leased-run.part.sql
       and job_run.cancel_request is null
     for no key update skip locked
   ) as run
 ),
-suspended as (
-  update workhorse.job_run
-  set state = 'waiting',
-      run_at = least(
-        coalesce(held.until, moment.at + interval '365 days'), cast(held.wait ->> 'deadline' as timestamptz),
-        moment.at + make_interval(secs => cast(held.wait ->> 'recheckMs' as bigint) / 1000.0)
-      ),
-      suspended = true,
-      crashes = 0,
-      worker = null,
-      started_at = null,
-      lease_until = null
+putting_back as (
+  select
+    held.*, 'suspended' as reason,
+    least(
+      coalesce(held.until, moment.at + interval '365 days'), cast(held.wait ->> 'deadline' as timestamptz),
+      moment.at + make_interval(secs => cast(held.wait ->> 'recheckMs' as bigint) / 1000.0)
+    ) as run_at
   from held
   cross join moment
-  where job_run.ctid = held.place
-  returning job_run.job_id, job_run.fence, held.wait, held.until
+),
+suspended as (
+  \ir ../../state/put-back.part.sql,
+      crashes = 0
+  from putting_back
+  where job_run.ctid = putting_back.row_id
+  returning job_run.job_id, job_run.fence, putting_back.wait, putting_back.until
 ),
 wait as (
   insert into workhorse.job_wait (

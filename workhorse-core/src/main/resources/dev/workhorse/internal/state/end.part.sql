@@ -1,0 +1,44 @@
+-- Ends jobs: replaces each run by an outcome, writes the history, and requests the follow-ups. Every job that fails, is
+-- cancelled or is superseded ends here. Deleting the run takes the lease from a handler that still runs.
+--
+-- Expects ending, with one row for each run, which the statement has locked:
+--   row_id or job_id  the run's ctid or the job's id, not both. A ctid misses a row that changed after the statement
+--                     began, so use the id if the statement waited for its lock.
+--   state, at         succeeded, failed, cancelled or superseded, and the current time
+-- and optionally:
+--   attempt           how many attempts count; by default the run's number
+--   result, error     the error of a cancelled job says who asked and why; that of a superseded job is its last failure
+--   keep_until        when retention may remove the job; by default the store's setting applies
+--   parent_id         the parent to wake
+--   newer_id          the job that supersedes it; by default the one that waits behind it
+--   superseded_by     completes the message "superseded by"
+--   in_history        false if the statement writes the history itself
+-- Defines ended (job_id, state, attempt, fence, next_id, watched), with the jobs that it ended.
+\ir store-outcome.part.sql,
+end_follow_up as (
+  insert into workhorse.follow_up (job_id, kind)
+  select ended.parent_id, 'wake'
+  from ended
+  where ended.parent_id is not null
+  union all
+  -- Whoever cancels a job sees to its children.
+  select ended.job_id, 'cancel-children'
+  from ended
+  where ended.state = 'superseded'
+),
+end_history as (
+  insert into workhorse.job_event (job_id, at, kind, attempt, details)
+  select
+    ended.job_id, ended.at, case when ended.state = 'cancelled' then 'cancelled' else 'attempt-failed' end,
+    case when ended.state <> 'cancelled' or ended.started_at is not null then ended.attempt end, ended.cause
+  from ended
+  where ended.in_history
+    and (ended.state in ('failed', 'cancelled') or (ended.state = 'superseded' and ended.cause is not null))
+  union all
+  select
+    ended.job_id, ended.at, 'superseded', ended.attempt,
+    jsonb_build_object('message', ended.error -> 'message', 'as', coalesce(ended.newer_id, ended.next_id))
+  from ended
+  where ended.in_history
+    and ended.state = 'superseded'
+)

@@ -1,0 +1,27 @@
+-- Takes running jobs from their worker without ending them. The reason decides what a job keeps:
+--
+--   reason     when                       state                   the next claim
+--   retried    the attempt failed         scheduled until run_at  begins a new attempt
+--   lost       the lease expired          ready                   begins a new attempt
+--   released   the node stopped it        ready                   does what this claim did
+--   unbegun    its handler never began    ready                   does what this claim did, which is not counted
+--   suspended  the handler has to wait    waiting until run_at    continues the attempt
+--
+-- Expects moment (at) and putting_back (reason, run_at, attempt), with one row for each run, which the statement has
+-- locked. A job keeps its position in the queue if run_at is the run's own.
+-- The statement continues with further assignments, from putting_back, where and returning.
+update workhorse.job_run
+set state = case
+      when putting_back.reason = 'suspended' then 'waiting'
+      when putting_back.reason = 'retried' and putting_back.run_at > (select moment.at from moment) then 'scheduled'
+      else 'ready'
+    end,
+    run_at = putting_back.run_at,
+    attempt = putting_back.attempt
+      - case when putting_back.reason = 'unbegun' and not job_run.suspended then 1 else 0 end,
+    suspended = putting_back.reason = 'suspended'
+      or (putting_back.reason in ('released', 'unbegun') and job_run.suspended),
+    ahead = putting_back.reason = 'unbegun' or (putting_back.reason = 'suspended' and job_run.ahead),
+    worker = null,
+    started_at = null,
+    lease_until = null

@@ -1,0 +1,41 @@
+-- The core of end.part.sql: replaces runs by outcomes, and requests a wake-up for the job that waits behind each.
+-- Include it directly only if every job succeeds. end.part.sql describes the input and the result.
+ended as (
+  delete from workhorse.job_run
+  using (
+    select given.*
+    from (
+      select
+        cast(null as tid) as row_id, cast(null as uuid) as job_id, cast(null as smallint) as attempt,
+        cast(null as jsonb) as result, cast(null as jsonb) as error, cast(null as timestamptz) as keep_until,
+        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by, true as in_history
+    ) as defaults
+    cross join lateral (
+      select
+        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by, in_history
+      from ending
+    ) as given
+  ) as given
+  -- One of the two is a constant null, so the planner keeps only the other comparison.
+  where job_run.ctid = given.row_id or job_run.job_id = given.job_id
+  returning
+    job_run.job_id, job_run.fence, job_run.started_at, job_run.next_id, job_run.watched, given.state, given.at,
+    coalesce(given.attempt, job_run.attempt) as attempt, given.result, given.keep_until, given.error as cause,
+    case
+      when given.state = 'superseded'
+      then jsonb_build_object('type', 'superseded', 'message', 'superseded by ' || given.superseded_by)
+      else given.error
+    end as error,
+    given.parent_id, given.newer_id, given.in_history
+),
+outcome as (
+  insert into workhorse.job_outcome (job_id, state, attempt, result, error, started_at, finished_at, keep_until)
+  select job_id, state, attempt, result, error, started_at, at, keep_until
+  from ended
+),
+next_woken as (
+  insert into workhorse.follow_up (job_id, kind)
+  select ended.next_id, 'wake'
+  from ended
+  where ended.next_id is not null
+)
