@@ -1,5 +1,6 @@
--- Tells whether a queue has a ready job of the given types, among those that became due since a time and a slice of
--- all others. Returns where the slice ended, or nulls at the end of the queue, and no row if the queue is paused.
+-- Tells whether a queue has a ready job of the given types. Reads the jobs that became due since a given time, and one
+-- slice of all jobs. Returns where the slice ended, or nulls at the end of the queue, and no row if the queue is
+-- paused.
 -- Locks nothing. Indexes: job_run_ready_idx, queue_control_pk.
 with recursive level (keyless, rank) as (
   values (false, -32768), (true, -32768)
@@ -50,4 +51,5 @@ select
   last.keyless, last.rank, cast(last.run_at as text) as run_at, last.job_id, workhorse.clock() as at
 from (select) as always
 left join (select * from slice order by 1, 2, 3, 4 offset :most - 1) as last on true
-where not exists (select from workhorse.queue_control where queue_control.queue = :queue)
+where
+  \ir claim/queue-is-open.part.sql

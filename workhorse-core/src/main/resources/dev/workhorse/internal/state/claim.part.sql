@@ -1,0 +1,45 @@
+-- Gives ready jobs to a worker, with a lease and a new fence. Continuing a suspended attempt counts as no new attempt.
+-- A fence is at least the time in microseconds. It thus differs from the fences of claims that were lost in a failover
+-- to an asynchronous standby, whose handlers may still run.
+-- A claim ahead of free slots names :ahead_types. It leaves out jobs that have only one attempt or whose node has died.
+--
+-- Expects moment (at) and claiming (row_id, job_id, ordered), with one row for each run, which the statement has
+-- locked. A run that changed after the statement began is left for the next claim. ordered tells whether a job holds
+-- its concurrency key until it ends; null changes nothing.
+-- Returns what a worker needs to begin. A payload above :longest_payload is null, and is read when the attempt begins.
+-- The statement continues with further columns to return.
+update workhorse.job_run
+set state = 'running',
+    attempt = job_run.attempt + case when job_run.suspended then 0 else 1 end,
+    fence = greatest(job_run.fence + 1, (select cast(date_part('epoch', moment.at) * 1000000 as bigint) from moment)),
+    ahead = cast(:ahead_types as text[]) is not null,
+    holds_key = case
+      when claiming.ordered is null then job_run.holds_key
+      else claiming.ordered and job_run.concurrency_key is not null
+    end,
+    purge_request = null,
+    worker = :worker,
+    started_at = (select moment.at from moment),
+    lease_until = (select moment.at + cast(:lease_ms as bigint) * interval '1 millisecond' from moment)
+from claiming
+cross join lateral (
+  select
+    job.parent_id, job.depth, job.options, job.event, job.occurrence, job.trace_context,
+    case when pg_column_size(job.payload) <= :longest_payload then cast(job.payload as text) end as payload
+  from workhorse.job
+  where job.id = claiming.job_id
+  limit 1
+) as job
+where job_run.ctid = claiming.row_id
+  and (
+    cast(:ahead_types as text[]) is null
+    or (job_run.crashes = 0 and job_run.type = any (:ahead_types) and job.options ->> 'maxAttempts' <> '1')
+  )
+returning
+  job_run.job_id, job_run.type, job_run.attempt, job_run.fence, job_run.suspended, job_run.crashes,
+  -job_run.priority as rank, job.parent_id, job.depth, job.options, job.occurrence, job.trace_context,
+  case when octet_length(job.payload) <= :longest_payload then job.payload end as payload,
+  cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
+  cast(job.event ->> 'emittedAt' as timestamptz) as event_at,
+  ceil(date_part('epoch', cast(job.options ->> 'deadline' as timestamptz) - job_run.started_at) * 1000) as deadline_ms,
+  date_part('epoch', job_run.started_at - job_run.run_at) * 1000 as overdue_ms
