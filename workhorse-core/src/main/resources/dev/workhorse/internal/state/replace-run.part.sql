@@ -1,0 +1,53 @@
+-- Gives the runs of waiting jobs a newer request; replace-job.part.sql then does so for the jobs. A job keeps its
+-- position in the queue if its queue and concurrency key stay, and its due time stays or both times have passed.
+-- Expects replacing, with one row for each job, which the statement has locked:
+--   of the request  id, queue, type, priority, concurrency_key, run_at, delay_ms, key_mode, key_window_ms,
+--                   max_delay_ms, preserve
+--   of the job      job_id, created_at, key_expires_at
+--   at, placed_at   the time under the lock, and the time that all requests of the batch share
+-- The statement continues with further conditions and returning.
+update workhorse.job_run
+set queue = replacing.queue,
+    type = replacing.type,
+    priority = replacing.priority,
+    concurrency_key = replacing.concurrency_key,
+    (state, run_at, placed_at, place_id, holds_key) = (
+      select
+        case
+          when job_run.after_id is not null then 'waiting'
+          when kept.due_at > replacing.at then 'scheduled'
+          else 'ready'
+        end,
+        case when kept.time then least(job_run.run_at, kept.due_at) else kept.due_at end,
+        case
+          when kept.time and kept.key then greatest(job_run.placed_at, least(job_run.run_at, replacing.at))
+          else replacing.placed_at
+        end,
+        case when kept.time and kept.key then job_run.place_id else replacing.id end,
+        -- in another ordered queue, or under another key, it has not started
+        job_run.holds_key and kept.key
+      from (
+        select
+          due.at as due_at, due.at = job_run.run_at or greatest(job_run.run_at, due.at) <= replacing.at as time,
+          job_run.queue = replacing.queue
+            and job_run.concurrency_key is not distinct from replacing.concurrency_key as key
+        from (
+          select case
+            when replacing.key_mode = 'dedupe' then coalesce(
+              replacing.run_at, replacing.placed_at + coalesce(replacing.delay_ms, 0) * interval '1 millisecond'
+            )
+            when replacing.key_mode = 'debounce-slot' then replacing.key_expires_at
+            when replacing.preserve or replacing.key_expires_at <= replacing.at then job_run.run_at
+            else greatest(replacing.at, least(
+              replacing.at + replacing.key_window_ms * interval '1 millisecond',
+              replacing.created_at + replacing.max_delay_ms * interval '1 millisecond'
+            ))
+          end as at
+          -- offset 0 has each value computed once
+          offset 0
+        ) as due
+        offset 0
+      ) as kept
+    )
+from replacing
+where job_run.job_id = replacing.job_id
