@@ -1,12 +1,10 @@
--- Stores links, and holds jobs until their links are checked. A job waits behind itself, so no other statement releases
--- it, and gives up its concurrency key until then. A fence tells nodes of schema version 1 that a cancelled callback
--- keeps its key. Returns the reasons to roll back: a prerequisite that does not exist, and a live node of version 1.
--- Locks prerequisites against removal, but not their runs. Indexes: job_run_pk, job_pk, job_waiter_pk.
+-- Stores links, and holds the waiting jobs until their links are checked. Returns two reasons for the caller to roll
+-- back: a prerequisite that does not exist, and a live node of schema version 1.
+-- Locks: the waiters' runs, and the prerequisites against removal (for key share), but not their runs.
+-- Indexes: job_run_pk, job_pk, job_waiter_pk.
 with held as (
-  update workhorse.job_run
-  set state = 'waiting',
-      after_id = job_run.job_id,
-      concurrency_key = null,
+  \ir ../state/hold.part.sql,
+      -- A fence tells nodes of schema version 1 that a cancelled callback keeps its key.
       fence = greatest(
         job_run.fence,
         (select 1 from workhorse.job where job.id = job_run.job_id and job.options ->> 'members' is not null)

@@ -1,10 +1,9 @@
--- Makes the occurrences among jobs that were just recovered wait for their schedule, unless it may overlap; see
--- RecoveredOccurrences. Touches rows that this transaction has inserted. Indexes: job_pk, job_run_pk, recurring_job_pk.
-update workhorse.job_run
-set schedule = job.occurrence ->> 'name',
-    state = 'waiting',
-    after_id = job_run.job_id,
-    concurrency_key = null
+-- Holds those of the given jobs that are occurrences of a schedule which may not overlap. They were just retried or
+-- redriven, and wait until release-occurrences.sql finds the schedule idle.
+-- Locks: only runs that this transaction has inserted.
+-- Indexes: job_pk, job_run_pk, recurring_job_pk.
+\ir ../state/hold.part.sql,
+    schedule = job.occurrence ->> 'name'
 from workhorse.job
 where job.id = any (cast(:ids as uuid[]))
   and job_run.job_id = job.id

@@ -1,5 +1,7 @@
--- Releases the oldest held occurrence of each schedule that has no other live job and no lingering handler. Locks its
--- run and skips a locked one. Indexes: job_run_schedule_idx, job_run_pk, job_pk, recurring_job_pk.
+-- Releases the oldest held occurrence of each schedule that has no other live job and no lingering handler. Returns the
+-- queue of each.
+-- Locks: the runs that it releases; skips locked ones.
+-- Indexes: job_run_schedule_idx, job_run_pk, job_pk, recurring_job_pk.
 with idle as materialized (
   select recovered.schedule
   from (
@@ -19,8 +21,9 @@ with idle as materialized (
       )
     ) is not true
 ),
-chosen as materialized (
-  select run.job_id
+releasing as materialized (
+  select
+    run.job_id, workhorse.clock() as at, (select job.concurrency_key from workhorse.job where job.id = run.job_id)
   from idle
   cross join lateral (
     select job_run.job_id
@@ -35,9 +38,9 @@ chosen as materialized (
     select job_run.job_id from workhorse.job_run where job_run.job_id = oldest.job_id for no key update skip locked
   ) as run
 )
-update workhorse.job_run
-set state = case when job_run.run_at > workhorse.clock() then 'scheduled' else 'ready' end,
-    after_id = null,
-    concurrency_key = (select job.concurrency_key from workhorse.job where job.id = job_run.job_id)
-where job_run.job_id = any (array(select chosen.job_id from chosen))
+\ir ../state/release.part.sql
+from releasing
+where job_run.job_id = releasing.job_id
+  -- with the join alone, a plan made for an empty table reads all runs
+  and job_run.job_id = any (array(select releasing.job_id from releasing))
 returning job_run.queue

@@ -1,12 +1,13 @@
--- Takes recurring jobs that are due, or only those that somebody wants to run at once, the longest due first: those
--- made at run time, and those that this node declares. One whose last job has lost its lease is left until that is
--- recovered. Unless jobs may overlap, tells whether the last one is running, or has not begun or waits for a retry. In
--- that case, the last one is locked, so that no claim can begin it before the next one takes its place, together with
--- what it was to do since the one before it. Locks the recurring jobs, then the runs of last jobs, and passes over
--- those that others hold: a run that is locked is about to begin. A lingering handler counts as running. While no live
--- node could run its job, one that does not catch up stays due until it is late.
--- Looking ahead, it takes only schedules that have no live job.
--- Indexes: recurring_job_next_idx, job_run_pk, job_pk.
+-- Locks and returns recurring jobs that are due, longest due first: those created at run time and those that this node
+-- declares. With :only_asked, takes only those that an operator asked to run now. With :ahead_ms, takes only those that
+-- have no live job.
+-- Leaves a recurring job whose last job has an expired lease until that is recovered. While no live node handles its
+-- type, one that does not catch up stays due until it is late.
+-- Unless occurrences may overlap, running tells whether an earlier one runs or its handler lingers. waiting_id names a
+-- last job that has not begun or waits for a retry, which the new job will supersede and whose previous time it takes.
+-- Locks: the recurring jobs, then the runs of such last jobs, so that no claim begins them, and of recovered
+-- occurrences. Skips locked ones; a last job that is locked counts as running.
+-- Indexes: recurring_job_next_idx, job_run_pk, job_run_schedule_idx, job_pk.
 with moment as materialized (
   select workhorse.clock() + cast(:ahead_ms as bigint) * interval '1 millisecond' as at
 ),
@@ -73,10 +74,7 @@ waiting as materialized (
 ),
 -- An earlier occurrence that was recovered and is in its backoff gives way too: it is held again.
 held as (
-  update workhorse.job_run
-  set state = 'waiting',
-      after_id = job_run.job_id,
-      concurrency_key = null,
+  \ir ../state/hold.part.sql,
       holds_key = false
   where job_run.job_id = any (array(
     select run.job_id

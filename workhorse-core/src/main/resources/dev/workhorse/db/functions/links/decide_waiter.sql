@@ -1,4 +1,7 @@
--- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. Returns which, or 'locked'.
+-- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. A released job joins its
+-- queue now. Returns 'released', 'failed' or 'cancelled', or 'locked' if it changed nothing.
+-- Locks: the job, then its run; skips locked ones. Indexes: job_pk, job_run_pk, job_link_unsuccessful_idx.
+-- A function because each step depends on the one before, and check_waiters runs as one statement.
 create function workhorse.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
 as $$
@@ -40,10 +43,14 @@ begin
     return 'failed';
   end if;
 
-  update workhorse.job_run
-  set state = case when run_at > moment then 'scheduled' else 'ready' end,
-      after_id = null, concurrency_key = own_key, run_at = greatest(run_at, moment), placed_at = moment
-  where job_id = of_waiter;
+  with releasing as (
+    select moment as at, own_key as concurrency_key
+  )
+  \ir ../../../internal/state/release.part.sql,
+      run_at = greatest(job_run.run_at, moment),
+      placed_at = moment
+  from releasing
+  where job_run.job_id = of_waiter;
   if own_key is not null then
     update workhorse.job set due_at = greatest(workhorse.first_due_at(job), moment) where id = of_waiter;
   end if;

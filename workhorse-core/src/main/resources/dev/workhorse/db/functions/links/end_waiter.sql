@@ -1,25 +1,22 @@
--- Ends a waiter that never ran. As with any unstarted job, cancelling frees its key.
+-- Ends a waiter that never ran, as failed or cancelled. As with any unstarted job, cancelling frees its key.
+-- Locks: the caller has locked the job and its run. Indexes: job_pk, job_run_pk.
+-- A function because decide_waiter ends a waiter for three reasons.
 create function workhorse.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
 language plpgsql
 as $$
-declare
-  job_type text;
 begin
-  delete from workhorse.job_run where job_id = of_waiter returning type into job_type;
+  with ending as (
+    select
+      job.id as job_id, end_waiter.ending as state, moment as at, 0 as attempt, end_waiter.cause as error,
+      case when end_waiter.ending = 'cancelled' then workhorse.cancelled_until(job.type, moment) end as keep_until
+    from workhorse.job
+    where job.id = of_waiter
+  ),
+  \ir ../../../internal/state/end.part.sql
   update workhorse.job
   -- Bulk recovery goes by due_at, so it reaches the prerequisites first.
   set due_at = greatest(workhorse.first_due_at(job), moment),
-      key_hash = case when ending = 'failed' then key_hash end
+      key_hash = case when end_waiter.ending = 'failed' then key_hash end
   where id = of_waiter;
-  insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at, keep_until)
-  values (
-    of_waiter, ending, 0, cause, moment,
-    case when ending = 'cancelled' then workhorse.cancelled_until(job_type, moment) end
-  );
-  insert into workhorse.job_event (job_id, at, kind, attempt, details)
-  values (
-    of_waiter, moment, case when ending = 'failed' then 'attempt-failed' else 'cancelled' end,
-    case when ending = 'failed' then 0 end, cause
-  );
 end
 $$;

@@ -1,12 +1,23 @@
--- Moves a job to another time. An offset keeps the order among jobs with a concurrency key. A job that has begun keeps
--- the place that a retry returns it to. The caller has locked the job and its run. Indexes: job_pk, job_run_pk.
-with moved as (
-  update workhorse.job_run
-  set state = 'scheduled',
-    run_at = cast(:run_at as timestamptz)
-      + case when concurrency_key is null then 0 else cast(:offset_us as bigint) end * interval '1 microsecond'
-  where job_id = :id
-  returning job_id, run_at, attempt
+-- Schedules a job for another time. The offset keeps the order among jobs that have a concurrency key. After a first
+-- attempt, due_at stays, so a retry restores the job's original position.
+-- Locks: the caller has locked the job and its run.
+-- Indexes: job_pk, job_run_pk.
+with rescheduling as (
+  select
+    run.job_id,
+    cast(:run_at as timestamptz)
+      + case when run.concurrency_key is null then 0 else cast(:offset_us as bigint) end * interval '1 microsecond'
+      as run_at,
+    -- Even a past time counts as ahead: the promoter makes the job ready, and then wakes its queue.
+    timestamptz '-infinity' as at
+  from workhorse.job_run as run
+  where run.job_id = :id
+),
+moved as (
+  \ir ../../state/reschedule.part.sql
+  from rescheduling
+  where job_run.job_id = rescheduling.job_id
+  returning job_run.job_id, job_run.run_at, job_run.attempt
 ),
 due as (
   update workhorse.job

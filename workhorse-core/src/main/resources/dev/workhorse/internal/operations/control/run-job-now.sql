@@ -1,6 +1,8 @@
--- Makes a scheduled or suspended job ready, which ends its sleep. A job behind a started one becomes due but still
--- waits for it. A debounced job ends its window and keeps the expired key, so that the next request follows it or is
--- known to be newer. Locks the job, then its run. Indexes: job_pk, job_run_pk.
+-- Makes a scheduled or suspended job ready, which ends its sleep, and returns its queue. A job that waits behind
+-- another becomes due but keeps waiting. A debounced job ends its window and keeps the expired key, so that the next
+-- request follows it or is known to be newer.
+-- Locks: the job, then its run. Waits for both.
+-- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -11,24 +13,25 @@ locked as materialized (
   for no key update
 ),
 run as materialized (
-  select job_run.job_id, job_run.state, locked.key_mode
+  select job_run.job_id, job_run.state, job_run.run_at, locked.key_mode
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
   for no key update of job_run
 ),
-moved as (
-  update workhorse.job_run
-  set state = case when job_run.after_id is null then 'ready' else 'waiting' end,
-      run_at = least(job_run.run_at, moment.at),
-      -- With a fence it no longer counts as pending, so a debounced request without follow-up gets a job of its own.
-      fence = greatest(job_run.fence, case when run.key_mode = 'debounce' and job_run.after_id is null then 1 end),
-      worker = null,
-      started_at = null,
-      lease_until = null
+rescheduling as (
+  select run.job_id, run.key_mode, least(run.run_at, moment.at) as run_at, moment.at
   from run
   cross join moment
-  where job_run.job_id = run.job_id
-    and run.state in ('scheduled', 'waiting')
+  where run.state in ('scheduled', 'waiting')
+),
+moved as (
+  \ir ../../state/reschedule.part.sql,
+      -- With a fence it no longer counts as pending, so a debounced request without follow-up gets a job of its own.
+      fence = greatest(
+        job_run.fence, case when rescheduling.key_mode = 'debounce' and job_run.after_id is null then 1 end
+      )
+  from rescheduling
+  where job_run.job_id = rescheduling.job_id
   returning job_run.job_id, job_run.queue
 ),
 due as (

@@ -1,11 +1,12 @@
--- Makes jobs ready that are due: scheduled ones, sleeping ones, those whose wait has timed out, and those whose wake-up
--- was requested and that have nothing left to wait for. One that has waited for the job before it may be due only
--- later. Tells when the next one will be, whether children are to be cancelled, whether events are pending, which of
--- the given queues have ready jobs and, if it is time to poll, whether a lease is over, so that an idle node asks one
--- question for all its queues and all the rest. Passes over locked rows; the request for a job whose row is locked
--- stays. A request is seen after the reason for it is committed, so whichever of a wait and the end of it is stored
--- last finds the other. Indexes: job_run_scheduled_idx, job_run_ready_idx, job_run_running_idx, follow_up_pk,
--- job_run_pk, job_wait_pk, event_pending_idx, event_name_idx.
+-- Makes jobs ready: those that are due, and those whose wake-up was requested and that have nothing left to wait for. A
+-- request is visible only after its cause is committed, so whichever is stored last, a wait or its end, finds the
+-- other.
+-- Also returns everything else that a node polls for, so that an idle node sends one statement: the queues with ready
+-- jobs, the times until the next job, occurrence and link check, the overridden limits, and whether there are children
+-- to cancel, recovered occurrences, pending events or, with :polls, expired leases.
+-- Locks: due runs, wake-up requests, then the runs to wake. Skips locked ones; the request for a locked run stays.
+-- Indexes: job_run_scheduled_idx, job_run_ready_idx, job_run_running_idx, job_run_schedule_idx, job_run_pk,
+-- follow_up_pk, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -27,7 +28,7 @@ requested as materialized (
   limit :most
   for update skip locked
 ),
-content as materialized (
+satisfied as materialized (
   select job_run.job_id
   from (select distinct requested.job_id from requested) as requested
   cross join lateral (
@@ -42,20 +43,17 @@ content as materialized (
 ),
 woken as materialized (
   select run.ctid
-  from (select content.job_id from content order by content.job_id) as content
+  from (select satisfied.job_id from satisfied order by satisfied.job_id) as satisfied
   cross join lateral (
     select job_run.ctid
     from workhorse.job_run
-    where job_run.job_id = content.job_id
+    where job_run.job_id = satisfied.job_id
       and job_run.state = 'waiting'
     for no key update skip locked
   ) as run
 ),
 promoted as (
-  update workhorse.job_run
-  set state = case when job_run.after_id is null or job_run.run_at <= moment.at then 'ready' else 'scheduled' end,
-      run_at = case when job_run.after_id is null then least(job_run.run_at, moment.at) else job_run.run_at end,
-      after_id = null
+  \ir ../../state/make-ready.part.sql
   from moment
   where job_run.ctid = any (array(select due.ctid from due union all select woken.ctid from woken))
   returning job_run.job_id, job_run.queue, job_run.state
@@ -72,12 +70,12 @@ polled as materialized (
         row_number() over (
           order by (job_run.concurrency_key is null), -job_run.priority, job_run.run_at, job_run.job_id
           rows unbounded preceding
-        ) as place
+        ) as position
       from workhorse.job_run
       where job_run.queue = given.queue
         and job_run.state = 'ready'
     ) as ready
-    where ready.handled or ready.place = :most
+    where ready.handled or ready.position = :most
     limit 1
   ) as first
 ),
@@ -87,7 +85,7 @@ done as (
   where follow_up.id = requested.id
     and (
       requested.job_id in (select promoted.job_id from promoted)
-      or requested.job_id not in (select content.job_id from content)
+      or requested.job_id not in (select satisfied.job_id from satisfied)
     )
 )
 select

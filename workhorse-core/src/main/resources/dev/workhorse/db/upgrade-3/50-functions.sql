@@ -1,0 +1,144 @@
+--liquibase formatted sql
+
+-- Generated from db/functions by .ci/generate-schema. Do not edit.
+--changeset workhorse:3-functions splitStatements:false
+create or replace function ${schema}.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
+language plpgsql
+as $$
+declare
+  own_key text;
+  cause record;
+begin
+  select concurrency_key into own_key from ${schema}.job where id = of_waiter for no key update skip locked;
+  if found then
+    perform from ${schema}.job_run where job_id = of_waiter for update skip locked;
+  end if;
+  if not found then
+    return 'locked';
+  end if;
+  if overdue then
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'deadline-passed', 'message', 'The deadline passed while the job waited for its prerequisites'
+    ), moment);
+    return 'failed';
+  end if;
+  select ${schema}.stand_in(job_id) as job_id, ended into cause
+  from ${schema}.job_link
+  where waiter_id = of_waiter and ended is not null and kind = 'after'
+  order by ended = 'cancelled', place
+  limit 1;
+  if cause.ended = 'cancelled' then
+    perform ${schema}.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
+      'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
+    ), moment);
+    return 'cancelled';
+  elsif found then
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'prerequisite-failed', 'message', format(case cause.ended
+        when 'failed' then 'Prerequisite %s failed; retry it to retry this job too'
+        else 'Prerequisite %s was removed; enqueue both jobs again'
+      end, cause.job_id)
+    ), moment);
+    return 'failed';
+  end if;
+  with releasing as (
+    select moment as at, own_key as concurrency_key
+  )
+update ${schema}.job_run
+set state = case when job_run.run_at > releasing.at then 'scheduled' else 'ready' end,
+    after_id = null,
+    concurrency_key = releasing.concurrency_key
+,
+      run_at = greatest(job_run.run_at, moment),
+      placed_at = moment
+  from releasing
+  where job_run.job_id = of_waiter;
+  if own_key is not null then
+    update ${schema}.job set due_at = greatest(${schema}.first_due_at(job), moment) where id = of_waiter;
+  end if;
+  return 'released';
+end
+$$;
+
+create or replace function ${schema}.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
+language plpgsql
+as $$
+begin
+  with ending as (
+    select
+      job.id as job_id, end_waiter.ending as state, moment as at, 0 as attempt, end_waiter.cause as error,
+      case when end_waiter.ending = 'cancelled' then ${schema}.cancelled_until(job.type, moment) end as keep_until
+    from ${schema}.job
+    where job.id = of_waiter
+  ),
+ended as (
+  delete from ${schema}.job_run
+  using (
+    select given.*
+    from (
+      select
+        cast(null as tid) as row_id, cast(null as uuid) as job_id, cast(null as smallint) as attempt,
+        cast(null as jsonb) as result, cast(null as jsonb) as error, cast(null as timestamptz) as keep_until,
+        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by, true as in_history
+    ) as defaults
+    cross join lateral (
+      select
+        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by, in_history
+      from ending
+    ) as given
+  ) as given
+  where job_run.ctid = given.row_id or job_run.job_id = given.job_id
+  returning
+    job_run.job_id, job_run.fence, job_run.started_at, job_run.next_id, job_run.watched, given.state, given.at,
+    coalesce(given.attempt, job_run.attempt) as attempt, given.result, given.keep_until, given.error as cause,
+    case
+      when given.state = 'superseded'
+      then jsonb_build_object('type', 'superseded', 'message', 'superseded by ' || given.superseded_by)
+      else given.error
+    end as error,
+    given.parent_id, given.newer_id, given.in_history
+),
+outcome as (
+  insert into ${schema}.job_outcome (job_id, state, attempt, result, error, started_at, finished_at, keep_until)
+  select job_id, state, attempt, result, error, started_at, at, keep_until
+  from ended
+),
+next_woken as (
+  insert into ${schema}.follow_up (job_id, kind)
+  select ended.next_id, 'wake'
+  from ended
+  where ended.next_id is not null
+)
+,
+end_follow_up as (
+  insert into ${schema}.follow_up (job_id, kind)
+  select ended.parent_id, 'wake'
+  from ended
+  where ended.parent_id is not null
+  union all
+  select ended.job_id, 'cancel-children'
+  from ended
+  where ended.state = 'superseded'
+),
+end_history as (
+  insert into ${schema}.job_event (job_id, at, kind, attempt, details)
+  select
+    ended.job_id, ended.at, case when ended.state = 'cancelled' then 'cancelled' else 'attempt-failed' end,
+    case when ended.state <> 'cancelled' or ended.started_at is not null then ended.attempt end, ended.cause
+  from ended
+  where ended.in_history
+    and (ended.state in ('failed', 'cancelled') or (ended.state = 'superseded' and ended.cause is not null))
+  union all
+  select
+    ended.job_id, ended.at, 'superseded', ended.attempt,
+    jsonb_build_object('message', ended.error -> 'message', 'as', coalesce(ended.newer_id, ended.next_id))
+  from ended
+  where ended.in_history
+    and ended.state = 'superseded'
+)
+  update ${schema}.job
+  set due_at = greatest(${schema}.first_due_at(job), moment),
+      key_hash = case when end_waiter.ending = 'failed' then key_hash end
+  where id = of_waiter;
+end
+$$;
