@@ -4,11 +4,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
 
 /**
  * A statement among the resources, and what loads it.
@@ -68,6 +76,28 @@ record SqlFile(Path path, List<String> loads) {
 		}
 		catch (ClassNotFoundException ex) {
 			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * Explain the plan that a connection keeps for any values.
+	 */
+	String genericPlan(CoreDatabase database) throws SQLException {
+		AtomicInteger parameter = new AtomicInteger();
+		String text = Pattern.compile("\\?")
+			.matcher(statement().text())
+			.replaceAll((mark) -> "\\$" + parameter.incrementAndGet());
+		try (Connection connection = database.database().newConnection();
+				Statement statement = connection.createStatement()) {
+			statement.execute("set plan_cache_mode = force_generic_plan");
+			statement.execute("prepare planned as " + text);
+			ResultSet lines = statement.executeQuery("explain execute planned ("
+					+ String.join(", ", Collections.nCopies(parameter.get(), "null")) + ")");
+			StringBuilder plan = new StringBuilder();
+			while (lines.next()) {
+				plan.append(lines.getString(1)).append('\n');
+			}
+			return plan.toString();
 		}
 	}
 

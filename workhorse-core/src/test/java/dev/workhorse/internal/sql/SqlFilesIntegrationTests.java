@@ -2,13 +2,8 @@ package dev.workhorse.internal.sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 import dev.workhorse.CoreDatabase;
@@ -97,21 +92,7 @@ class SqlFilesIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("ofCallers")
 	void planForEmptyTablesStillServesLargeOnes(SqlFile file) throws SQLException {
-		AtomicInteger parameter = new AtomicInteger();
-		String text = Pattern.compile("\\?")
-			.matcher(file.statement().text())
-			.replaceAll((match) -> "\\$" + parameter.incrementAndGet());
-		List<String> plan = new ArrayList<>();
-		try (Connection caller = database.database().newConnection(); Statement statement = caller.createStatement()) {
-			statement.execute("set plan_cache_mode = force_generic_plan");
-			statement.execute("prepare planned as " + text);
-			String nulls = String.join(", ", Collections.nCopies(parameter.get(), "null"));
-			ResultSet lines = statement.executeQuery("explain execute planned (" + nulls + ")");
-			while (lines.next()) {
-				plan.add(lines.getString(1));
-			}
-		}
-		assertThat(plan).as(String.join("\n", plan)).noneMatch((line) -> line.contains("Seq Scan"));
+		assertThat(file.genericPlan(database)).doesNotContain("Seq Scan");
 	}
 
 	private static void prepare(SqlStatement statement) throws SQLException {
