@@ -1,4 +1,5 @@
--- Looks at the holder of a key, unless its ttl or window is over. Locks nothing. Index: job_key_hash_uq.
+-- Finds the job that holds a key, unless its ttl or window is over.
+-- Locks nothing. Index: job_key_hash_uq.
 select id as job_id, key_fingerprint
 from workhorse.job
 where key_hash = :key_hash

@@ -1,5 +1,7 @@
--- Counts ttls, windows and slots from now, for jobs whose acceptance had to wait for another transaction that rolled
--- back. Locks their rows, which this caller has just inserted. Indexes: job_pk, job_run_pk.
+-- Restarts the ttls, windows and slots of new jobs whose insert had to wait for a transaction that rolled back. A
+-- debounced job that was never claimed becomes due when its new window ends.
+-- Locks: the jobs, which the caller has just inserted, then the runs of the debounced ones.
+-- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),

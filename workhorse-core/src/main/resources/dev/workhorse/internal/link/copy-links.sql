@@ -1,5 +1,6 @@
--- Gives a redrive the links of its dead letter, and returns it if it must be held. If all prerequisites are known to
--- have succeeded, it is ready at once and keeps its order among other redrives. The caller has locked the dead letter.
+-- Copies the links of a dead letter to its redrive, and returns the redrive if it must be held. If all prerequisites
+-- are known to have succeeded, it stays ready and keeps its order among other redrives.
+-- Locks: the caller has locked the dead letter.
 -- Indexes: job_waiter_pk, job_link_pk.
 with link as (
   insert into workhorse.job_link (waiter_id, place, job_id, kind, own, ended)

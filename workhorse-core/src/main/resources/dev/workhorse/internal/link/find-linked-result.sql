@@ -1,4 +1,5 @@
--- Reads a result that a list left out. Locks nothing. Index: job_outcome_pk.
+-- Reads the result of a linked job, which a list of links did not include.
+-- Locks nothing. Index: job_outcome_pk.
 select cast(result as text) as result
 from workhorse.job_outcome
 where job_id = :id

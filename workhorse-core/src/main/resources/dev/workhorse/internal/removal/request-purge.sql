@@ -1,5 +1,7 @@
--- Marks the jobs of a queue that are claimed ahead, so that they are purged unless their handlers begin: only their
--- node knows whether they have. Skips runs that others hold. Index: job_run_running_idx.
+-- Marks the jobs of a queue that are claimed ahead, so that they are purged unless their handlers begin. Only their
+-- node knows whether they have.
+-- Locks: the runs; skips locked ones.
+-- Index: job_run_running_idx.
 update workhorse.job_run
 set purge_request = cast(:details as jsonb)
 where job_run.ctid = any (array(

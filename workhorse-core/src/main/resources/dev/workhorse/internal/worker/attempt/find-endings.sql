@@ -1,7 +1,7 @@
--- Of attempts whose row could not be written, finds those that have no lease any more, and tells how they ended: as
--- recorded by a statement whose answer was lost, superseded by a newer job, or simply lost. The row of any other is
--- locked by another transaction. An attempt whose lease was taken back has recorded nothing. Locks nothing.
--- Indexes: job_run_pk, job_event_pk, job_outcome_pk, job_wait_pk.
+-- Tells how attempts ended whose results could not be recorded. Returns a row for each that no longer has its lease:
+-- the ending that a statement stored although its answer was lost, 'superseded', or 'lost'. An attempt without a row
+-- still has its lease, and another transaction had locked its run.
+-- Locks nothing. Indexes: job_run_pk, job_pk, job_event_pk, job_outcome_pk, job_wait_pk.
 select
   given.job_id, given.fence,
   case
@@ -49,9 +49,6 @@ from unnest(
 ) as given (job_id, fence, attempt)
 where not exists (
   select
-  from workhorse.job_run
-  where job_run.job_id = given.job_id
-    and job_run.fence = given.fence
-    and job_run.worker is not null
+  \ir ../leased-run.part.sql
   offset 0
 )

@@ -1,5 +1,7 @@
--- Notes that the handlers of attempts go on, before the same transaction ends these attempts. Answers with those that
--- it has noted. Locks their runs, and skips those that others hold. Indexes: job_run_pk, job_pk.
+-- Records that the handlers of some attempts still run, before the same transaction ends these attempts. Returns the
+-- attempts that it recorded.
+-- Locks: the runs; skips locked ones.
+-- Indexes: job_run_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -10,10 +12,7 @@ held as materialized (
   ) as given (job_id, fence, cause)
   cross join lateral (
     select
-    from workhorse.job_run
-    where job_run.job_id = given.job_id
-      and job_run.fence = given.fence
-      and job_run.worker is not null
+    \ir ../leased-run.part.sql
     for update skip locked
   ) as run
 )

@@ -1,5 +1,6 @@
--- Stops counting handlers that have returned. Skips rows that an operator's open transaction has locked; if that rolls
--- back, a heartbeat removes them. Answers with the handlers that still counted. Index: lingering_handler_pk.
+-- Removes the lingering handlers that have returned, so that they no longer count for limits. Returns those it removed.
+-- Locks: their rows. Skips one that an operator's transaction has locked; if that rolls back, a heartbeat removes it.
+-- Index: lingering_handler_pk.
 delete from workhorse.lingering_handler
 where lingering_handler.ctid = any (array(
   select handler.ctid

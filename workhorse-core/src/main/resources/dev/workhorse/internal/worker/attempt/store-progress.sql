@@ -1,6 +1,6 @@
--- Keeps the latest progress of attempts that have their live fence; one that has been overtaken changes nothing. Locks
--- rows of job_progress in the order of job ids, and no run. Each run is looked up by itself (offset 0), so that no plan
--- compares all with all. Indexes: job_run_pk, job_progress_pk.
+-- Stores the latest progress of attempts that still have their lease. It never overwrites that of a later attempt.
+-- Locks: the rows of job_progress, in the order of the job ids, and no run.
+-- Indexes: job_run_pk, job_progress_pk. offset 0 has each run looked up by itself, so no plan reads all runs.
 insert into workhorse.job_progress as progress (job_id, fence, value, stored_at)
 select given.job_id, given.fence, cast(given.value as jsonb), workhorse.clock()
 from unnest(
@@ -8,10 +8,7 @@ from unnest(
 ) as given (job_id, fence, value)
 cross join lateral (
   select
-  from workhorse.job_run
-  where job_run.job_id = given.job_id
-    and job_run.fence = given.fence
-    and job_run.worker is not null
+  \ir ../leased-run.part.sql
   offset 0
 ) as run
 order by given.job_id

@@ -1,5 +1,7 @@
--- Moves what nodes of schema version 1 have used up of a queue's rates into the log, as starts of this moment. The
--- upgrade cannot do it, because only nodes know the rates. Locks the rows that it moves. Index: start_rate_pk.
+-- Moves what nodes of schema version 1 have used of a queue's rates into start_log, as starts at the current time. The
+-- upgrade cannot do it, because only nodes know the rates.
+-- Locks: the rows of start_rate that it moves.
+-- Index: start_rate_pk.
 with moved as (
   delete from workhorse.start_rate
   where start_rate.queue = :queue

@@ -1,11 +1,12 @@
--- Lists the ready jobs of one type in the order of claims. No index leads to a type, so it looks at a bounded number of
--- ready jobs, and also returns the last of these, whatever its type. Locks nothing. Indexes: job_run_ready_idx, job_pk.
+-- Lists the ready jobs of one type, in the order of claims. No index leads to a type, so it reads at most :looked ready
+-- jobs. If it reaches that many, it also returns the last one, whatever its type.
+-- Locks nothing. Indexes: job_run_ready_idx, job_pk.
 select
   seen.type = :type as matches, seen.attempt + 1 as attempt, seen.crashes,
   case when seen.attempt > 0 then (select job.options from workhorse.job where job.id = seen.job_id) end as options,
   floor(date_part('epoch', (select workhorse.clock()) - seen.run_at) * 1000) as overdue_ms
 from (
-  select ready.*, row_number() over (order by ready.rank, ready.run_at, ready.job_id) as place
+  select ready.*, row_number() over (order by ready.rank, ready.run_at, ready.job_id) as position
   from (
     (
       select type, job_id, attempt, crashes, run_at, -priority as rank
@@ -26,6 +27,6 @@ from (
   order by ready.rank, ready.run_at, ready.job_id
   limit :looked
 ) as seen
-where seen.type = :type or seen.place = :looked
+where seen.type = :type or seen.position = :looked
 order by seen.rank, seen.run_at, seen.job_id
 limit :most

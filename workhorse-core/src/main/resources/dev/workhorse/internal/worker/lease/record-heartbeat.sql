@@ -1,5 +1,6 @@
--- Says that a node is alive, and tells which of its queues are paused. Removes lingering handlers of the node that
--- it does not know of: the answer to their claim was lost. Locks its own rows only.
+-- Records that a node is live, and returns which of its queues are paused. Also removes the node's lingering handlers
+-- that it does not know of, which remain when the answer to a claim is lost.
+-- Locks: the node's row, and those of its lingering handlers, skipping locked ones.
 -- Indexes: worker_pk, queue_control_pk.
 with unknown as (
   delete from workhorse.lingering_handler

@@ -1,5 +1,6 @@
--- Removes the lingering handlers of nodes that have stopped or died.
--- Ends their transactions, which a frozen node keeps open. The table is small.
+-- Removes up to 1,000 lingering handlers of nodes that have stopped or died, and returns their queues. Terminates their
+-- transactions, which a frozen node keeps open.
+-- Locks: the handlers' rows; skips locked ones. Reads the whole table, which is small.
 with dead as materialized (
   select handler.ctid, workhorse.attempt_mark(handler.job_id, handler.fence) as mark
   from workhorse.lingering_handler as handler

@@ -1,4 +1,5 @@
--- Takes a node off the list when it stops, along with those that died long ago. Index: worker_pk; the table is small.
+-- Removes a node that is stopping, and all nodes that died more than a day ago.
+-- Locks: their rows. Reads the whole table, which is small.
 delete from workhorse.worker
 where id = :id
   or alive_until < (select workhorse.clock()) - interval '1 day'

@@ -1,8 +1,9 @@
--- Renews the leases of the attempts a node is running, in one batch, and stores which of them have begun. Passes over
--- rows that another transaction has locked. Changes no indexed column. Locks job_run rows in the order of their ids.
+-- Renews the leases of a node's attempts, and stores which of them have begun. Returns the attempts that it renewed,
+-- and whether each is asked to stop. Changes no indexed column.
+-- Locks: the runs, in the order of their ids; skips locked ones.
 -- Index: job_run_pk.
 with held as materialized (
-  select run.place, given.begun
+  select run.row_id, given.begun
   from (
     select *
     from unnest(
@@ -11,11 +12,8 @@ with held as materialized (
     order by row.job_id
   ) as given
   cross join lateral (
-    select job_run.ctid as place
-    from workhorse.job_run
-    where job_run.job_id = given.job_id
-      and job_run.fence = given.fence
-      and job_run.worker is not null
+    select job_run.ctid as row_id
+    \ir ../leased-run.part.sql
     for no key update skip locked
   ) as run
 )
@@ -24,7 +22,7 @@ set lease_until = moment.at + make_interval(secs => :lease_ms / 1000.0),
     ahead = job_run.ahead and not held.begun
 from held
 cross join (select workhorse.clock() as at) as moment
-where job_run.ctid = held.place
+where job_run.ctid = held.row_id
 returning
   job_run.job_id, job_run.fence, job_run.cancel_request is not null as cancelled,
   coalesce(cast(job_run.cancel_request ->> 'interrupt' as boolean), false) as interrupt
