@@ -1,8 +1,10 @@
 package dev.workhorse.internal.worker.dispatch;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -17,14 +19,14 @@ final class Batch {
 
 	private final BatchBudget budget;
 
-	private final List<Attempt> attempts = new ArrayList<>();
+	private final Map<UUID, Attempt> attempts = new LinkedHashMap<>();
 
 	private int limit;
 
 	Batch(Attempt first, BatchBudget budget) {
 		this.handler = first.definition();
 		this.budget = budget;
-		this.attempts.add(first);
+		this.attempts.put(first.jobId(), first);
 		this.limit = Math.min(budget.jobs(), maxSize(first));
 	}
 
@@ -53,8 +55,19 @@ final class Batch {
 			return false;
 		}
 		this.limit = newLimit;
-		this.attempts.add(attempt);
+		this.attempts.put(attempt.jobId(), attempt);
 		return true;
+	}
+
+	/**
+	 * Remove an earlier attempt at the same job, which lost its lease while the batch was
+	 * being filled.
+	 */
+	void dropEarlier(Attempt newer) {
+		Attempt earlier = this.attempts.remove(newer.jobId());
+		if (earlier != null) {
+			earlier.release();
+		}
 	}
 
 	int room() {
@@ -70,7 +83,11 @@ final class Batch {
 	}
 
 	List<Attempt> attempts() {
-		return this.attempts;
+		return List.copyOf(this.attempts.values());
+	}
+
+	boolean isEmpty() {
+		return this.attempts.isEmpty();
 	}
 
 }

@@ -88,6 +88,8 @@ public final class BatchClaims {
 	}
 
 	private void place(Attempt attempt, List<Batch> batches, int slots) {
+		batches.forEach((batch) -> batch.dropEarlier(attempt));
+		batches.removeIf(Batch::isEmpty);
 		for (Batch batch : batches) {
 			if (batch.offer(attempt)) {
 				return;
