@@ -20,9 +20,9 @@ import org.springframework.core.ParameterizedTypeReference;
  * A handler can take steps that survive retries, crashes and restarts: checkpoints,
  * sleeps, children and waits for events. Each step has a unique name within its job, 1 to
  * 256 UTF-8 bytes. A wait exits the handler with {@link SuspendExecution}. Afterwards the
- * handler runs again from the top, and finished steps return their stored values. It must
- * therefore reach the same steps in the same order, on its own thread. Code between steps
- * is repeated.
+ * handler runs again from the top, and finished steps return their stored values. Steps
+ * are found by name, in any order; take them on the handler's own thread. Code between
+ * steps is repeated. A wait commits the {@code @Transactional} methods that it leaves.
  */
 public interface JobContext {
 
@@ -110,7 +110,7 @@ public interface JobContext {
 	 * @param work computes the value, at most 1 MiB of JSON; may be {@code null}
 	 * @return the value
 	 * @throws CheckpointReadException if the stored value does not fit the type
-	 * @throws StepMismatchException if the handler's steps do not match the stored ones
+	 * @throws StepMismatchException if a step of another kind has the name
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	<T extends @Nullable Object> T checkpoint(String name, Class<T> type, Callable<? extends T> work);
@@ -129,7 +129,8 @@ public interface JobContext {
 
 	/**
 	 * Release the worker and resume later, in the same attempt. The duration counts from
-	 * when the job is stored as waiting. A retry or restart does not reset it.
+	 * when the job is stored as waiting. A retry or restart does not reset it. Each name
+	 * sleeps once, so a loop needs a new name in each round.
 	 * @param name the name of the step
 	 * @param duration 1 ms to 365 days in whole milliseconds
 	 */

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One job of a batch. Give it at most one result, from any thread, before the handler
- * returns. Results are stored after the call.
+ * returns. Results are stored after the call, or earlier if they are large.
  *
  * @param <P> the type of the payload
  * @see BatchHandler
@@ -24,7 +24,9 @@ public interface JobItem<P extends @Nullable Object> {
 	JobContext context();
 
 	/**
-	 * Let this job succeed. If the result cannot be stored, the job fails instead.
+	 * Let this job succeed. If the result cannot be stored, the job fails instead. If you
+	 * call this in a transaction that is then rolled back, the item has no result again,
+	 * and fails unless you give it another.
 	 * @param result the result, {@code null} for none
 	 * @throws IllegalStateException if the item already has a result, or the call is over
 	 */

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a handler to fail its job now: no attempt follows, whatever the retry policy
- * says.
+ * says. It also counts as a cause of the exception that the handler throws.
  */
 public class PermanentFailureException extends WorkhorseException {
 

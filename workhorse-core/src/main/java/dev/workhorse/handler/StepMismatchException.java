@@ -5,7 +5,7 @@ import dev.workhorse.WorkhorseException;
 
 /**
  * Thrown when a handler's steps do not match the stored ones: it reused a name for a
- * different kind of step, or reached its steps in a different order.
+ * different kind of step, or for every wait of a loop.
  */
 public class StepMismatchException extends WorkhorseException {
 

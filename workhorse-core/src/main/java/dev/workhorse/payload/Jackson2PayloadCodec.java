@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The default codec, on Jackson 2. Dates are written as ISO-8601 text, and every Jackson
@@ -34,6 +36,8 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	private final ObjectMapper mapper;
 
 	private final ObjectMapper orderKeeping;
+
+	private final Supplier<ObjectMapper> strict;
 
 	/**
 	 * Create a codec with the default settings.
@@ -77,6 +81,13 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		this.mapper = copy;
 		this.orderKeeping = copy.copy()
 			.registerModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+		this.strict = SingletonSupplier.of(() -> copy.copy()
+			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+					DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT,
+					DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
+					DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE));
 	}
 
 	@Override
@@ -135,6 +146,11 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
 		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
+	}
+
+	@Override
+	public @Nullable Object readStrictly(String json, Type type) {
+		return TypeIds.read(json, type, (plain) -> read(this.strict.get(), plain, type));
 	}
 
 	private static @Nullable Object read(ObjectMapper mapper, String json, Type type) {

@@ -64,6 +64,18 @@ public interface PayloadCodec {
 	}
 
 	/**
+	 * Read JSON that a person has typed. Unlike {@link #read}, refuse unknown members,
+	 * absent primitives, and values that fit only after a lossy conversion.
+	 * @param json the JSON text
+	 * @param type the declared type, possibly generic
+	 * @return the value, by default that of {@link #read}
+	 * @throws PayloadException if the JSON does not fit the type exactly
+	 */
+	default @Nullable Object readStrictly(String json, Type type) {
+		return read(json, type);
+	}
+
+	/**
 	 * Write the other forms in which an equal value may have been stored, by another JVM
 	 * or an earlier version of the codec. Workhorse calls this only before it refuses a
 	 * request as a conflict, and treats the request as a repeat if one form matches. An

@@ -53,10 +53,12 @@ public final class SignalOptions {
 	}
 
 	/**
-	 * Discard the signal if the handler cannot read its payload. The job then keeps
-	 * waiting, the key is free again, and the timeline names the expected type. Use this
-	 * for payloads that people type. By default, the attempt fails and the signal is kept
-	 * for a corrected handler.
+	 * Read the payload strictly, and discard the signal if it does not fit the awaited
+	 * type: if it has an unknown member, or lacks an enum, boolean or primitive that is
+	 * not {@code @Nullable}. The job then keeps waiting, the key is free again, and the
+	 * timeline names the expected members. Use this for payloads that people type. By
+	 * default, a signal is read like any payload; if that fails, so does the attempt, and
+	 * the signal is kept for a corrected handler.
 	 * @return new options
 	 */
 	public SignalOptions discardIfUnreadable() {

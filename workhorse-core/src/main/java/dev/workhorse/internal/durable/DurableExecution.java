@@ -25,6 +25,7 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.json.RoundTripCheck;
+import dev.workhorse.internal.json.TypedAnswers;
 import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -61,10 +62,6 @@ public final class DurableExecution {
 	private static final SqlStatement FIND_CHILDREN = SqlStatement.load(DurableExecution.class, "find-children.sql");
 
 	private static final SqlStatement END_WAITS = SqlStatement.load(DurableExecution.class, "end-waits.sql");
-
-	private static final SqlStatement DECIDE_EVENT = SqlStatement.load(DurableExecution.class, "decide-event.sql");
-
-	private static final SqlStatement DISCARD_SIGNAL = SqlStatement.load(DurableExecution.class, "discard-signal.sql");
 
 	private static final SqlStatement FIND_BLOCKED_CHILD = SqlStatement.load(DurableExecution.class,
 			"find-blocked-child.sql");
@@ -112,8 +109,19 @@ public final class DurableExecution {
 		this.transaction.afterRollback(action);
 	}
 
-	List<Step> findSteps(UUID jobId) {
-		return this.transaction.query(FIND_STEPS, loading(jobId, HeapShare.STEP_VALUES), (row, index) -> Step.of(row));
+	/**
+	 * Whether the handler is in a transaction that has written something.
+	 */
+	boolean hasUncommittedWrites() {
+		return this.transaction.hasWrites();
+	}
+
+	void requireWritable() {
+		this.transaction.requireWritable("store a step");
+	}
+
+	List<Step> findSteps(UUID jobId, int maxBytes) {
+		return this.transaction.query(FIND_STEPS, loading(jobId, maxBytes), (row, index) -> Step.of(row));
 	}
 
 	private static MapSqlParameterSource loading(UUID jobId, int maxBytes) {
@@ -173,36 +181,12 @@ public final class DurableExecution {
 				lease.values().addValue("names", SqlArrays.text(names)), (row, index) -> true);
 	}
 
-	/**
-	 * Decide how a wait for an event ends, if that can be done by now.
-	 */
-	Step decideEvent(Lease lease, String name, int seq, AwaitedEvent event) {
-		return write(lease, "the event of step '%s'".formatted(name), DECIDE_EVENT,
-				lease.values()
-					.addValue("name", name)
-					.addValue("seq", seq)
-					.addValue("event", event.name())
-					.addValue("filter", event.filter()),
-				(row, index) -> new Step(StepKind.EVENT, name, seq, row.getString("value"), null,
-						row.getObject("event_id", UUID.class), null, row.getBoolean("decided"), false));
-	}
-
-	/**
-	 * Undo the decision for a signal that the handler cannot read, if its sender allows
-	 * that.
-	 * @return whether the signal was discarded
-	 */
-	boolean discardSignal(Lease lease, Step step, Class<?> expected) {
-		return write(lease, "the signal of step '%s'".formatted(step.name()), DISCARD_SIGNAL, lease.values()
-			.addValue("name", step.name())
-			.addValue("event_id", step.event())
-			.addValue("reason", "step '%s' cannot read it as %s".formatted(step.name(), expected.getTypeName())),
-				(row, index) -> row.getBoolean("discarded"));
+	EventDecisions events() {
+		return new EventDecisions(this, new TypedAnswers(this.codec));
 	}
 
 	/** The first column of the answer tells whether the attempt still has its lease. */
-	private <T> T write(Lease lease, String step, SqlStatement statement, MapSqlParameterSource values,
-			RowMapper<T> answer) {
+	<T> T write(Lease lease, String step, SqlStatement statement, MapSqlParameterSource values, RowMapper<T> answer) {
 		return this.transaction.write("store a step", (session) -> {
 			session.prepareLock(lease.jobId());
 			return session.jdbc().query(statement, values, (row, index) -> {

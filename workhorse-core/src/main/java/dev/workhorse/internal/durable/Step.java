@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of step
  * @param name its name
- * @param seq its place in the order of the steps, 0 for none
+ * @param seq its position in the list of steps, 0 for none
  * @param value its value as JSON text
  * @param child the child
  * @param event the event that ended a wait, {@code null} if time ran out

@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.conductor.EmitOptions;
-import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
@@ -22,7 +21,6 @@ import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.accept.Children.Child;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
-import dev.workhorse.internal.durable.WaitRequest.WaitStep;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
 import dev.workhorse.internal.json.KotlinFailures;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +32,7 @@ import org.springframework.core.ParameterizedTypeReference;
  */
 public abstract class StepContext implements JobContext {
 
-	private static final int MOST_LEVELS = 32;
+	private static final int MAX_LEVELS = 32;
 
 	private final DurableExecution durable;
 
@@ -48,9 +46,13 @@ public abstract class StepContext implements JobContext {
 
 	private final FailedWaits failedWaits = new FailedWaits();
 
+	private final RepeatedWaits repeatedWaits;
+
 	private boolean working;
 
 	private @Nullable Suspension suspension;
+
+	private boolean rolledBackAtWait;
 
 	/**
 	 * Begin with the steps of an attempt.
@@ -62,6 +64,7 @@ public abstract class StepContext implements JobContext {
 		this.depth = depth;
 		this.record = new StepRecord(durable, lease);
 		this.children = new ChildLookup(durable, lease.jobId(), this.record);
+		this.repeatedWaits = new RepeatedWaits(lease.jobId());
 	}
 
 	/**
@@ -69,6 +72,13 @@ public abstract class StepContext implements JobContext {
 	 */
 	public final @Nullable Suspension suspension() {
 		return this.suspension;
+	}
+
+	/**
+	 * Whether work was rolled back while the suspension left the handler.
+	 */
+	public final boolean wasRolledBackAtWait() {
+		return this.rolledBackAtWait;
 	}
 
 	public final FailedWaits failedWaits() {
@@ -79,6 +89,18 @@ public abstract class StepContext implements JobContext {
 	 * Throw if this attempt cannot sleep or wait.
 	 */
 	protected abstract void checkMaySuspend();
+
+	/**
+	 * Whether Workhorse runs the handler in a transaction.
+	 */
+	protected abstract boolean isTransactional();
+
+	/**
+	 * Divide the memory for step values among the attempts of a batch.
+	 */
+	protected final void shareMemoryWith(int attempts) {
+		this.record.shareMemoryWith(attempts);
+	}
 
 	@Override
 	public final @Nullable String store() {
@@ -97,13 +119,14 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private <T extends @Nullable Object> T checkpoint(String name, Type type, Callable<? extends T> work) {
-		prepare(name);
-		this.failedWaits.reachCheckpoint();
+		begin(name);
 		String what = "checkpoint '%s'".formatted(name);
 		Step known = this.record.reach(name, StepKind.CHECKPOINT);
 		if (known != null) {
 			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
+		// before the work, which would otherwise run again at every attempt
+		this.durable.requireWritable();
 		T value = run(work);
 		KotlinFailures.refuse(what, value);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
@@ -132,9 +155,8 @@ public abstract class StepContext implements JobContext {
 		checkMaySuspend();
 		Bounds.window("duration", duration);
 		begin(name);
-		// a sleep is stored with its end: once the job runs again, it is over
-		if (this.record.reach(name, StepKind.SLEEP) == null) {
-			throw suspend(StepKind.SLEEP, name, this.record.nextSeq(), new WaitTime(duration, null), null);
+		if (!hasSlept(name)) {
+			throw suspendForSleep(name, new WaitTime(duration, null));
 		}
 	}
 
@@ -143,7 +165,7 @@ public abstract class StepContext implements JobContext {
 		checkMaySuspend();
 		Instant until = Bounds.time("time", time);
 		begin(name);
-		if (this.record.reach(name, StepKind.SLEEP) != null) {
+		if (hasSlept(name)) {
 			return;
 		}
 		Instant now = this.durable.now();
@@ -151,8 +173,21 @@ public abstract class StepContext implements JobContext {
 			throw new InvalidRequestException("time", "at most 365 days ahead", until.toString());
 		}
 		if (until.isAfter(now)) {
-			throw suspend(StepKind.SLEEP, name, this.record.nextSeq(), new WaitTime(null, until), null);
+			throw suspendForSleep(name, new WaitTime(null, until));
 		}
+	}
+
+	// A sleep is stored with its end: once the job runs again, it is over.
+	private boolean hasSlept(String name) {
+		Step known = this.record.reach(name, StepKind.SLEEP);
+		if (known != null) {
+			this.repeatedWaits.pass(known);
+		}
+		return known != null;
+	}
+
+	private Suspension suspendForSleep(String name, WaitTime time) {
+		return suspend(WaitRequest.of(StepKind.SLEEP, name, this.record.nextSeq(), time, null), hasWorkToLose());
 	}
 
 	@Override
@@ -162,7 +197,7 @@ public abstract class StepContext implements JobContext {
 		if (known != null) {
 			return Objects.requireNonNull(known.child());
 		}
-		if (this.depth >= MOST_LEVELS) {
+		if (this.depth >= MAX_LEVELS) {
 			throw new InvalidRequestException("name", "the name of a child with at most 32 ancestors",
 					"'%s' with %d".formatted(name, this.depth + 1));
 		}
@@ -205,7 +240,8 @@ public abstract class StepContext implements JobContext {
 		if (!live.isEmpty()) {
 			Optional<BlockedChild> blocked = this.durable.findBlockedChild(this.lease.jobId(), live);
 			blocked.ifPresent(BlockedChild::refuseEndlessWait);
-			throw suspend(AwaitedChild.request(live, timeout, (blocked.isPresent()) ? BlockedChild.RECHECK : null));
+			throw suspend(AwaitedChild.request(live, timeout, (blocked.isPresent()) ? BlockedChild.RECHECK : null),
+					hasWorkToLose());
 		}
 		AwaitedChild.requireSuccess(children, this.failedWaits);
 		AwaitedChild.requireResultsFit(children);
@@ -231,22 +267,20 @@ public abstract class StepContext implements JobContext {
 		begin(name);
 		Step known = this.record.reach(name, StepKind.EVENT);
 		if (known != null && known.ended()) {
-			// Never discarded, because the handler may have acted on it.
+			this.repeatedWaits.pass(known);
 			return readEvent(known, type);
 		}
 		int seq = (known != null) ? known.seq() : this.record.nextSeq();
-		WaitTime remaining = (known != null) ? new WaitTime(null, known.until()) : time;
-		while (true) {
-			Step decided = decide(name, seq, this.durable.awaited(match), remaining);
-			try {
-				return readEvent(decided, type);
-			}
-			catch (CheckpointReadException ex) {
-				if (!this.durable.discardSignal(this.lease, decided, type)) {
-					throw ex;
-				}
-			}
+		AwaitedEvent event = this.durable.awaited(match);
+		// before the decision, whose lock would count as a write
+		boolean hasWorkToLose = hasWorkToLose();
+		Step decided = this.durable.events().decide(this.lease, name, seq, event, type);
+		if (decided == null) {
+			WaitTime remaining = (known != null) ? new WaitTime(null, known.until()) : time;
+			throw suspend(WaitRequest.of(StepKind.EVENT, name, seq, remaining, event), hasWorkToLose);
 		}
+		this.record.add(decided);
+		return readEvent(decided, type);
 	}
 
 	private <T extends @Nullable Object> T readEvent(Step step, Class<T> type) {
@@ -258,25 +292,19 @@ public abstract class StepContext implements JobContext {
 				type);
 	}
 
-	private Step decide(String name, int seq, AwaitedEvent event, WaitTime time) {
-		Step decided = this.durable.decideEvent(this.lease, name, seq, event);
-		if (!decided.ended()) {
-			throw suspend(StepKind.EVENT, name, seq, time, event);
-		}
-		this.record.add(decided);
-		return decided;
-	}
-
 	@Override
 	public UUID emit(String event, @Nullable Object payload, EmitOptions options) {
 		return this.durable.emit(this.lease, event, payload, options);
 	}
 
-	private Suspension suspend(StepKind kind, String name, int seq, WaitTime time, @Nullable AwaitedEvent event) {
-		return suspend(new WaitRequest(kind, List.of(new WaitStep(name, seq, null)), time, event));
+	private boolean hasWorkToLose() {
+		return isTransactional() || this.durable.hasUncommittedWrites();
 	}
 
-	private Suspension suspend(WaitRequest wait) {
+	private Suspension suspend(WaitRequest wait, boolean hasWorkToLose) {
+		if (hasWorkToLose) {
+			this.durable.afterRollback(() -> this.rolledBackAtWait = true);
+		}
 		this.suspension = new Suspension(wait);
 		return this.suspension;
 	}

@@ -2,11 +2,9 @@ package dev.workhorse.internal.durable;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.handler.StepMismatchException;
@@ -14,8 +12,7 @@ import dev.workhorse.internal.json.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored steps of a job, and which of them this attempt has reached. Read once, at
- * the first step of the attempt.
+ * The stored steps of a job, by name. Read once, at the first step of the attempt.
  */
 final class StepRecord {
 
@@ -28,28 +25,31 @@ final class StepRecord {
 
 	private final Map<String, Step> steps = new HashMap<>();
 
-	private final Set<String> reached = new HashSet<>();
-
 	private boolean loaded;
 
 	private long addedBytes;
 
-	/** The place of the last step that was reached. */
-	private int last;
-
 	private int highestSeq;
 
-	/** Whether steps were rolled back; from then on their order is not checked. */
-	private boolean rolledBack;
+	/** How many attempts share the memory for step values. */
+	private int sharers = 1;
 
 	StepRecord(DurableExecution durable, Lease lease) {
 		this.durable = durable;
 		this.lease = lease;
 	}
 
+	void shareMemoryWith(int attempts) {
+		this.sharers = attempts;
+	}
+
+	private int maxValueBytes() {
+		return HeapShare.STEP_VALUES / this.sharers;
+	}
+
 	void load() {
 		if (!this.loaded) {
-			this.durable.findSteps(this.lease.jobId()).forEach(this::put);
+			this.durable.findSteps(this.lease.jobId(), maxValueBytes()).forEach(this::put);
 			this.loaded = true;
 		}
 	}
@@ -60,9 +60,7 @@ final class StepRecord {
 	private void forget() {
 		this.loaded = false;
 		this.steps.clear();
-		this.reached.clear();
 		this.highestSeq = 0;
-		this.rolledBack = true;
 	}
 
 	/**
@@ -80,15 +78,6 @@ final class StepRecord {
 					("Step '%s' of job %s was first reached as a step of kind '%s', not '%s'; give each step "
 							+ "its own name")
 						.formatted(name, this.lease.jobId(), step.kind().label(), kind.label()));
-		}
-		if (this.reached.add(name) && step.seq() > 0 && !this.rolledBack) {
-			if (step.seq() < this.last) {
-				throw new StepMismatchException(
-						("Step '%s' of job %s is out of order compared with an earlier run; reach the steps in the"
-								+ " same order each time")
-							.formatted(name, this.lease.jobId()));
-			}
-			this.last = step.seq();
 		}
 		return step;
 	}
@@ -114,23 +103,16 @@ final class StepRecord {
 	}
 
 	/**
-	 * The place of a step that is reached for the first time. One that a new version of
-	 * the handler has put in between shares the place of the one before it.
+	 * The number of a new step. It only orders the list of steps that people see.
 	 */
 	int nextSeq() {
-		if (this.rolledBack) {
-			return this.highestSeq + 1;
-		}
-		boolean between = this.highestSeq > this.last;
-		return (between) ? Math.max(this.last, 1) : this.last + 1;
+		return this.highestSeq + 1;
 	}
 
 	void add(Step step) {
 		String value = step.value();
 		this.addedBytes += (value != null) ? (long) Character.BYTES * value.length() : 0;
-		put((this.addedBytes <= HeapShare.STEP_VALUES) ? step : step.withoutValue());
-		this.reached.add(step.name());
-		this.last = Math.max(this.last, step.seq());
+		put((this.addedBytes <= maxValueBytes()) ? step : step.withoutValue());
 		this.durable.afterRollback(this::forget);
 	}
 

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @Nullable AwaitedEvent event) {
 
+	static WaitRequest of(StepKind kind, String name, int seq, WaitTime time, @Nullable AwaitedEvent event) {
+		return new WaitRequest(kind, List.of(new WaitStep(name, seq, null)), time, event);
+	}
+
 	/**
 	 * The wait as the statement that suspends attempts reads it.
 	 * @param deadline the time after which the job does not continue, {@code null} for
@@ -60,7 +64,7 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 * One of the steps that wait.
 	 *
 	 * @param name the name of the step
-	 * @param seq its place in the order of the steps
+	 * @param seq its position in the list of steps
 	 * @param child the child it waits for, {@code null} for none
 	 */
 	public record WaitStep(String name, int seq, @Nullable UUID child) {

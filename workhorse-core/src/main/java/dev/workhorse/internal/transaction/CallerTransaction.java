@@ -91,6 +91,13 @@ public final class CallerTransaction {
 	}
 
 	/**
+	 * Whether the caller's transaction has written or locked rows. Takes a round trip.
+	 */
+	public boolean hasWrites() {
+		return open().filter((open) -> open.connection.hasWrites()).isPresent();
+	}
+
+	/**
 	 * Refuse a write inside a read-only transaction, before any SQL.
 	 */
 	public void requireWritable(String operation) {

@@ -142,3 +142,26 @@ end_history as (
   where id = of_waiter;
 end
 $$;
+
+create or replace function ${schema}.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean
+language plpgsql stable
+set enable_seqscan = off
+as $$
+begin
+  return coalesce(
+    error -> 'caughtWaits' @> pg_catalog.to_jsonb(step),
+    not exists (
+      select
+      from pg_catalog.regexp_matches(
+        concat('Caused by: ', error ->> 'type', ': ', error ->> 'message', pg_catalog.chr(10), error ->> 'stack'),
+        '^Caused by: dev[.]workhorse[.]handler[.](?:ChildFailed|WaitTimeout)Exception: (.*)$', 'gn'
+      ) as cause (message)
+      where pg_catalog.strpos(cause.message[1], '''' || step || '''') > 0
+    )
+      and (
+        exists (select from ${schema}.checkpoint where job_id = of_job and stored_at > failed_at)
+        or exists (select from ${schema}.job_wait where job_id = of_job and kind <> 'child' and since > failed_at)
+      )
+  );
+end
+$$;

@@ -1,6 +1,8 @@
--- Decides a wait for an event for the attempt that waits: by the first event that was emitted in time, counts from the
--- acceptance of the job on and has not ended another of its waits; or by the time, if that is over; or not yet. The
--- decision is stored and final. Only for an attempt that still has its live fence.
+-- Decides a wait for an event, if the attempt still has its lease. The first event wins that was emitted in time, since
+-- the job was accepted, and has not ended another of its waits. Without one, the wait times out or stays undecided. The
+-- decision is stored and final. A signal that a person has typed is returned as unchecked instead, until the caller
+-- passes its id as :checked_id.
+-- Locks: the run, as may_write_step does, and the wait.
 -- Indexes: job_run_pk, job_pk, job_wait_pk, event_pk, event_name_idx, event_payload_idx.
 with held as materialized (
   select cast(:job_id as uuid) as job_id
@@ -16,7 +18,9 @@ known as materialized (
     and job_wait.name = :name
 ),
 found as materialized (
-  select event.id, event.payload
+  select
+    event.id, event.payload,
+    event.discardable is true and event.id is distinct from cast(:checked_id as uuid) as unchecked
   from workhorse.event
   where event.id = (
       select workhorse.first_event(job.id, :event, cast(:filter as jsonb), job.created_at)
@@ -36,17 +40,17 @@ decided as (
   join workhorse.job on job.id = held.job_id
   cross join moment
   left join found on true
-  where found.id is not null
-    or exists (select from known where known.until <= moment.at)
+  where coalesce(not found.unchecked, exists (select from known where known.until <= moment.at))
   on conflict (job_id, name) do update
   set ended_at = excluded.ended_at,
       event_id = excluded.event_id,
       value = excluded.value
   where job_wait.ended_at is null
-  returning event_id, value
+  returning job_id
 )
 select
   (select count(*) from held) as held,
   exists (select from decided) as decided,
-  (select decided.event_id from decided) as event_id,
-  (select cast(decided.value as text) from decided) as value
+  exists (select from found where found.unchecked) as unchecked,
+  (select found.id from found) as event_id,
+  (select cast(found.payload as text) from found) as value

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.internal.worker.attempt.BatchBudget;
+import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.AutoClose;
@@ -101,6 +103,47 @@ class BatchHandlerIntegrationTests {
 		database.jdbc().update("update workhorse.job_run set crashes = 1 where job_id = ?", jobs.get(2));
 		run(handler(List::clear));
 		assertThat(this.calls).containsExactly(List.of(0, 1), List.of(2), List.of(3, 4));
+	}
+
+	@Test
+	void newerAttemptReplacesOneThatLostItsLeaseWhileTheBatchWasFilled() {
+		List<UUID> jobs = enqueue(3);
+		AtomicBoolean lost = new AtomicBoolean();
+		WorkhorseListener losing = new WorkhorseListener() {
+
+			@Override
+			public void onClaim(String queue, int claimed) {
+				if (!lost.getAndSet(true)) {
+					database.jdbc().update("""
+							update workhorse.job_run
+							set state = 'ready', fence = fence + 1, worker = null, started_at = null, lease_until = null
+							where job_id = ?
+							""", jobs.get(0));
+				}
+			}
+
+		};
+		Workhorse node = this.nodes.start((builder) -> builder.manual().listener(losing).handler(handler(List::clear)));
+		node.runNext();
+		assertThat(this.calls).containsExactly(List.of(0, 1, 2));
+		assertThat(ends(jobs)).containsExactly("succeeded 2", "succeeded 1", "succeeded 1");
+	}
+
+	@Test
+	void successThatWasGivenInARolledBackTransactionDoesNotStand() {
+		List<UUID> jobs = enqueue(3);
+		run(handler((items) -> {
+			for (JobItem<Integer> item : items) {
+				database.transaction().executeWithoutResult((status) -> {
+					item.succeed("done");
+					if (item.payload() > 0) {
+						status.setRollbackOnly();
+					}
+				});
+			}
+			items.get(2).succeed("done in another way");
+		}).maxAttempts(1));
+		assertThat(ends(jobs)).containsExactly("succeeded 1", "failed 1", "succeeded 1");
 	}
 
 	@Test

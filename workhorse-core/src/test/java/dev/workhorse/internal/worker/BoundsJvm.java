@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -16,6 +17,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
+import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.operations.Audit;
@@ -58,6 +60,7 @@ public final class BoundsJvm {
 		jvm.requests();
 		jvm.concurrentCalls();
 		jvm.results();
+		jvm.batches();
 		jvm.steps();
 		jvm.recurring();
 		// a node without handlers, never stopped, must let the JVM exit
@@ -110,6 +113,30 @@ public final class BoundsJvm {
 		run(650, HandlerDefinition.of("result", Boolean.class, (large, job) -> (large) ? LARGE : null));
 	}
 
+	private void batches() {
+		enqueueNumbers("batch", 130);
+		run(130, HandlerDefinition.ofBatch("batch", Integer.class, 130, (items) -> {
+			assertThatIllegalArgumentException().isThrownBy(() -> items.get(0).context().progress(LARGE))
+				.withMessageContaining("in a batch of 130 jobs");
+			items.forEach((item) -> item.succeed(LARGE));
+		}));
+		enqueueNumbers("transaction", 6);
+		List<Integer> sizes = new CopyOnWriteArrayList<>();
+		run(6, List.of("succeeded 1", "succeeded 2"),
+				HandlerDefinition.ofBatch("transaction", Integer.class, 100, (items) -> {
+					sizes.add(items.size());
+					items.forEach((item) -> item.succeed(LARGE));
+				}).inTransaction().retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))));
+		assertThat(sizes.subList(1, sizes.size())).allMatch((size) -> size <= 2);
+	}
+
+	private void enqueueNumbers(String type, int count) {
+		this.client.queue()
+			.enqueueAll(IntStream.range(0, count)
+				.mapToObj((i) -> new EnqueueRequest(type, i, EnqueueOptions.defaults()))
+				.toList());
+	}
+
 	private void steps() {
 		this.client.queue().enqueue("parent", "x", EnqueueOptions.defaults().maxAttempts(1));
 		run(1, HandlerDefinition.of("parent", String.class, (payload, job) -> {
@@ -144,6 +171,10 @@ public final class BoundsJvm {
 	 * attempt.
 	 */
 	private void run(int jobs, HandlerDefinition... handlers) {
+		run(jobs, List.of("succeeded 1"), handlers);
+	}
+
+	private void run(int jobs, List<String> expected, HandlerDefinition... handlers) {
 		Workhorse worker = Workhorse.builder(this.pool).handlers(() -> List.of(handlers)).build();
 		worker.start();
 		try {
@@ -154,7 +185,7 @@ public final class BoundsJvm {
 						join workhorse.job on id = job_id
 						where type = ?
 						""", String.class, handlers[0].type()), (found) -> found.size() >= jobs);
-			assertThat(outcomes).containsOnly("succeeded 1");
+			assertThat(outcomes).hasSameElementsAs(expected);
 		}
 		finally {
 			worker.stop(Duration.ZERO);

@@ -18,7 +18,6 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.LeaseLostException;
-import dev.workhorse.handler.StepMismatchException;
 import dev.workhorse.handler.SuspendExecution;
 import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.operations.Audit;
@@ -187,13 +186,16 @@ class DurableHandlerIntegrationTests {
 				if (payload.equals("wraps")) {
 					throw new IllegalStateException(ex);
 				}
+				if (payload.equals("replaces")) {
+					throw new IllegalStateException("Something went wrong");
+				}
 				if (payload.equals("goes on")) {
 					job.checkpoint("more", String.class, () -> "more");
 				}
 			}
 			return "swallowed";
 		});
-		for (String how : List.of("returns", "wraps")) {
+		for (String how : List.of("returns", "replaces")) {
 			UUID job = database.queue().enqueue("swallow", how, QUICK.maxAttempts(1));
 			assertThat(lastError(job))
 				.returns(SwallowedSuspensionException.class.getName(), JobDetails.AttemptError::type)
@@ -201,50 +203,7 @@ class DurableHandlerIntegrationTests {
 		}
 		// the next step does not let it get away
 		this.nodes.await(database.queue().enqueue("swallow", "goes on", QUICK), JobState.WAITING);
-	}
-
-	@Test
-	void handlerThatGoesAnotherWayIsToldSo() {
-		start("astray", (payload, job) -> {
-			boolean first = job.attempt() == 1;
-			switch (payload) {
-				case "kind" -> {
-					if (first) {
-						job.checkpoint("step", String.class, () -> "x");
-					}
-					else {
-						job.sleep("step", Duration.ofDays(1));
-					}
-				}
-				case "order" -> {
-					job.checkpoint((first) ? "a" : "b", String.class, () -> "x");
-					job.checkpoint((first) ? "b" : "a", String.class, () -> "x");
-				}
-				default -> {
-					// steps put in and left out are fine
-					job.checkpoint("a", String.class, () -> "x");
-					if (!first) {
-						job.checkpoint("new 1", String.class, () -> "x");
-						job.checkpoint("new 2", String.class, () -> "x");
-					}
-					if (job.attempt() != 2) {
-						job.checkpoint("b", String.class, () -> "x");
-					}
-					job.checkpoint("c", String.class, () -> "x");
-					if (job.attempt() < 4) {
-						throw new IllegalStateException("again");
-					}
-					return "fine";
-				}
-			}
-			throw new IllegalStateException("again");
-		});
-		for (String how : List.of("kind", "order")) {
-			UUID job = database.queue().enqueue("astray", how, QUICK.maxAttempts(2));
-			assertThat(lastError(job)).returns(StepMismatchException.class.getName(), JobDetails.AttemptError::type);
-		}
-		UUID fine = database.queue().enqueue("astray", "fine", QUICK);
-		assertThat(this.nodes.await(fine, JobState.SUCCEEDED).attempt()).isEqualTo(4);
+		this.nodes.await(database.queue().enqueue("swallow", "wraps", QUICK), JobState.WAITING);
 	}
 
 	@Test

@@ -95,6 +95,8 @@ class ExecutionLimitsIntegrationTests {
 			assertThat(node.workerStatus().inFlight()).containsEntry("default", 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
 			Polling.await("said so").until(() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
+			assertThat(logs.contexts("attempt 1 of job " + job)).hasSizeGreaterThan(1)
+				.allSatisfy((context) -> assertThat(context).containsEntry("workhorse.job", job.toString()));
 			goOn.countDown();
 			Polling.await("the thread is free").until(() -> node.workerStatus().inFlight().get("default") == 0);
 			assertThat(this.nodes.job(job).result()).isEqualTo("\"attempt 2\"");

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Level;
@@ -22,6 +23,7 @@ final class Logs implements AutoCloseable {
 
 		@Override
 		protected void append(ILoggingEvent event) {
+			event.prepareForDeferredProcessing();
 			Logs.this.events.add(event);
 		}
 
@@ -37,6 +39,16 @@ final class Logs implements AutoCloseable {
 		return this.events.stream()
 			.map((event) -> event.getLevel() + " " + event.getFormattedMessage())
 			.filter((line) -> line.contains(text))
+			.toList();
+	}
+
+	/**
+	 * The MDC of each message that contains a text.
+	 */
+	List<Map<String, String>> contexts(String text) {
+		return this.events.stream()
+			.filter((event) -> event.getFormattedMessage().contains(text))
+			.map(ILoggingEvent::getMDCPropertyMap)
 			.toList();
 	}
 

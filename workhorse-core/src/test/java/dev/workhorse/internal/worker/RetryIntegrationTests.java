@@ -2,8 +2,11 @@ package dev.workhorse.internal.worker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
@@ -133,6 +136,25 @@ class RetryIntegrationTests {
 		JobDetails failed = this.nodes.await(job, JobState.FAILED);
 		assertThat(failed.attempt()).isEqualTo(1);
 		assertThat(failed.errors()).extracting(JobDetails.AttemptError::message).containsExactly("no such account");
+	}
+
+	@Test
+	void failureDecidesAlsoWhenItComesOutOfAFuture() {
+		Map<String, RuntimeException> failures = Map.of("permanent", new PermanentFailureException("no such account"),
+				"listed", new NumberFormatException(), "later", new RetryLaterException("busy", Duration.ofHours(1)),
+				"cause", new IllegalStateException(new NumberFormatException()));
+		this.nodes.start((node) -> node.handler(HandlerDefinition
+			.of("joins", String.class, (name, context) -> CompletableFuture.failedFuture(failures.get(name)).join())
+			.noRetryFor(IllegalArgumentException.class)));
+		EnqueueOptions options = EnqueueOptions.defaults()
+			.maxAttempts(2)
+			.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1)));
+		Function<String, UUID> enqueue = (name) -> database.queue().enqueue("joins", name, options);
+		assertThat(this.nodes.await(enqueue.apply("permanent"), JobState.FAILED).attempt()).isOne();
+		assertThat(this.nodes.await(enqueue.apply("listed"), JobState.FAILED).attempt()).isOne();
+		assertThat(this.nodes.await(enqueue.apply("cause"), JobState.FAILED).attempt()).isEqualTo(2);
+		JobDetails later = this.nodes.await(enqueue.apply("later"), JobState.SCHEDULED);
+		assertThat(Duration.between(later.errors().get(0).at(), later.runAt())).isEqualTo(Duration.ofHours(1));
 	}
 
 	@Test

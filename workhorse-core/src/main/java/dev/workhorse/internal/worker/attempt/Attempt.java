@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobField;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.EventMetadata;
@@ -17,6 +18,7 @@ import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
 import dev.workhorse.internal.job.RunOptions;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +130,11 @@ public final class Attempt extends StepContext {
 		}
 	}
 
+	@Override
+	protected boolean isTransactional() {
+		return this.definition.transactional();
+	}
+
 	/**
 	 * How long the attempt may take, {@code null} for any time.
 	 */
@@ -153,7 +160,14 @@ public final class Attempt extends StepContext {
 
 	@Override
 	public void progress(@Nullable Object value) {
-		this.unstoredProgress.set(write("progress", value));
+		String json = write("progress", value);
+		int maxLength = HeapShare.CALL / batchSize();
+		if (json.length() > maxLength) {
+			throw new InvalidRequestException("progress",
+					"at most %,d bytes in a batch of %,d jobs on this heap".formatted(maxLength, batchSize()),
+					"%,d bytes".formatted(json.length()));
+		}
+		this.unstoredProgress.set(json);
 	}
 
 	@Override
@@ -262,6 +276,9 @@ public final class Attempt extends StepContext {
 	}
 
 	void handlerCalled() {
+		if (executionTimeout() != null) {
+			this.notes.rememberLogContext();
+		}
 		this.onHandlerCall.run();
 	}
 
@@ -382,6 +399,7 @@ public final class Attempt extends StepContext {
 	 */
 	synchronized void enterThread(List<Attempt> batch) {
 		this.batch = batch;
+		shareMemoryWith(batch.size());
 		enterThread();
 	}
 
@@ -393,6 +411,10 @@ public final class Attempt extends StepContext {
 		Thread.interrupted();
 	}
 
+	private synchronized int batchSize() {
+		return Math.max(1, this.batch.size());
+	}
+
 	synchronized boolean isOnThread() {
 		return this.thread != null;
 	}
@@ -401,7 +423,8 @@ public final class Attempt extends StepContext {
 	 * Interrupt its handler, unless that was done: each heartbeat asks for it again.
 	 */
 	synchronized void interruptOnce() {
-		if (this.thread != null && !this.interrupted && this.batch.stream().allMatch(Attempt::isCancelled)) {
+		if (this.thread != null && !this.interrupted
+				&& this.batch.stream().allMatch((other) -> other.isCancelled() || other.hasEnded())) {
 			this.interrupted = true;
 			this.thread.interrupt();
 		}

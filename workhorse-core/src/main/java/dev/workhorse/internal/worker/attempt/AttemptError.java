@@ -1,12 +1,12 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.observation.Causes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -24,8 +24,6 @@ final class AttemptError {
 	private static final int LONGEST_CAUSE = 500;
 
 	private static final int MOST_CAUSES = 5;
-
-	private static final int MAX_CAUSE_DEPTH = 50;
 
 	private static final int MOST_FRAMES = 30;
 
@@ -47,18 +45,9 @@ final class AttemptError {
 		return json.toString();
 	}
 
-	// Causes can form a cycle, and getCause() is application code that may throw.
 	private static @Nullable String rootCause(Throwable error) {
-		try {
-			return Stream.iterate(error.getCause(), Objects::nonNull, Throwable::getCause)
-				.limit(MAX_CAUSE_DEPTH)
-				.reduce((outer, inner) -> inner)
-				.map((cause) -> cause.getClass().getName())
-				.orElse(null);
-		}
-		catch (Throwable ex) {
-			return null;
-		}
+		List<Throwable> chain = Causes.of(error);
+		return (chain.size() > 1) ? chain.get(chain.size() - 1).getClass().getName() : null;
 	}
 
 	static String json(String type, @Nullable String message, @Nullable String stack) {

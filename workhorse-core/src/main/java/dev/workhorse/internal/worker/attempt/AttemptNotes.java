@@ -2,10 +2,13 @@ package dev.workhorse.internal.worker.attempt;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
 
 /**
  * The node and the last log lines of an attempt. They are stored with its error, so a
@@ -26,6 +29,19 @@ final class AttemptNotes {
 	private long droppedLines;
 
 	private @Nullable String node;
+
+	private Map<String, String> logContext = Map.of();
+
+	/**
+	 * Remember the MDC of the handler's thread, for messages from other threads.
+	 */
+	synchronized void rememberLogContext() {
+		this.logContext = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+	}
+
+	synchronized Map<String, String> logContext() {
+		return this.logContext;
+	}
 
 	synchronized void runsOn(String node) {
 		this.node = node;

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeoutException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.worker.attempt.HandlerThread.LogScope;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 /**
  * Runs the attempts of claimed jobs, each on the thread it is given, and hands their
@@ -108,17 +108,13 @@ public final class AttemptRunner {
 	}
 
 	private AttemptResult call(Attempt attempt) {
-		Map<String, String> before = MDC.getCopyOfContextMap();
-		MDC.put("workhorse.job", attempt.jobId().toString());
-		MDC.put("workhorse.type", attempt.type());
-		MDC.put("workhorse.queue", attempt.queue());
-		MDC.put("workhorse.attempt", Integer.toString(attempt.attempt()));
+		LogScope logScope = HandlerThread.logWith(HandlerThread.logContext(attempt));
 		AttemptStarted started = new AttemptStarted(attempt.jobId(), attempt.queue(), attempt.type(), attempt.attempt(),
 				attempt.job().origin().overdue().plus(attempt.sinceClaim()));
 		this.listeners.tell((listener) -> listener.onAttemptStart(started));
 		attempt.enterThread();
 		Duration timeout = attempt.executionTimeout();
-		Future<?> timeoutTask = (timeout != null) ? after(timeout, () -> timeOut(attempt, timeout)) : null;
+		Future<?> timeoutTask = (timeout != null) ? after(timeout, attempt, () -> timeOut(attempt, timeout)) : null;
 		try {
 			return this.handlerRunner.run(attempt);
 		}
@@ -128,13 +124,12 @@ public final class AttemptRunner {
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}
-			// the entries of the handler go as well
-			MDC.setContextMap((before != null) ? before : Map.of());
+			logScope.close();
 		}
 	}
 
-	private Future<?> after(Duration delay, Runnable action) {
-		return this.timer.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
+		return this.timer.schedule(() -> HandlerThread.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	private void timeOut(Attempt attempt, Duration timeout) {
@@ -143,7 +138,7 @@ public final class AttemptRunner {
 			this.recorder.record(RetryDecision
 				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout));
 			attempt.interrupt();
-			Future<?> unused = after(INTERRUPTED, () -> {
+			Future<?> unused = after(INTERRUPTED, attempt, () -> {
 				if (attempt.isOnThread()) {
 					this.held.lingering().blocked(attempt);
 					logger.warn("The handler ignored its interrupt and keeps its slot in queue '{}' until "

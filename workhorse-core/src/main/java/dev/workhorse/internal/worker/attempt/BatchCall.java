@@ -32,9 +32,10 @@ final class BatchCall {
 
 	private final HandlerDefinition definition;
 
-	private final long start = System.nanoTime();
+	private final BatchResults results;
 
-	BatchCall(List<BatchItem> items) {
+	BatchCall(List<BatchItem> items, BatchResults results) {
+		this.results = results;
 		this.all = items;
 		this.items = new ArrayList<>(items);
 		this.attempts = items.stream().map(BatchItem::context).toList();
@@ -78,7 +79,10 @@ final class BatchCall {
 	private void handle() throws Exception {
 		this.attempts.forEach(Attempt::handlerCalled);
 		try {
-			Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
+			HandlerThread.call(() -> {
+				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
+				return true;
+			});
 		}
 		finally {
 			this.items.forEach(BatchItem::close);
@@ -130,21 +134,22 @@ final class BatchCall {
 	 */
 	List<AttemptResult> end() {
 		Duration duration = duration();
-		List<AttemptResult> results = new ArrayList<>();
+		List<AttemptResult> ended = new ArrayList<>();
 		boolean hasCulprit = this.items.stream()
 			.anyMatch((item) -> item.hasFailed() && !item.foundTransactionAborted());
 		for (BatchItem item : this.all) {
 			if (item.context().end()) {
 				boolean rolledBack = this.definition.transactional()
 						&& (!item.hasFailed() || (hasCulprit && item.foundTransactionAborted()));
-				results.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));
+				ended.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));
 			}
 		}
-		return results;
+		this.results.end();
+		return ended;
 	}
 
 	Duration duration() {
-		return Duration.ofNanos(System.nanoTime() - this.start);
+		return this.results.duration();
 	}
 
 }

@@ -4,10 +4,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import dev.workhorse.handler.JobItem;
+import dev.workhorse.internal.observation.Causes;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * An attempt as a batch handler sees it, and the result that the handler gives it.
@@ -16,10 +20,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	private static final String IN_FAILED_TRANSACTION = "25P02";
 
-	/** Causes may form a cycle. */
-	private static final int MAX_CAUSES = 20;
-
 	private final Attempt attempt;
+
+	private final BatchResults results;
 
 	private volatile @Nullable Object payload;
 
@@ -27,12 +30,16 @@ final class BatchItem implements JobItem<@Nullable Object> {
 
 	private boolean closed;
 
+	/** Whether its success was taken back, because its transaction rolled back. */
+	private boolean rolledBack;
+
 	private @Nullable String result;
 
 	private @Nullable Throwable error;
 
-	BatchItem(Attempt attempt) {
+	BatchItem(Attempt attempt, BatchResults results) {
 		this.attempt = attempt;
+		this.results = results;
 	}
 
 	/**
@@ -59,15 +66,48 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	@Override
-	public synchronized void succeed(@Nullable Object result) {
+	public void succeed(@Nullable Object result) {
+		String overflow = decide(result);
+		if (overflow != null) {
+			this.results.recordNow(this.attempt, overflow);
+		}
+	}
+
+	/**
+	 * Store a success in this item.
+	 * @return the result as JSON text, if it does not fit into memory
+	 */
+	private synchronized @Nullable String decide(@Nullable Object result) {
 		requireOpen();
+		String json;
 		try {
-			this.result = (result != null) ? this.attempt.write("result", result) : null;
+			json = (result != null) ? this.attempt.write("result", result) : null;
 		}
 		catch (RuntimeException ex) {
-			this.error = ex;
+			fail(ex);
+			return null;
 		}
+		boolean transactional = this.attempt.definition().transactional();
+		boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
+		if (json != null && !this.results.keep(json)) {
+			if (transactional || inTransaction) {
+				throw this.results.refuse(json);
+			}
+			this.decided = true;
+			return json;
+		}
+		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new TakeBackOnRollback());
+		}
+		this.result = json;
 		this.decided = true;
+		return null;
+	}
+
+	private synchronized void takeBack() {
+		this.rolledBack = true;
+		this.decided = false;
+		this.result = null;
 	}
 
 	@Override
@@ -104,8 +144,8 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * Whether the item failed because an earlier statement had aborted the transaction.
 	 */
 	synchronized boolean foundTransactionAborted() {
-		return Stream.iterate(this.error, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_CAUSES)
+		return this.error != null && Causes.of(this.error)
+			.stream()
 			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
 	}
 
@@ -117,6 +157,10 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	synchronized AttemptResult result(Duration duration) {
+		if (this.rolledBack && !this.decided && this.error == null) {
+			this.error = new UnexpectedRollbackException("The item succeeded in a transaction that was then rolled "
+					+ "back; call fail, or call succeed after the commit");
+		}
 		return (this.error != null) ? RetryDecision.after(this.error, this.attempt, duration)
 				: AttemptResult.succeeded(this.attempt, this.result, duration);
 	}
@@ -124,6 +168,20 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	@Override
 	public String toString() {
 		return this.attempt.toString();
+	}
+
+	/**
+	 * Ties a success to the handler's own transaction, in which it was given.
+	 */
+	private final class TakeBackOnRollback implements TransactionSynchronization {
+
+		@Override
+		public void afterCompletion(int status) {
+			if (status != STATUS_COMMITTED) {
+				takeBack();
+			}
+		}
+
 	}
 
 }

@@ -3,20 +3,18 @@ package dev.workhorse.internal.worker.attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.worker.attempt.HandlerThread.LogScope;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
 
 /**
  * Runs several attempts in one call of a batch handler, under the shortest of their
@@ -50,24 +48,21 @@ public final class BatchRunner {
 	 * @return whether the handler was called
 	 */
 	public boolean run(List<Attempt> attempts, BatchBudget budget) {
-		Map<String, String> before = MDC.getCopyOfContextMap();
-		MDC.put("workhorse.type", attempts.get(0).type());
-		MDC.put("workhorse.queue", attempts.get(0).queue());
-		ReceivedTimes.begin();
+		LogScope logScope = HandlerThread.logWith(HandlerThread.batchLogContext(attempts.get(0)));
 		try {
-			List<BatchItem> items = begin(attempts, budget);
+			BatchResults results = new BatchResults(budget, this.recorder);
+			List<BatchItem> items = begin(attempts, budget, results);
 			if (!items.isEmpty()) {
-				call(new BatchCall(items));
+				call(new BatchCall(items, results));
 			}
 			return !items.isEmpty();
 		}
 		finally {
-			ReceivedTimes.end();
-			MDC.setContextMap((before != null) ? before : Map.of());
+			logScope.close();
 		}
 	}
 
-	private List<BatchItem> begin(List<Attempt> attempts, BatchBudget budget) {
+	private List<BatchItem> begin(List<Attempt> attempts, BatchBudget budget, BatchResults results) {
 		List<BatchItem> items = new ArrayList<>();
 		long bytes = 0;
 		for (Attempt attempt : attempts) {
@@ -78,7 +73,7 @@ public final class BatchRunner {
 				AttemptStarted started = new AttemptStarted(attempt.jobId(), attempt.queue(), attempt.type(),
 						attempt.attempt(), attempt.job().origin().overdue().plus(attempt.sinceClaim()));
 				this.listeners.tell((listener) -> listener.onAttemptStart(started));
-				BatchItem item = read(attempt);
+				BatchItem item = read(attempt, results);
 				if (item != null) {
 					items.add(item);
 					bytes += attempt.payloadLength();
@@ -91,12 +86,12 @@ public final class BatchRunner {
 		return items;
 	}
 
-	private @Nullable BatchItem read(Attempt attempt) {
+	private @Nullable BatchItem read(Attempt attempt, BatchResults results) {
 		AttemptResult failure = HandlerRunner.refuse(attempt);
 		if (failure == null) {
 			try {
 				this.handlerRunner.fetchPayload(attempt);
-				return new BatchItem(attempt);
+				return new BatchItem(attempt, results);
 			}
 			catch (Throwable ex) {
 				failure = RetryDecision.after(ex, attempt, Duration.ZERO);
@@ -119,7 +114,7 @@ public final class BatchRunner {
 			.filter(Objects::nonNull)
 			.min(Duration::compareTo)
 			.orElse(null);
-		Future<?> timeoutTask = (timeout != null) ? after(timeout, () -> timeOut(attempts, timeout)) : null;
+		Future<?> timeoutTask = (timeout != null) ? after(timeout, first, () -> timeOut(attempts, timeout)) : null;
 		try {
 			this.handlerRunner.run(call);
 		}
@@ -160,7 +155,7 @@ public final class BatchRunner {
 		TimeoutException error = new TimeoutException("The batch handler did not return within " + timeout);
 		timedOut.forEach((attempt) -> this.recorder.record(RetryDecision.after(error, attempt, timeout)));
 		first.interrupt();
-		Future<?> unused = after(AttemptRunner.INTERRUPTED, () -> {
+		Future<?> unused = after(AttemptRunner.INTERRUPTED, first, () -> {
 			if (first.isOnThread()) {
 				attempts.forEach(this.held.lingering()::blocked);
 				logger.warn(
@@ -170,8 +165,8 @@ public final class BatchRunner {
 		});
 	}
 
-	private Future<?> after(Duration delay, Runnable action) {
-		return this.timer.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
+		return this.timer.schedule(() -> HandlerThread.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 }

@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.workhorse.PrintableText;
-import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.durable.Suspension;
 import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.observation.TraceContext;
@@ -104,33 +102,25 @@ public final class HandlerRunner {
 
 	@SuppressWarnings("NullAway") // a job without a payload has null for any type
 	private AttemptResult handle(Attempt attempt, long start) throws Exception {
-		ReceivedTimes.begin();
+		Object payload = payload(attempt);
+		attempt.handlerCalled();
+		Object result;
 		try {
-			Object payload = payload(attempt);
-			attempt.handlerCalled();
-			Object result = attempt.definition().handler().handle(payload, attempt);
-			Suspension swallowed = attempt.suspension();
-			if (swallowed != null) {
-				throw new SwallowedSuspensionException(swallowed.request().name(), null);
-			}
-			String json = (result != null) ? attempt.write("result", result) : null;
-			return AttemptResult.succeeded(attempt, json, since(start));
+			result = HandlerThread.call(() -> attempt.definition().handler().handle(payload, attempt));
 		}
 		catch (Throwable ex) {
 			Suspension suspension = attempt.suspension();
-			if (suspension == null || ex instanceof SwallowedSuspensionException) {
+			if (suspension == null) {
 				throw ex;
 			}
-			if (ex != suspension) {
-				throw new SwallowedSuspensionException(suspension.request().name(), ex);
-			}
-			// returned, as interceptors must not take it for a failure
-			logger.debug("Suspended by step '{}': {}", PrintableText.of(suspension.request().name()), attempt);
-			return AttemptResult.suspended(attempt, suspension.request(), since(start));
+			return WaitOutcome.of(attempt, suspension, ex, since(start));
 		}
-		finally {
-			ReceivedTimes.end();
+		Suspension swallowed = attempt.suspension();
+		if (swallowed != null) {
+			return WaitOutcome.of(attempt, swallowed, null, since(start));
 		}
+		return AttemptResult.succeeded(attempt, (result != null) ? attempt.write("result", result) : null,
+				since(start));
 	}
 
 	private @Nullable Object payload(Attempt attempt) {

@@ -1,12 +1,19 @@
 package dev.workhorse.internal.worker.attempt;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.observation.Causes;
 import dev.workhorse.internal.observation.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,17 +29,21 @@ final class RetryDecision {
 	/** Of the whole process, as its log is. */
 	private static final Repeats repeats = new Repeats();
 
+	private static final Set<Class<?>> WRAPPERS = Set.of(CompletionException.class, ExecutionException.class,
+			InvocationTargetException.class, UndeclaredThrowableException.class);
+
 	private RetryDecision() {
 	}
 
 	static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
-		attempt.fail(error);
+		Throwable decisive = decisive(error);
+		attempt.fail((decisive instanceof RetryLaterException) ? decisive : error);
 		String json = AttemptError.json(error, attempt);
-		if (isPermanent(error, attempt)) {
+		if (isPermanent(error, decisive, attempt)) {
 			log(Level.WARN, "Failed permanently", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
-		Duration delay = delay(error, attempt);
+		Duration delay = delay(decisive, attempt);
 		if (attempt.isOverdueIn(delay)) {
 			log(Level.WARN, "Failed permanently, because the next attempt would miss the deadline", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
@@ -41,9 +52,25 @@ final class RetryDecision {
 		return AttemptResult.retried(attempt, json, delay, duration);
 	}
 
-	private static boolean isPermanent(Throwable error, Attempt attempt) {
-		return error instanceof PermanentFailureException || attempt.attempt() >= attempt.maxAttempts()
-				|| attempt.definition().noRetryFor().stream().anyMatch((type) -> type.isInstance(error));
+	/**
+	 * Find the exception that says how to go on: the outermost of Workhorse's own among
+	 * the causes, or else the first that is more than a wrapper of the JDK.
+	 */
+	private static Throwable decisive(Throwable error) {
+		List<Throwable> causes = Causes.of(error);
+		return causes.stream()
+			.filter((cause) -> cause instanceof PermanentFailureException || cause instanceof RetryLaterException)
+			.findFirst()
+			.or(() -> causes.stream().filter((cause) -> !WRAPPERS.contains(cause.getClass())).findFirst())
+			.orElse(error);
+	}
+
+	private static boolean isPermanent(Throwable error, Throwable decisive, Attempt attempt) {
+		return decisive instanceof PermanentFailureException || attempt.attempt() >= attempt.maxAttempts()
+				|| attempt.definition()
+					.noRetryFor()
+					.stream()
+					.anyMatch((type) -> type.isInstance(error) || type.isInstance(decisive));
 	}
 
 	private static Duration delay(Throwable error, Attempt attempt) {

@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker.attempt;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import dev.workhorse.internal.durable.Suspension;
 import dev.workhorse.internal.transaction.CallerTransaction;
 
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -117,6 +118,10 @@ public final class TransactionalRunner {
 			running.forEach(Attempt::leaveThread);
 		}
 		if (status.isRollbackOnly()) {
+			Suspension suspension = running.get(0).suspension();
+			if (suspension != null) {
+				throw WaitOutcome.rolledBack(suspension, null);
+			}
 			throw new UnexpectedRollbackException("The handler returned, but its transaction is marked as "
 					+ "rollback-only, for example by a @Transactional method that threw an exception");
 		}

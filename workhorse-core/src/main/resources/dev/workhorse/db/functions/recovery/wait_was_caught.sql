@@ -1,6 +1,7 @@
 -- Returns whether the handler of a failed job caught the failure of a wait and continued. The job's error lists such
 -- waits. It has no list if the last attempt did not get that far, or ran on a node of schema version 1. In that case
--- the wait counts as caught if a step was stored after failed_at and the error's message does not name the wait.
+-- the wait counts as caught if a step was stored after failed_at, unless the error is the wait's own exception or
+-- lists it as a cause.
 -- Locks nothing. Indexes: checkpoint_pk, job_wait_pk.
 -- A function because a retry uses this rule both to choose children and to restart waits.
 create function workhorse.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean
@@ -10,7 +11,14 @@ as $$
 begin
   return coalesce(
     error -> 'caughtWaits' @> pg_catalog.to_jsonb(step),
-    pg_catalog.strpos(coalesce(error ->> 'message', ''), '''' || step || '''') = 0
+    not exists (
+      select
+      from pg_catalog.regexp_matches(
+        concat('Caused by: ', error ->> 'type', ': ', error ->> 'message', pg_catalog.chr(10), error ->> 'stack'),
+        '^Caused by: dev[.]workhorse[.]handler[.](?:ChildFailed|WaitTimeout)Exception: (.*)$', 'gn'
+      ) as cause (message)
+      where pg_catalog.strpos(cause.message[1], '''' || step || '''') > 0
+    )
       and (
         exists (select from workhorse.checkpoint where job_id = of_job and stored_at > failed_at)
         or exists (select from workhorse.job_wait where job_id = of_job and kind <> 'child' and since > failed_at)

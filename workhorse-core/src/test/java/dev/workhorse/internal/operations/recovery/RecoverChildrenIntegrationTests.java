@@ -172,6 +172,27 @@ class RecoverChildrenIntegrationTests extends AbstractRecoveryTests {
 		assertThat(this.effects).containsExactly("invoice");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void childStaysFailedAfterAFallbackWhereverTheHandlerThrows(boolean inHelper) {
+		handle("pay", (payload, job) -> {
+			job.invokeChild("card", "call", "card");
+			try {
+				return job.awaitChild("card", String.class);
+			}
+			catch (ChildFailedException ex) {
+				job.checkpoint("invoice", String.class, () -> effect("invoice"));
+			}
+			if (this.down && !inHelper) {
+				throw new IllegalStateException("The mail server is down");
+			}
+			return call("mail");
+		});
+		this.jobs.retry(enqueueAndRun("pay"), "ticket", ADA);
+		repairAndRun();
+		assertThat(this.effects).containsExactly("invoice", "mail");
+	}
+
 	@Test
 	void childThatNobodyAwaitedIsRetriedAlone() {
 		handle("parent", (payload, job) -> {

@@ -117,8 +117,8 @@ class RecoveryObstaclesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, card", "false, invoice" })
-	void caughtChildIsRetriedOnlyIfItsParentGaveUp(boolean givesUp, String payment) {
+	@CsvSource({ "true, card, false", "false, invoice, false", "true, card, true", "false, invoice, true" })
+	void caughtChildIsRetriedOnlyIfItsParentGaveUp(boolean givesUp, String payment, boolean onOlderNode) {
 		handle("pay", (payload, job) -> {
 			job.invokeChild("card", "call", "card");
 			try {
@@ -126,13 +126,23 @@ class RecoveryObstaclesIntegrationTests extends AbstractRecoveryTests {
 			}
 			catch (ChildFailedException ex) {
 				job.checkpoint("alert", String.class, () -> effect("alert"));
+				if (givesUp) {
+					throw new IllegalStateException("The payment failed", ex);
+				}
 			}
-			if (givesUp) {
-				throw new IllegalStateException("The payment failed");
+			if (this.down) {
+				throw new IllegalStateException("No invoice instead of 'card'");
 			}
-			return call("invoice");
+			return effect("invoice");
 		});
-		this.jobs.retry(enqueueAndRun("pay"), "ticket", ADA);
+		UUID parent = enqueueAndRun("pay");
+		if (onOlderNode) {
+			database.jdbc().update("""
+					update workhorse.job_outcome set error = error - 'caughtWaits' - 'fatalChildren' - 'failedAtChild';
+					update workhorse.checkpoint set stored_at = stored_at + interval '1 second' where name = 'alert'
+					""");
+		}
+		this.jobs.retry(parent, "ticket", ADA);
 		repairAndRun();
 		assertThat(this.effects).containsExactly("alert", payment);
 	}

@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.Jackson2PayloadCodec;
@@ -28,12 +29,14 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.util.TokenBuffer;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The codec on the application's own Jackson 3 mapper. A payload that is a tree of
@@ -51,6 +54,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	private final JsonMapper mapper;
 
 	private final JsonMapper orderKeeping;
+
+	private final Supplier<JsonMapper> strict;
 
 	private final PayloadCodec jackson2 = new Jackson2PayloadCodec();
 
@@ -81,6 +86,14 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		this.orderKeeping = this.mapper.rebuild()
 			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
 			.build();
+		this.strict = SingletonSupplier.of(() -> this.mapper.rebuild()
+			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
+					EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+			.build());
 	}
 
 	private static boolean adjustsToOwnZone(DeserializationConfig config) {
@@ -152,6 +165,11 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
 		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
+	}
+
+	@Override
+	public @Nullable Object readStrictly(String json, Type type) {
+		return TypeIds.read(json, type, (plain) -> read(this.strict.get(), plain, type));
 	}
 
 	private @Nullable Object read(JsonMapper mapper, String json, Type type) {

@@ -15,6 +15,8 @@ import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadTooDeepException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,6 +49,15 @@ class Jackson3PayloadCodecTests {
 				Duration.ofMinutes(90), Color.DARK_RED, Optional.of("note"), Optional.empty(), null,
 				List.of(new Line(1, 2.5)), Map.of("k", 1L << 60));
 		assertThat(this.codec.read(this.codec.write(order), Order.class)).isEqualTo(order);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "{\"number\":1,\"price\":2.5,\"prize\":3}", "{\"number\":1}",
+			"{\"number\":1.5,\"price\":2.5}" })
+	void readsStoredJsonLenientlyAndTypedJsonStrictly(String json) {
+		assertThat(this.codec.read(json, Line.class)).isNotNull();
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> this.codec.readStrictly(json, Line.class));
+		assertThat(this.codec.readStrictly("{\"number\":1,\"price\":2.5}", Line.class)).isEqualTo(new Line(1, 2.5));
 	}
 
 	@Test

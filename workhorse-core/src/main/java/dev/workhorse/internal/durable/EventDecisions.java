@@ -1,0 +1,82 @@
+package dev.workhorse.internal.durable;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
+import dev.workhorse.internal.json.TypedAnswers;
+import dev.workhorse.internal.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Decides waits for events. A signal that a person has typed is checked before it may end
+ * a wait, so a stored decision never has to be taken back.
+ */
+final class EventDecisions {
+
+	private static final SqlStatement DECIDE_EVENT = SqlStatement.load(EventDecisions.class, "decide-event.sql");
+
+	private static final SqlStatement DISCARD_SIGNAL = SqlStatement.load(EventDecisions.class, "discard-signal.sql");
+
+	private final DurableExecution durable;
+
+	private final TypedAnswers answers;
+
+	EventDecisions(DurableExecution durable, TypedAnswers answers) {
+		this.durable = durable;
+		this.answers = answers;
+	}
+
+	/**
+	 * Decide how a wait ends, if that can be done by now.
+	 * @return the ended step, or {@code null} if the job has to wait
+	 */
+	@Nullable Step decide(Lease lease, String name, int seq, AwaitedEvent event, Class<?> type) {
+		MapSqlParameterSource values = lease.values()
+			.addValue("name", name)
+			.addValue("seq", seq)
+			.addValue("event", event.name())
+			.addValue("filter", event.filter())
+			.addValue("checked_id", null, Types.OTHER);
+		while (true) {
+			Answer answer = this.durable.write(lease, "the event of step '%s'".formatted(name), DECIDE_EVENT, values,
+					Answer::read);
+			if (answer.decided()) {
+				return new Step(StepKind.EVENT, name, seq, answer.value(), null, answer.event(), null, true, false);
+			}
+			if (!answer.unchecked()) {
+				return null;
+			}
+			String problem = this.answers.findProblem(Objects.requireNonNull(answer.value()), type);
+			if (problem == null) {
+				values.addValue("checked_id", answer.event(), Types.OTHER);
+			}
+			else {
+				discard(lease, name, answer, problem);
+			}
+		}
+	}
+
+	private void discard(Lease lease, String name, Answer signal, String problem) {
+		this.durable.write(lease, "the signal of step '%s'".formatted(name), DISCARD_SIGNAL,
+				lease.values()
+					.addValue("event_id", signal.event())
+					.addValue("reason", "step '%s' %s".formatted(name, problem)),
+				(row, index) -> true);
+	}
+
+	private record Answer(boolean decided, boolean unchecked, @Nullable UUID event, @Nullable String value) {
+
+		static Answer read(ResultSet row, int index) throws SQLException {
+			return new Answer(row.getBoolean("decided"), row.getBoolean("unchecked"),
+					row.getObject("event_id", UUID.class), row.getString("value"));
+		}
+
+	}
+
+}

@@ -1,0 +1,51 @@
+package dev.workhorse.internal.durable;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.handler.StepMismatchException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops a loop that uses one name for all its waits. Only the first of them waits, so the
+ * loop would spin. Some repeats are legitimate: a retry inside the handler passes its
+ * sleeps again, and a handler may ask for the same event wherever it needs the payload.
+ */
+final class RepeatedWaits {
+
+	private static final Logger logger = LoggerFactory.getLogger(RepeatedWaits.class);
+
+	private static final int MAX_SLEEPS = 10;
+
+	private static final int MAX_EVENTS = 100_000;
+
+	private static final String CURE = "give each wait its own name, for example by adding the loop's counter";
+
+	private final UUID jobId;
+
+	private final Map<String, Integer> passes = new HashMap<>();
+
+	RepeatedWaits(UUID jobId) {
+		this.jobId = jobId;
+	}
+
+	/**
+	 * Note that the handler passes a wait that is over.
+	 */
+	void pass(Step wait) {
+		int count = this.passes.merge(wait.name(), 1, Integer::sum);
+		boolean sleep = wait.kind() == StepKind.SLEEP;
+		if (sleep && count == 2) {
+			logger.warn("Job {} reached the sleep '{}' again, which is over and returns at once; in a loop, {}",
+					this.jobId, PrintableText.of(wait.name()), CURE);
+		}
+		if (count > ((sleep) ? MAX_SLEEPS : MAX_EVENTS)) {
+			throw new StepMismatchException("Job %s reached the step '%s' %,d times, but it waits only once; %s"
+				.formatted(this.jobId, wait.name(), count, CURE));
+		}
+	}
+
+}

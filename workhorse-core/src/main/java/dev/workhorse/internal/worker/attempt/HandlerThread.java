@@ -1,0 +1,129 @@
+package dev.workhorse.internal.worker.attempt;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+/**
+ * Keeps the thread state of one handler call from reaching the next one. The starter adds
+ * the security context and the other holders of Spring that the core does not know.
+ */
+final class HandlerThread {
+
+	private static final Logger logger = LoggerFactory.getLogger(HandlerThread.class);
+
+	private HandlerThread() {
+	}
+
+	/**
+	 * The MDC entries that name a call of a batch handler.
+	 */
+	static Map<String, String> batchLogContext(Attempt attempt) {
+		return Map.of("workhorse.type", attempt.type(), "workhorse.queue", attempt.queue());
+	}
+
+	/**
+	 * The MDC entries that name an attempt.
+	 */
+	static Map<String, String> logContext(Attempt attempt) {
+		return Map.of("workhorse.job", attempt.jobId().toString(), "workhorse.type", attempt.type(), "workhorse.queue",
+				attempt.queue(), "workhorse.attempt", Integer.toString(attempt.attempt()));
+	}
+
+	/**
+	 * Add MDC entries until the returned scope is closed, which also removes those that
+	 * were added meanwhile.
+	 */
+	static LogScope logWith(Map<String, String> entries) {
+		Map<String, String> before = MDC.getCopyOfContextMap();
+		entries.forEach(MDC::put);
+		return new LogScope((before != null) ? before : Map.of());
+	}
+
+	/**
+	 * Run an action on another thread than the handler's, with the handler's MDC.
+	 */
+	static void logAs(Attempt attempt, Runnable action) {
+		LogScope scope = logWith(attempt.notes().logContext());
+		try {
+			action.run();
+		}
+		finally {
+			scope.close();
+		}
+	}
+
+	/**
+	 * Call a handler that must end every transaction that it begins. The next jobs of
+	 * this thread would otherwise join that transaction, and succeed without a commit.
+	 */
+	static <T extends @Nullable Object> T call(Callable<T> handler) throws Exception {
+		if (TransactionSynchronizationManager.isActualTransactionActive()) {
+			return handler.call();
+		}
+		Set<Object> bound = Set.copyOf(TransactionSynchronizationManager.getResourceMap().keySet());
+		try {
+			T result = handler.call();
+			if (TransactionSynchronizationManager.isActualTransactionActive()) {
+				throw new IllegalStateException("The handler left a transaction open, so its work was rolled back; "
+						+ "commit it, or use @Transactional or a TransactionTemplate");
+			}
+			return result;
+		}
+		finally {
+			if (TransactionSynchronizationManager.isActualTransactionActive()) {
+				abandonTransaction(bound);
+			}
+		}
+	}
+
+	// Only the handler has the TransactionStatus with which its manager could do this.
+	private static void abandonTransaction(Set<Object> boundBefore) {
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationUtils.triggerAfterCompletion(TransactionSynchronization.STATUS_ROLLED_BACK);
+		}
+		TransactionSynchronizationManager.clear();
+		for (Object key : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
+			if (!boundBefore.contains(key) && TransactionSynchronizationManager
+				.unbindResourceIfPossible(key) instanceof ConnectionHolder holder) {
+				rollBack(holder);
+			}
+		}
+	}
+
+	private static void rollBack(ConnectionHolder holder) {
+		try (Connection connection = holder.getConnection()) {
+			connection.rollback();
+		}
+		catch (SQLException | RuntimeException ex) {
+			logger.warn("Could not roll back a transaction that a handler left open", ex);
+		}
+	}
+
+	/**
+	 * Restores the MDC.
+	 *
+	 * @param before the entries to restore
+	 */
+	record LogScope(Map<String, String> before) {
+
+		void close() {
+			MDC.setContextMap(this.before);
+		}
+
+	}
+
+}
