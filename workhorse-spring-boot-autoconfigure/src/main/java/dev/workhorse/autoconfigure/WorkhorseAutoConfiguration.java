@@ -15,6 +15,8 @@ import dev.workhorse.autoconfigure.internal.event.DurableEventsConfiguration;
 import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
 import dev.workhorse.autoconfigure.internal.handler.HandlerConfiguration;
 import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.autoconfigure.internal.handler.ThreadStateInterceptor;
+import dev.workhorse.autoconfigure.internal.handler.WaitsCommit;
 import dev.workhorse.autoconfigure.internal.payload.PayloadCodecConfigurations;
 import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
@@ -110,6 +112,11 @@ public final class WorkhorseAutoConfiguration {
 	}
 
 	@Bean
+	static WaitsCommit workhorseWaitsCommit() {
+		return new WaitsCommit();
+	}
+
+	@Bean
 	static TransactionManagerPostProcessor workhorseTransactionManagerPostProcessor() {
 		return new TransactionManagerPostProcessor();
 	}
@@ -188,6 +195,7 @@ public final class WorkhorseAutoConfiguration {
 				builder
 					.maxPayloadBytes((int) Math.min(Integer.MAX_VALUE, this.properties.payload().maxSize().toBytes()));
 				codec.ifAvailable(builder::codec);
+				builder.interceptor(new ThreadStateInterceptor());
 				if (!this.properties.context().mdc().isEmpty()) {
 					builder.interceptor(new MdcInterceptor(this.properties.context().mdc()));
 				}

@@ -7,8 +7,14 @@ import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.delay
+import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
+import org.aspectj.lang.ProceedingJoinPoint
+import org.aspectj.lang.annotation.Around
+import org.aspectj.lang.annotation.Aspect
+import org.springframework.cache.annotation.Cacheable
 import org.springframework.jdbc.core.JdbcTemplate
+import org.springframework.resilience.annotation.Retryable
 import org.springframework.stereotype.Component
 import org.springframework.transaction.annotation.Transactional
 import java.io.IOException
@@ -97,9 +103,82 @@ class ProxiedEndings(private val jdbc: JdbcTemplate) {
 		end(how)
 	}
 
+	@JobHandler("proxied.interrupted")
+	suspend fun interrupted() {
+		try {
+			Thread.currentThread().interrupt()
+			awaitCancellation()
+		} finally {
+			withContext(NonCancellable) { delay(20) }
+			note("cleaned up")
+		}
+	}
+
+	@Transactional
+	@JobHandler("proxied.transactional")
+	suspend fun writeInOwnTransaction(how: String) {
+		delay(1)
+		note(how)
+		check("fail" !in how)
+	}
+
 	@Transactional
 	fun note(text: String) {
 		jdbc.update("insert into note values (?)", text)
 	}
+
+}
+
+/** The workflow of the Java matrix, in a function that suspends. */
+@Component
+@Transactional
+class ProxiedWorkflow(private val jdbc: JdbcTemplate) {
+
+	val calls = mutableListOf<String>()
+
+	@JobHandler("workflow")
+	suspend fun run(job: JobContext): String {
+		job.checkpoint("charge", String::class.java) { effect("charge") }
+		delay(1)
+		job.sleep("pick", Duration.ofDays(1))
+		job.checkpoint("ship", String::class.java) { effect("ship") }
+		job.sleep("carry", Duration.ofDays(1))
+		return "done"
+	}
+
+	@JobHandler("workflow.transactional", transactional = true)
+	suspend fun runInTransaction(job: JobContext): String = run(job)
+
+	@Retryable(delay = 1)
+	@JobHandler("workflow.retryable")
+	suspend fun runWithRetries(job: JobContext): String = run(job)
+
+	@Cacheable("results", key = "'one'")
+	@JobHandler("workflow.cacheable")
+	suspend fun runCached(job: JobContext): String = run(job)
+
+	@Swallowed
+	@JobHandler("workflow.swallowed")
+	suspend fun runInAspect(job: JobContext): String = run(job)
+
+	@Swallowed
+	@JobHandler("workflow.result")
+	fun runForResult(job: JobContext): Result<String> = runCatching { runBlocking { run(job) } }
+
+	private fun effect(what: String): String {
+		calls.add(what)
+		jdbc.update("insert into note values (?)", what)
+		return what
+	}
+
+}
+
+annotation class Swallowed
+
+@Aspect
+class Swallowing {
+
+	@Around("@annotation(dev.workhorse.docs.shipping.Swallowed)")
+	fun swallow(call: ProceedingJoinPoint): Any? = runCatching { call.proceed() }.getOrNull()
 
 }

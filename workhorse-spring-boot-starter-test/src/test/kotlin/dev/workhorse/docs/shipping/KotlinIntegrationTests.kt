@@ -28,10 +28,14 @@ import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest
 import org.springframework.boot.test.context.runner.ApplicationContextRunner
 import org.springframework.boot.test.system.CapturedOutput
 import org.springframework.boot.test.system.OutputCaptureExtension
+import org.springframework.cache.annotation.EnableCaching
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager
 import org.springframework.context.ApplicationContext
+import org.springframework.context.annotation.EnableAspectJAutoProxy
 import org.springframework.context.annotation.Import
 import org.springframework.jdbc.core.JdbcTemplate
 import org.springframework.jdbc.datasource.DelegatingDataSource
+import org.springframework.resilience.annotation.EnableResilientMethods
 import java.io.IOException
 import java.time.Duration
 import java.util.UUID
@@ -101,10 +105,22 @@ class KotlinIntegrationTests @Autowired constructor(
 		assertThat(output.all).contains("contains a failed Result")
 	}
 
-	@Test
-	fun `transaction outlasts a suspension and a failed Result rolls it back`() {
-		queue.enqueue("proxied.write", "fail")
-		queue.enqueue("proxied.write", "keep")
+	@ParameterizedTest
+	@ValueSource(strings = ["", ".transactional", ".retryable", ".cacheable", ".swallowed", ".result"])
+	fun `each step of a workflow behind a proxy runs once`(advice: String) {
+		val calls = context.getBean<ProxiedWorkflow>().calls.apply { clear() }
+		val id = queue.enqueue("workflow$advice")
+		assertThat(jobs.advance(Duration.ofDays(2))).isEqualTo(3)
+		assertThat(find(id).result()).isEqualTo("\"done\"")
+		assertThat(calls).containsExactly("charge", "ship")
+		assertThat(notes()).containsExactly("charge", "ship")
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = ["proxied.write", "proxied.transactional"])
+	fun `transaction outlasts a suspension and a failure rolls it back`(type: String) {
+		queue.enqueue(type, "fail")
+		queue.enqueue(type, "keep")
 		jobs.ignoringFailures().runDue()
 		assertThat(notes()).containsExactly("keep")
 	}
@@ -117,9 +133,10 @@ class KotlinIntegrationTests @Autowired constructor(
 		assertThat(find(id).result()).isNull()
 	}
 
-	@Test
-	fun `interrupt cancels the coroutine and waits for its cleanup`() {
-		queue.enqueue("plain.interrupted")
+	@ParameterizedTest
+	@ValueSource(strings = ["plain.interrupted", "proxied.interrupted"])
+	fun `interrupt cancels the coroutine and waits for its cleanup`(type: String) {
+		queue.enqueue(type)
 		assertThatThrownBy { jobs.runDue() }.hasCauseInstanceOf(InterruptedException::class.java)
 		assertThat(notes()).containsExactly("cleaned up")
 	}
@@ -161,7 +178,11 @@ class KotlinIntegrationTests @Autowired constructor(
 	private fun notes() = jdbc.queryForList("select text from note", String::class.java)
 
 	@SpringBootConfiguration
-	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class)
+	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class, ProxiedWorkflow::class,
+		Swallowing::class, ConcurrentMapCacheManager::class)
+	@EnableAspectJAutoProxy
+	@EnableCaching
+	@EnableResilientMethods
 	class Application
 
 	class Deferring {

@@ -25,6 +25,11 @@ public final class HandlerConfiguration {
 	}
 
 	@Bean
+	static HandlerAdvice workhorseHandlerAdvice() {
+		return new HandlerAdvice();
+	}
+
+	@Bean
 	static JobHandlerBeans workhorseJobHandlerBeans(ConfigurableListableBeanFactory beanFactory,
 			AnnotationValues values, LateHandlerDetector lateHandlers) {
 		return new JobHandlerBeans(beanFactory, values, lateHandlers);

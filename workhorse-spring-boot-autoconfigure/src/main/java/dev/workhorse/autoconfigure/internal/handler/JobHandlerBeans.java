@@ -187,6 +187,9 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		try {
 			JobHandler annotation = this.values.resolve(written, JobHandler.class);
 			PayloadType payload = PayloadType.of(ResolvableType.forType(handler.payloadType()).toClass());
+			if (annotation.transactional()) {
+				JobHandlerSignature.checkJoinsTransaction(method, beanClass, handler.toString());
+			}
 			// fails now instead of at the first request
 			payload.keyTtl(this.values::resolveTtl);
 			DurableListener listener = DurableListener.of(method, beanClass, handler, this.values);

@@ -16,6 +16,7 @@ import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.JobContext;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodParameter;
@@ -100,6 +101,11 @@ final class JobHandlerMethod implements Handler<Object> {
 	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
 		Object bean = this.beanFactory.getBean(this.beanName);
 		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
+		return (bean instanceof Advised) ? new ProxyCall(this, target).run(() -> call(target, bean, arguments))
+				: call(target, bean, arguments);
+	}
+
+	private static @Nullable Object call(Method target, Object bean, @Nullable Object[] arguments) throws Exception {
 		try {
 			return KotlinFunctions.call(target, bean, arguments);
 		}

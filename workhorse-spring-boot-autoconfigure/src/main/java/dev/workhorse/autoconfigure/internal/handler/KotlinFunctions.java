@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Map;
@@ -22,7 +23,9 @@ import kotlin.reflect.jvm.ReflectJvmMapping;
 import kotlinx.coroutines.BuildersKt;
 import kotlinx.coroutines.Job;
 import kotlinx.coroutines.JobKt;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
@@ -59,6 +62,32 @@ final class KotlinFunctions {
 		return (KotlinDetector.isKotlinPresent()) ? Results.unwrap(returned) : returned;
 	}
 
+	/**
+	 * Call the method at the end of a proxy's advice, and wait for a suspending function.
+	 * Spring would only start it, as a coroutine of its own that outlives both its
+	 * transaction and a timeout.
+	 */
+	static @Nullable Object proceed(MethodInvocation invocation) throws Throwable {
+		Method method = invocation.getMethod();
+		Object target = invocation.getThis();
+		if (target == null || !KotlinDetector.isSuspendingFunction(method)) {
+			Object returned = invocation.proceed();
+			if (KotlinDetector.isKotlinPresent()) {
+				// a failed Result is thrown, so that no advice commits or caches it
+				Results.unwrap(returned);
+			}
+			return returned;
+		}
+		ReflectionUtils.makeAccessible(method);
+		@Nullable Object[] arguments = Arrays.copyOf(invocation.getArguments(), method.getParameterCount() - 1);
+		try {
+			return Monos.of(call(method, target, arguments));
+		}
+		catch (UndeclaredThrowableException ex) {
+			throw ex.getUndeclaredThrowable();
+		}
+	}
+
 	private static boolean isReflectable(Method method) {
 		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(method.getDeclaringClass());
 	}
@@ -90,6 +119,15 @@ final class KotlinFunctions {
 				return valueType(type.getArguments().get(0).getType());
 			}
 			return (javaClass == Unit.class) ? void.class : javaClass;
+		}
+
+	}
+
+	private static final class Monos {
+
+		/** Advice expects a {@code Mono} from a suspending function. */
+		static Object of(@Nullable Object value) {
+			return Mono.justOrEmpty(value);
 		}
 
 	}

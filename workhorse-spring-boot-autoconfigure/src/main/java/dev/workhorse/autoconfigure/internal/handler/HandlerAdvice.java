@@ -1,0 +1,124 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.Method;
+import java.util.List;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.SuspendExecution;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.aspectj.AbstractAspectJAdvice;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Adds advice to the proxies that handler beans already have; it creates no proxy. One
+ * advice runs next to the method and reports to the {@link ProxyCall}. Others stand
+ * between the application's advices and pass a suspension on, whatever the advice inside
+ * has made of it. Calls that are not jobs pass through unchanged.
+ */
+final class HandlerAdvice implements BeanPostProcessor {
+
+	/** These would retry a wait or count it as an error, so they see it as a return. */
+	private static final List<String> ERROR_HANDLERS = List.of("org.springframework.resilience.",
+			"org.springframework.retry.", "io.micrometer.");
+
+	private static final Pointcut HANDLERS = new StaticMethodMatcherPointcut() {
+
+		@Override
+		public boolean matches(Method method, Class<?> targetClass) {
+			return AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, targetClass),
+					JobHandler.class);
+		}
+
+	};
+
+	private static final Advisor AT_METHOD = advisor(HandlerAdvice::callMethod);
+
+	private static final Advisor RETHROWING = advisor((invocation) -> passSuspension(invocation, true));
+
+	private static final Advisor RETURNING = advisor((invocation) -> passSuspension(invocation, false));
+
+	private static Advisor advisor(MethodInterceptor interceptor) {
+		return new DefaultPointcutAdvisor(HANDLERS, interceptor);
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		for (Object layer = bean; layer instanceof Advised proxy; layer = AopProxyUtils.getSingletonTarget(layer)) {
+			if (!proxy.isFrozen() && !isAdvised(proxy) && hasHandlers(proxy)) {
+				advise(proxy);
+			}
+		}
+		return bean;
+	}
+
+	private static boolean isAdvised(@Nullable Object bean) {
+		return bean instanceof Advised proxy && proxy.indexOf(AT_METHOD) >= 0;
+	}
+
+	private static boolean hasHandlers(Advised proxy) {
+		Class<?> type = proxy.getTargetClass();
+		try {
+			return type != null && !JobHandlerBeans.handlerMethods(type).isEmpty();
+		}
+		catch (StartupException ex) {
+			// JobHandlerBeans reports it
+			return false;
+		}
+	}
+
+	private static void advise(Advised proxy) {
+		Advisor[] own = proxy.getAdvisors();
+		proxy.addAdvisor(AT_METHOD);
+		for (int i = own.length; i > 0; i--) {
+			proxy.addAdvisor(i, (handlesErrors(own[i - 1])) ? RETURNING : RETHROWING);
+		}
+		proxy.addAdvisor(0, RETHROWING);
+	}
+
+	private static boolean handlesErrors(Advisor advisor) {
+		Advice advice = advisor.getAdvice();
+		Class<?> type = (advice instanceof AbstractAspectJAdvice aspect)
+				? aspect.getAspectJAdviceMethod().getDeclaringClass() : advice.getClass();
+		return ERROR_HANDLERS.stream().anyMatch(type.getName()::startsWith);
+	}
+
+	private static @Nullable Object callMethod(MethodInvocation invocation) throws Throwable {
+		ProxyCall call = ProxyCall.of(invocation);
+		return (call == null || isAdvised(invocation.getThis())) ? invocation.proceed() : call.enter(invocation);
+	}
+
+	private static @Nullable Object passSuspension(MethodInvocation invocation, boolean rethrow) throws Throwable {
+		ProxyCall call = ProxyCall.of(invocation);
+		if (call == null) {
+			return invocation.proceed();
+		}
+		Object result = null;
+		try {
+			result = invocation.proceed();
+		}
+		catch (Throwable ex) {
+			if (call.suspension() == null) {
+				throw ex;
+			}
+		}
+		SuspendExecution suspension = call.suspension();
+		if (suspension != null && rethrow) {
+			throw suspension;
+		}
+		return result;
+	}
+
+}

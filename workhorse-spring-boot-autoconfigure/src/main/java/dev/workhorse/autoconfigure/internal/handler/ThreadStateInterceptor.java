@@ -1,0 +1,95 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.observation.WorkhorseInterceptor;
+
+import org.springframework.context.i18n.LocaleContext;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
+
+/**
+ * Restores the user, locale and request of a thread after each job, so that the next job
+ * does not run with those that a handler or an interceptor has left behind.
+ */
+public final class ThreadStateInterceptor implements WorkhorseInterceptor {
+
+	private final List<Supplier<Runnable>> holders = new ArrayList<>();
+
+	public ThreadStateInterceptor() {
+		this.holders.add(ThreadStateInterceptor::saveLocale);
+		if (isPresent("org.springframework.security.core.context.SecurityContextHolder")) {
+			this.holders.add(Security::save);
+		}
+		if (isPresent("org.springframework.web.context.request.RequestContextHolder")) {
+			this.holders.add(Web::save);
+		}
+	}
+
+	private static boolean isPresent(String className) {
+		return ClassUtils.isPresent(className, ThreadStateInterceptor.class.getClassLoader());
+	}
+
+	@Override
+	public <T> T aroundAttempt(JobContext job, Map<String, String> traceContext, Callable<T> proceed) throws Exception {
+		return restoring(proceed);
+	}
+
+	@Override
+	public <T> T aroundBatch(List<JobContext> jobs, List<Map<String, String>> traceContexts, Callable<T> proceed)
+			throws Exception {
+		return restoring(proceed);
+	}
+
+	private <T> T restoring(Callable<T> proceed) throws Exception {
+		List<Runnable> restores = new ArrayList<>(this.holders.size());
+		this.holders.forEach((holder) -> restores.add(holder.get()));
+		try {
+			return proceed.call();
+		}
+		finally {
+			restores.forEach(Runnable::run);
+		}
+	}
+
+	private static Runnable saveLocale() {
+		LocaleContext before = LocaleContextHolder.getLocaleContext();
+		return () -> LocaleContextHolder.setLocaleContext(before);
+	}
+
+	private static final class Security {
+
+		// Saves the user and not the context, which a handler can change in place.
+		static Runnable save() {
+			Authentication before = SecurityContextHolder.getContext().getAuthentication();
+			return () -> {
+				if (SecurityContextHolder.getContext().getAuthentication() != before) {
+					SecurityContext restored = SecurityContextHolder.createEmptyContext();
+					restored.setAuthentication(before);
+					SecurityContextHolder.setContext(restored);
+				}
+			};
+		}
+
+	}
+
+	private static final class Web {
+
+		static Runnable save() {
+			RequestAttributes before = RequestContextHolder.getRequestAttributes();
+			return () -> RequestContextHolder.setRequestAttributes(before);
+		}
+
+	}
+
+}
