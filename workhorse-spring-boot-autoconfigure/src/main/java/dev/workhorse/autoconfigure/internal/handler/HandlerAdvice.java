@@ -19,7 +19,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
@@ -28,7 +28,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * between the application's advices and pass a suspension on, whatever the advice inside
  * has made of it. Calls that are not jobs pass through unchanged.
  */
-final class HandlerAdvice implements BeanPostProcessor {
+final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 
 	/** These would retry a wait or count it as an error, so they see it as a return. */
 	private static final List<String> ERROR_HANDLERS = List.of("org.springframework.resilience.",
@@ -52,6 +52,12 @@ final class HandlerAdvice implements BeanPostProcessor {
 
 	private static Advisor advisor(MethodInterceptor interceptor) {
 		return new DefaultPointcutAdvisor(HANDLERS, interceptor);
+	}
+
+	// A bean in a dependency cycle gets its proxy here, and is not wrapped again later.
+	@Override
+	public Object getEarlyBeanReference(Object bean, String beanName) {
+		return postProcessAfterInitialization(bean, beanName);
 	}
 
 	@Override

@@ -201,6 +201,10 @@ class OrdinaryHandlerIntegrationTests {
 		@Autowired
 		private Effects effects;
 
+		/** Makes Spring create the proxy early. */
+		@Autowired
+		Service self;
+
 		void chargeAndWait(String name, JobContext job) {
 			this.effects.chargeAndWait(name, job);
 		}
