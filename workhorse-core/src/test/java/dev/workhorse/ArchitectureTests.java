@@ -54,7 +54,7 @@ class ArchitectureTests {
 		.should()
 		.dependOnClassesThat()
 		.resideInAPackage("dev.workhorse.internal.accept..")
-		.because("accepting and running jobs meet in the tables only")
+		.because("what accepting and running jobs share belongs in another package")
 		.allowEmptyShould(true);
 
 	@ArchTest
@@ -63,7 +63,7 @@ class ArchitectureTests {
 		.should()
 		.dependOnClassesThat()
 		.resideInAPackage("dev.workhorse.internal.worker..")
-		.because("accepting and running jobs meet in the tables only")
+		.because("what accepting and running jobs share belongs in another package")
 		.allowEmptyShould(true);
 
 	@ArchTest

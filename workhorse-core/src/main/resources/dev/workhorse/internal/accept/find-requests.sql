@@ -1,4 +1,7 @@
--- Reads the requests that keys are held for, to compare them field by field. Locks nothing. Index: job_pk.
+-- Reads the stored requests of the given jobs, to compare them with a repeat field by field. older is true if an
+-- earlier release stored the key.
+-- Locks: none.
+-- Index: job_pk.
 select
   id, queue, type, payload, priority, concurrency_key, run_at, tags, key_mode, key_window_ms,
   secret_tag is null as older,

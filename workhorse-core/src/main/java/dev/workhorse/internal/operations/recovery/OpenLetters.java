@@ -17,8 +17,8 @@ import dev.workhorse.operations.DeadLetterFilter;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Selects and orders the dead letters for every bulk action: those that nobody has
- * dismissed, redriven or replaced, oldest first.
+ * Selects and orders the dead letters for retryAll, redriveAll and dismissAll: those that
+ * nobody has dismissed, redriven or replaced, oldest first.
  */
 final class OpenLetters {
 
