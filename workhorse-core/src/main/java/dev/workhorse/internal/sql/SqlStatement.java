@@ -34,8 +34,6 @@ public final class SqlStatement {
 	/** The schema the resources are written against. */
 	public static final String DEFAULT_SCHEMA = "workhorse";
 
-	private static final Pattern COMMENT = Pattern.compile("--[^\n]*");
-
 	private static final Pattern INCLUDE = Pattern.compile("(?m)^ *\\\\ir (\\S+\\.sql)");
 
 	private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
@@ -64,14 +62,10 @@ public final class SqlStatement {
 		this.call = call;
 		this.source = source;
 		List<String> names = new ArrayList<>();
-		StringBuilder jdbc = new StringBuilder();
-		Matcher matcher = PARAMETER.matcher(source);
-		while (matcher.find()) {
-			names.add(matcher.group(1));
-			matcher.appendReplacement(jdbc, "?");
-		}
-		matcher.appendTail(jdbc);
-		this.text = jdbc.toString();
+		this.text = SqlText.rewriteCode(source, (code) -> PARAMETER.matcher(code).replaceAll((parameter) -> {
+			names.add(parameter.group(1));
+			return "?";
+		}));
 		this.parameters = List.copyOf(names);
 	}
 
@@ -90,7 +84,7 @@ public final class SqlStatement {
 	 */
 	public static SqlStatement read(String path) {
 		String whole = withParts(path);
-		return new SqlStatement(path, COMMENT.matcher(whole).replaceAll("").strip(), false, false);
+		return new SqlStatement(path, SqlText.withoutComments(whole).strip(), false, false);
 	}
 
 	private static String withParts(String path) {
@@ -114,7 +108,7 @@ public final class SqlStatement {
 	}
 
 	/**
-	 * Rewrite the statement for another schema.
+	 * Rewrite the statement for another schema. Strings stay as they are.
 	 * @param schema the schema, a plain identifier
 	 * @return the statement against that schema
 	 */
@@ -122,11 +116,11 @@ public final class SqlStatement {
 		if (schema.equals(DEFAULT_SCHEMA)) {
 			return this;
 		}
-		return this.inOtherSchemas.computeIfAbsent(schema,
-				(other) -> new SqlStatement(this.path,
-						SCHEMA_PREFIX.matcher(this.source)
-							.replaceAll(Matcher.quoteReplacement(SchemaName.inSql(other) + ".")),
-						this.call, this.plannedAnew));
+		return this.inOtherSchemas.computeIfAbsent(schema, (other) -> {
+			String prefix = Matcher.quoteReplacement(SchemaName.inSql(other) + ".");
+			String source = SqlText.rewriteCode(this.source, (code) -> SCHEMA_PREFIX.matcher(code).replaceAll(prefix));
+			return new SqlStatement(this.path, source, this.call, this.plannedAnew);
+		});
 	}
 
 	/**

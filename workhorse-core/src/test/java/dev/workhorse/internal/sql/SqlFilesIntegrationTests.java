@@ -74,7 +74,10 @@ class SqlFilesIntegrationTests {
 	@MethodSource("all")
 	void statementIsValidInAnotherSchemaAndLeavesTheDefaultOneAlone(SqlFile file) throws SQLException {
 		SqlStatement other = file.statement().inSchema(OTHER_SCHEMA);
-		assertThat(other.text()).isEqualTo(file.statement().text().replace("workhorse.", OTHER_SCHEMA + "."));
+		assertThat(other.text())
+			.isEqualTo(file.statement().text().replaceAll("(?<!')workhorse\\.", OTHER_SCHEMA + "."));
+		assertThat(other.text()).as("a string that names a table of the default schema")
+			.doesNotContainPattern("workhorse\\.(?!signal/)");
 		prepare(other);
 	}
 

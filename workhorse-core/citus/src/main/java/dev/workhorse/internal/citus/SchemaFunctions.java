@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import dev.workhorse.internal.schema.SharedSchema;
+import dev.workhorse.internal.sql.SqlText;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -60,7 +61,7 @@ final class SchemaFunctions {
 			Pattern wanted = withCallsOf(regex, names);
 			grown = names.addAll(this.functions.stream()
 				.filter((function) -> !names.contains(function.name()))
-				.filter((function) -> wanted.matcher(function.definition().replaceAll("--.*", "")).find())
+				.filter((function) -> wanted.matcher(SqlText.withoutComments(function.definition())).find())
 				.map(Stored::name)
 				.toList());
 		}

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlText;
 
 /**
  * Rewrites Workhorse's SQL for the node that has a store: tables become shards, views
@@ -68,11 +69,12 @@ final class ShardNames {
 	}
 
 	String inStatement(String sql) {
-		return rewrite(sql, SqlStatement.DEFAULT_SCHEMA + ".");
+		return SqlText.rewriteCode(sql, (code) -> rewrite(code, SqlStatement.DEFAULT_SCHEMA + "."));
 	}
 
 	String inFunction(String body) {
-		return rewrite(body.replaceAll("--.*", ""), this.prefix).replace(TERMINATE, generated("terminate"));
+		return SqlText.rewriteCode(SqlText.withoutComments(body),
+				(code) -> rewrite(code, this.prefix).replace(TERMINATE, generated("terminate")));
 	}
 
 	private String rewrite(String sql, String writtenPrefix) {

@@ -24,7 +24,9 @@ with counted as materialized (
   group by held.key_mode
 ),
 sample as materialized (
-  select least(1, 2000 * 8192.0 / greatest(1, pg_relation_size('workhorse.job'))) as part
+  select least(1, 2000 * 8192.0 / greatest(1, pg_relation_size(pg_type.typrelid))) as part
+  from pg_catalog.pg_type
+  where pg_type.oid = pg_typeof(cast(null as workhorse.job))
 ),
 estimated as (
   select job.key_mode, round(count(*) / (select sample.part from sample)) as keys

@@ -1,0 +1,37 @@
+package dev.workhorse.internal.sql;
+
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Changes SQL without touching its strings. A dollar-quoted body counts as code.
+ */
+public final class SqlText {
+
+	private static final Pattern COMMENT_OR_STRING = Pattern
+		.compile("--[^\n]*|\\b[eE]'(?:[^'\\\\]|\\\\.|'')*+'|'[^']*'");
+
+	private SqlText() {
+	}
+
+	public static String withoutComments(String sql) {
+		return COMMENT_OR_STRING.matcher(sql)
+			.replaceAll((match) -> match.group().startsWith("--") ? "" : Matcher.quoteReplacement(match.group()));
+	}
+
+	/**
+	 * Rewrite each stretch of code between strings and comments, in order.
+	 */
+	public static String rewriteCode(String sql, UnaryOperator<String> rewrite) {
+		StringBuilder result = new StringBuilder();
+		Matcher kept = COMMENT_OR_STRING.matcher(sql);
+		int start = 0;
+		while (kept.find()) {
+			result.append(rewrite.apply(sql.substring(start, kept.start()))).append(kept.group());
+			start = kept.end();
+		}
+		return result.append(rewrite.apply(sql.substring(start))).toString();
+	}
+
+}
