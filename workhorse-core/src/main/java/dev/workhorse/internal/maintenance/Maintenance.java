@@ -52,6 +52,8 @@ public final class Maintenance extends Loop {
 
 	private final OrphanedSignals orphanedSignals = new OrphanedSignals();
 
+	private final MissedEnds missedEnds = new MissedEnds();
+
 	private volatile boolean stopping;
 
 	public Maintenance(DataSource dataSource, String schema, RetentionSettings settings) {
@@ -111,6 +113,7 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
 		removeOldEvents();
 		this.orphanedSignals.removeSome(this.jdbc);
+		this.missedEnds.noticeSome(this.jdbc);
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());

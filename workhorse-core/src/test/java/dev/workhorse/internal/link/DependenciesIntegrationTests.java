@@ -6,6 +6,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
@@ -14,6 +16,7 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,6 +49,25 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 		assertThat(this.ran).containsExactly(large, "slow", "join[slow, " + large + "]");
 		assertThat(this.workflows.dependents(slow).map((job) -> job.result(String.class)))
 			.containsExactly(this.ran.get(2));
+	}
+
+	@Test
+	void maintenanceNoticesAPrerequisiteThatEndedWhileTriggersWereOff() {
+		UUID first = enqueue("first", LATER);
+		UUID second = enqueue("second", NOW.afterEnd(first));
+		UUID other = enqueue("other", NOW.after(enqueue("slow", LATER)));
+		runDue();
+		DataSource replica = database.database()
+			.newDataSource((config) -> config.setConnectionInitSql("set session_replication_role = replica"));
+		Workhorse.builder(replica).build().jobs().cancel(first, AUDIT);
+		runDue();
+		assertThat(state(second)).isEqualTo(JobState.WAITING);
+		applyRetention();
+		assertThat(database.jdbc().queryForList("select job_id from workhorse.link_notice", UUID.class))
+			.containsExactly(first);
+		runDue();
+		assertThat(state(second)).isEqualTo(JobState.SUCCEEDED);
+		assertThat(state(other)).isEqualTo(JobState.WAITING);
 	}
 
 	@Test

@@ -1,0 +1,33 @@
+package dev.workhorse.internal.maintenance;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds prerequisites that ended while triggers were off, so that their dependents are
+ * checked. Each run looks at one slice of the watched jobs.
+ */
+final class MissedEnds {
+
+	private static final SqlStatement NOTICE_MISSED_ENDS = SqlStatement.load(MissedEnds.class,
+			"notice-missed-ends.sql");
+
+	private static final int SLICE = 1_000;
+
+	private static final UUID START = new UUID(0, 0);
+
+	private volatile UUID cursor = START;
+
+	void noticeSome(SchemaJdbc jdbc) {
+		List<UUID> next = jdbc.query(NOTICE_MISSED_ENDS,
+				new MapSqlParameterSource("after", this.cursor).addValue("max_jobs", SLICE),
+				(row, index) -> row.getObject("job_id", UUID.class));
+		this.cursor = (next.isEmpty()) ? START : next.get(0);
+	}
+
+}

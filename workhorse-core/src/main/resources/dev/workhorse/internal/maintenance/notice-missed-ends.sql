@@ -1,0 +1,26 @@
+-- Backs up the trigger notice_end, which does not fire under session_replication_role = replica. Looks at up to
+-- :max_jobs watched jobs after a cursor, and adds a notice for each whose watched run is gone. A second notice for a
+-- job is harmless. Returns the next cursor, or no row at the end.
+-- Locks no existing row. Indexes: job_waiter_watched_idx, job_run_pk.
+with recursive seen (job_id, step) as (
+  select cast(:after as uuid), 0
+  union all
+  select next.watched_id, seen.step + 1
+  from seen
+  cross join lateral (
+    select job_waiter.watched_id
+    from workhorse.job_waiter
+    where job_waiter.watched_id > seen.job_id
+    order by job_waiter.watched_id
+    limit 1
+  ) as next
+  where seen.step < :max_jobs
+),
+noticed as (
+  insert into workhorse.link_notice (job_id)
+  select seen.job_id
+  from seen
+  where seen.step > 0
+    and (select job_run.watched from workhorse.job_run where job_run.job_id = seen.job_id) is not true
+)
+select job_id from seen where step = :max_jobs
