@@ -2,6 +2,42 @@
 
 -- Generated from db/functions by .ci/generate-schema. Do not edit.
 --changeset workhorse:3-functions splitStatements:false
+create or replace function ${schema}.end_session_as_login(holder integer) returns boolean
+language plpgsql volatile strict
+set role = none
+as $$
+begin
+  perform pg_terminate_backend(holder);
+  return true;
+exception when insufficient_privilege then
+  return false;
+end
+$$;
+
+create or replace function ${schema}.end_transactions(marks bigint[]) returns setof boolean
+language plpgsql volatile strict
+as $$
+declare
+  holder integer;
+begin
+  for holder in
+    select pg_locks.pid
+    from pg_catalog.pg_locks
+    where pg_locks.locktype = 'advisory'
+      and pg_locks.objsubid = 1
+      and pg_locks.database = (select oid from pg_catalog.pg_database where datname = current_database())
+      and (cast(pg_locks.classid as bigint) << 32 | cast(pg_locks.objid as bigint)) = any (marks)
+  loop
+    begin
+      perform pg_terminate_backend(holder);
+      return next true;
+    exception when insufficient_privilege then
+      return next ${schema}.end_session_as_login(holder);
+    end;
+  end loop;
+end
+$$;
+
 create or replace function ${schema}.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
 as $$

@@ -1,5 +1,5 @@
 -- Ends the sessions whose transactions have one of the given marks (see attempt_mark), which releases their locks.
--- Returns one row per session: false if the database user may not end it.
+-- Returns one row per session: false if neither the current role nor the user who logged in may end it.
 -- Locks nothing.
 -- A function because it must catch the error for one session and continue with the next.
 create function workhorse.end_transactions(marks bigint[]) returns setof boolean
@@ -20,7 +20,7 @@ begin
       perform pg_terminate_backend(holder);
       return next true;
     exception when insufficient_privilege then
-      return next false;
+      return next workhorse.end_session_as_login(holder);
     end;
   end loop;
 end
