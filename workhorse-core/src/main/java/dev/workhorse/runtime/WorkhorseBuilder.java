@@ -12,7 +12,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
@@ -25,6 +24,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
+import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.WorkerSettings;
 import dev.workhorse.internal.worker.dispatch.QueueSettings;
@@ -44,8 +44,6 @@ import org.springframework.transaction.PlatformTransactionManager;
  * Configures a {@link Workhorse}. Everything but the {@code DataSource} has a default.
  */
 public final class WorkhorseBuilder {
-
-	private static final Pattern IDENTIFIER = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
 
 	final DataSource dataSource;
 
@@ -126,9 +124,8 @@ public final class WorkhorseBuilder {
 	}
 
 	static String checkSchema(String schema) {
-		if (!IDENTIFIER.matcher(schema).matches()) {
-			throw new InvalidRequestException("schema",
-					"a lower-case identifier of at most 63 letters, digits and underscores", "'" + schema + "'");
+		if (!SchemaName.isValid(schema)) {
+			throw new InvalidRequestException("schema", SchemaName.RULE, "'" + schema + "'");
 		}
 		return schema;
 	}

@@ -7,6 +7,7 @@ import java.util.Arrays;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import org.jspecify.annotations.Nullable;
@@ -188,12 +189,23 @@ public final class KeySecret {
 				(row, index) -> new Stored(row.getBytes("generated"), row.getBytes("check_value"),
 						row.getBoolean("wraps"), row.getBoolean("upgraded"))));
 		if (stored == null) {
+			checkRowSecurity(jdbc);
 			throw new KeySecretException(
 					("Schema '%1$s' has lost the secret that its keys are hashed with; restore the "
 							+ "table key_secret, or run \"insert into %1$s.key_secret default values\", which forgets live keys")
 						.formatted(this.transaction.jdbc().schema()));
 		}
 		return stored;
+	}
+
+	private static void checkRowSecurity(SchemaJdbc jdbc) {
+		String table = SchemaName.inSql(jdbc.schema()) + ".key_secret";
+		if (Boolean.TRUE
+			.equals(jdbc.template().queryForObject("select row_security_active(?)", Boolean.class, table))) {
+			throw new KeySecretException(("Row-level security lets this database user see no row of %1$s; run "
+					+ "\"alter table %1$s disable row level security\", or add a policy for the user")
+				.formatted(table));
+		}
 	}
 
 	private void bind(byte[] checkValue) {

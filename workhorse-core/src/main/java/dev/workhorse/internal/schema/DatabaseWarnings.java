@@ -1,6 +1,7 @@
 package dev.workhorse.internal.schema;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
 
 import javax.sql.DataSource;
@@ -25,6 +26,16 @@ public final class DatabaseWarnings {
 			  and not starts_with(tablename, 'databasechangelog')
 			""";
 
+	private static final String FIND_HIDDEN_TABLES = """
+			select relname
+			from pg_class
+			where relnamespace = to_regnamespace(?)
+			  and relname = any (?)
+			  and row_security_active(oid)
+			  and not exists (select from pg_policy where polrelid = pg_class.oid)
+			order by relname
+			""";
+
 	/**
 	 * The SQL states for a replica identity that is missing, or does not fit a
 	 * publication.
@@ -45,6 +56,8 @@ public final class DatabaseWarnings {
 	public void log() {
 		try {
 			checkEncoding();
+			checkTriggers();
+			checkRowSecurity();
 			this.jdbc.queryForList(FIND_PUBLISHED_TABLES, String.class, this.schema).forEach(this::checkPublished);
 		}
 		catch (DataAccessException ex) {
@@ -57,6 +70,24 @@ public final class DatabaseWarnings {
 		if (!"UTF8".equals(encoding) && !"SQL_ASCII".equals(encoding)) {
 			logger.warn("The database has the encoding {}, so it refuses payloads, results and names with other "
 					+ "characters; use a UTF8 database to store any text", encoding);
+		}
+	}
+
+	private void checkTriggers() {
+		if (JobSchema.isTrue(this.jdbc, "select current_setting('session_replication_role') = 'replica'")) {
+			logger.warn("Connections have session_replication_role=replica, which turns triggers off, so dependent "
+					+ "jobs start only after the next maintenance; reset it for the database user");
+		}
+	}
+
+	private void checkRowSecurity() {
+		List<String> hidden = this.jdbc.queryForList(FIND_HIDDEN_TABLES, String.class, this.schema,
+				SharedSchema.reservedNames().toArray(String[]::new));
+		if (!hidden.isEmpty()) {
+			logger.warn(
+					"Row-level security without a policy hides all rows of the tables {} of schema '{}'; run "
+							+ "\"alter table ... disable row level security\", or add a policy for the database user",
+					hidden, this.schema);
 		}
 	}
 

@@ -181,8 +181,12 @@ public final class JobSchema {
 			return version(new JdbcTemplate(this.dataSource), this.name, this.shared);
 		}
 		catch (DataAccessException ex) {
-			throw new SchemaException("Cannot read the version of schema '%s': %s; check the connection"
-				.formatted(this.name, ex.getMessage()), ex);
+			throw new SchemaException(
+					"Cannot read the version of schema '%s': %s"
+						.formatted(this.name,
+								FailureAdvice.explain(ex,
+										"grant the database user usage on the schema, and execute on its functions")),
+					ex);
 		}
 	}
 

@@ -5,23 +5,17 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
 import java.sql.Savepoint;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.sql.SchemaName;
-import liquibase.UpdateSummaryEnum;
 import liquibase.exception.LiquibaseException;
-import liquibase.integration.spring.SpringLiquibase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -41,7 +35,8 @@ final class SchemaMigrator {
 
 	private static final Duration LOCK_POLL = Duration.ofMillis(200);
 
-	private static final String OBJECT_IN_USE = "55006";
+	/** The SQL state that the upgrade from version 0 raises. */
+	private static final String OLD_NODES_ALIVE = "55006";
 
 	static final String LOCK_TABLE = "databasechangeloglock";
 
@@ -60,7 +55,7 @@ final class SchemaMigrator {
 
 	SchemaMigrator(DataSource dataSource, String schema, int version, boolean shared) {
 		this.shared = shared;
-		this.dataSource = dataSource;
+		this.dataSource = new ScriptConnections(dataSource);
 		this.schema = schema;
 		this.version = version;
 	}
@@ -72,22 +67,23 @@ final class SchemaMigrator {
 			}
 		}
 		catch (SQLException | LiquibaseException | DataAccessException ex) {
-			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
-			throw new SchemaException("Cannot bring schema '%s' up to date: %s".formatted(this.schema, explain(cause)),
+			throw new SchemaException("Cannot bring schema '%s' up to date: %s".formatted(this.schema, explain(ex)),
 					ex);
+		}
+		catch (NoSuchMethodError | NoClassDefFoundError ex) {
+			throw new SchemaException(("Cannot bring schema '%s' up to date, because a library on the class path lacks "
+					+ "%s; Workhorse needs org.liquibase:liquibase-core %s or later, with its dependencies")
+				.formatted(this.schema, ex.getMessage(), ChangelogRun.OLDEST_LIQUIBASE), ex);
 		}
 	}
 
-	private static String explain(Throwable cause) {
-		if (cause instanceof SQLException sql && OBJECT_IN_USE.equals(sql.getSQLState())) {
+	private static String explain(Exception failure) {
+		if (FailureAdvice.sqlState(failure).equals(OLD_NODES_ALIVE)) {
 			return "nodes of the old release still use it, and version 0 has no rolling upgrade; "
 					+ "stop all of them, then start this node again";
 		}
-		if (cause instanceof SQLTransientConnectionException) {
-			return cause.getMessage() + "; give the pool at least two connections for the upgrade";
-		}
-		return cause.getMessage() + "; give the database user the right to create and change it, "
-				+ "or apply the documented SQL yourself and set workhorse.schema.mode=validate";
+		return FailureAdvice.explain(failure, "give the database user the right to create and change it, "
+				+ "or apply the documented SQL yourself and set workhorse.schema.mode=validate");
 	}
 
 	// During a rolling deployment nodes of the version before still start.
@@ -111,6 +107,7 @@ final class SchemaMigrator {
 				// An index that is built concurrently would wait for a lasting snapshot.
 				jdbc.execute("set transaction isolation level read committed");
 				if (lock(jdbc)) {
+					turnOff(jdbc, "transaction_timeout");
 					advance(connection, jdbc);
 					connection.commit();
 				}
@@ -147,7 +144,7 @@ final class SchemaMigrator {
 			releaseAbandonedLock(jdbc, this.schema, LOCK_TABLE);
 			// on the one connection, so that a pool of one is enough
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
-			liquibase(inner, this.schema, SchemaScripts.CHANGELOG).afterPropertiesSet();
+			new ChangelogRun(inner, this.schema, SchemaScripts.CHANGELOG).apply();
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
 		}
 		else if (found == 0) {
@@ -156,7 +153,8 @@ final class SchemaMigrator {
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 0, this.version));
 		}
 		else if (found < this.version) {
-			// this transaction has nothing to do but keep the lock
+			// This transaction now only keeps the lock. Its last statement must not be a
+			// query, whose snapshot would stay and block the building of indexes.
 			jdbc.execute("set local idle_in_transaction_session_timeout = 0");
 			new SchemaUpgrade(this.dataSource, this.schema, found + 1, this.shared).run();
 		}
@@ -209,16 +207,12 @@ final class SchemaMigrator {
 		}
 	}
 
-	static SpringLiquibase liquibase(DataSource dataSource, String schema, String changelog) {
-		SpringLiquibase liquibase = new SpringLiquibase();
-		liquibase.setDataSource(dataSource);
-		liquibase.setResourceLoader(new DefaultResourceLoader(SchemaMigrator.class.getClassLoader()));
-		liquibase.setChangeLog("classpath:dev/workhorse/db/" + changelog);
-		liquibase.setLiquibaseSchema(schema);
-		liquibase.setChangeLogParameters(Map.of("schema", SchemaName.inSql(schema)));
-		liquibase.setShowSummary(UpdateSummaryEnum.OFF);
-		liquibase.setAnalyticsEnabled(false);
-		return liquibase;
+	/**
+	 * Turn timeouts off until the transaction ends, if this server has them.
+	 */
+	static void turnOff(JdbcTemplate jdbc, String... timeouts) {
+		jdbc.queryForList("select set_config(name, '0', true) from pg_settings where name = any (?)",
+				(Object) timeouts);
 	}
 
 }

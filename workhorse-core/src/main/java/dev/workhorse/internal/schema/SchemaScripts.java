@@ -57,10 +57,8 @@ public final class SchemaScripts {
 	}
 
 	static String read(String file, String schema) {
-		if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
-			throw new IllegalArgumentException(
-					"The schema must be a lower-case identifier of at most 63 characters, but is '%s'"
-						.formatted(schema));
+		if (!SchemaName.isValid(schema)) {
+			throw new IllegalArgumentException("The schema must be %s, but is '%s'".formatted(SchemaName.RULE, schema));
 		}
 		return read(file).replace("${schema}", SchemaName.inSql(schema));
 	}

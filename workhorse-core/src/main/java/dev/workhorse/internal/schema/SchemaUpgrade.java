@@ -1,6 +1,5 @@
 package dev.workhorse.internal.schema;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -9,16 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 
 import javax.sql.DataSource;
 
-import liquibase.Scope;
-import liquibase.change.Change;
 import liquibase.changelog.ChangeSet;
-import liquibase.changelog.DatabaseChangeLog;
-import liquibase.changelog.FastCheckService;
-import liquibase.changelog.visitor.AbstractChangeExecListener;
 import liquibase.database.Database;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.LiquibaseException;
-import liquibase.integration.spring.SpringLiquibase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +34,7 @@ final class SchemaUpgrade {
 	private static final Duration PAUSE = Duration.ofSeconds(3);
 
 	/** Enough for ten minutes. */
-	private static final int MOST_TRIES = 170;
+	private static final int MAX_TRIES = 170;
 
 	/** A lock timeout, and a deadlock. */
 	private static final Set<String> TRY_AGAIN = Set.of("55P03", "40P01");
@@ -73,32 +66,29 @@ final class SchemaUpgrade {
 	}
 
 	private void apply(String file) throws LiquibaseException {
-		// Liquibase remembers applied files by database, and would skip a second schema.
-		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
-		SpringLiquibase liquibase = SchemaMigrator.liquibase(this.dataSource, this.schema, file);
+		ChangelogRun liquibase = new ChangelogRun(this.dataSource, this.schema, file, this::boundLockWaits);
 		if (this.shared) {
 			liquibase.setDatabaseChangeLogTable("workhorse_changelog");
 			liquibase.setDatabaseChangeLogLockTable("workhorse_changelog_lock");
 		}
-		liquibase.setCustomizer((update) -> update.setChangeExecListener(new BriefLocks()));
 		for (int tries = 1; !isDone(liquibase, tries); tries++) {
 			pause(PAUSE);
 		}
 	}
 
-	private boolean isDone(SpringLiquibase liquibase, int tries) throws LiquibaseException {
+	private boolean isDone(ChangelogRun liquibase, int tries) throws LiquibaseException {
 		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), this.schema,
 				Objects.requireNonNullElse(liquibase.getDatabaseChangeLogLockTable(), SchemaMigrator.LOCK_TABLE));
 		try {
-			liquibase.afterPropertiesSet();
+			liquibase.apply();
 			return true;
 		}
 		catch (LiquibaseException ex) {
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
-			if (!(cause instanceof SQLException sql && TRY_AGAIN.contains(sql.getSQLState()))) {
+			if (!TRY_AGAIN.contains(FailureAdvice.sqlState(ex))) {
 				throw ex;
 			}
-			if (tries == MOST_TRIES) {
+			if (tries == MAX_TRIES) {
 				throw new SchemaException(("Cannot upgrade schema '%s' to version %d, as other transactions have "
 						+ "used its tables for ten minutes: %s; find them in pg_stat_activity, end them, and start again")
 					.formatted(this.schema, this.version, cause.getMessage()), ex);
@@ -118,28 +108,22 @@ final class SchemaUpgrade {
 	 * for an index that a killed node was building. That keeps nobody else waiting, and
 	 * vacuum gives way only to somebody who waits for more than a second.
 	 */
-	private final class BriefLocks extends AbstractChangeExecListener {
-
-		@Override
-		public void willRun(Change change, ChangeSet changeSet, DatabaseChangeLog changeLog, Database database) {
-			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(
-					((JdbcConnection) database.getConnection()).getUnderlyingConnection(), true));
-			List<String> tables = jdbc.queryForList(
-					"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
-							+ "and (not ? or tablename = any (?)) order by tablename",
-					String.class, SchemaUpgrade.this.schema, SchemaUpgrade.this.shared,
-					SharedSchema.reservedNames().toArray(String[]::new));
-			String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
-			if (changeSet.isRunInTransaction()) {
-				jdbc.execute("set local lock_timeout = 0; set local statement_timeout = 0");
-				jdbc.execute(lock);
-				jdbc.execute("set local lock_timeout = '" + LOCK_TIMEOUT + "'");
-			}
-			else {
-				jdbc.execute("begin; " + lock + "; commit");
-			}
+	private void boundLockWaits(ChangeSet changeSet, Database database) {
+		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(
+				((JdbcConnection) database.getConnection()).getUnderlyingConnection(), true));
+		List<String> tables = jdbc.queryForList(
+				"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
+						+ "and (not ? or tablename = any (?)) order by tablename",
+				String.class, this.schema, this.shared, SharedSchema.reservedNames().toArray(String[]::new));
+		String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
+		if (changeSet.isRunInTransaction()) {
+			SchemaMigrator.turnOff(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
+			jdbc.execute(lock);
+			jdbc.execute("set local lock_timeout = '" + LOCK_TIMEOUT + "'");
 		}
-
+		else {
+			jdbc.execute("begin; " + lock + "; commit");
+		}
 	}
 
 }

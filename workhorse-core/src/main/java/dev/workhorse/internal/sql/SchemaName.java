@@ -1,11 +1,18 @@
 package dev.workhorse.internal.sql;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * Writes the name of a schema into SQL.
+ * Checks the name of a schema, and writes it into SQL.
  */
 public final class SchemaName {
+
+	/** What {@link #isValid} asks for, in the words of an error message. */
+	public static final String RULE = "a lower-case identifier of at most 63 letters, digits and underscores "
+			+ "that does not begin with pg_";
+
+	private static final Pattern VALID = Pattern.compile("(?!pg_)[a-z_][a-z0-9_]{0,62}");
 
 	/** The keywords of PostgreSQL 15 to 18 that are not valid as a name everywhere. */
 	private static final Set<String> KEYWORDS = Set.of("""
@@ -25,6 +32,10 @@ public final class SchemaName {
 			""".split("\\s+"));
 
 	private SchemaName() {
+	}
+
+	public static boolean isValid(String name) {
+		return VALID.matcher(name).matches();
 	}
 
 	/**

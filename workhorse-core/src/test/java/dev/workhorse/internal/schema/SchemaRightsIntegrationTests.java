@@ -1,18 +1,24 @@
 package dev.workhorse.internal.schema;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.UUID;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -92,6 +98,65 @@ class SchemaRightsIntegrationTests {
 		this.jdbc.execute("grant select, insert, update, delete on all tables in schema workhorse to " + this.user);
 		prepare(this.limited, SchemaMode.VALIDATE);
 		assertThat(queue(this.limited)).isEqualTo(queue(this.limited));
+	}
+
+	@Test
+	void userWhoMayNotUseTheSchemaIsToldTheGrants() {
+		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
+		assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> prepare(this.limited, SchemaMode.VALIDATE))
+			.withMessageContainingAll("permission denied", "grant the database user usage on the schema");
+	}
+
+	@Test
+	void secretThatRowLevelSecurityHidesIsNotCalledLost() {
+		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
+		this.jdbc.execute("""
+				grant usage on schema workhorse to %1$s;
+				grant select, insert, update, delete on all tables in schema workhorse to %1$s;
+				alter table workhorse.key_secret enable row level security
+				""".formatted(this.user));
+		assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> queue(this.limited))
+			.withMessageContaining("disable row level security")
+			.withMessageNotContainingAny("lost", "insert into");
+		this.jdbc.execute("create policy everything on workhorse.key_secret using (true)");
+		assertThat(queue(this.limited)).isEqualTo(queue(this.limited));
+	}
+
+	@Test
+	void userWhoActsAsAnOwnerRoleEndsItsOwnBlockedSession() throws SQLException {
+		prepare(this.database.dataSource(), SchemaMode.MIGRATE);
+		String login = this.user + "_login";
+		this.jdbc.execute("""
+				grant usage on schema workhorse to %1$s;
+				create role %2$s login password 'test' in role %1$s;
+				alter role %2$s set role %1$s
+				""".formatted(this.user, login));
+		try (Connection handler = connectAs(login); Connection worker = connectAs(login)) {
+			on(handler).execute("begin; select pg_advisory_xact_lock_shared(42)");
+			on(worker).execute("begin");
+			assertThat(on(worker).queryForList("select workhorse.end_transactions('{42}')", Boolean.class))
+				.containsExactly(true);
+			assertThat(on(worker).queryForObject("select current_user", String.class)).isEqualTo(this.user);
+			Polling.await("the handler's session to end").until(() -> !handler.isValid(5));
+
+			// The session of another user is still out of reach.
+			try (Connection other = this.database.newConnection()) {
+				on(other).execute("begin; select pg_advisory_xact_lock_shared(43)");
+				assertThat(on(worker).queryForList("select workhorse.end_transactions('{43}')", Boolean.class))
+					.containsExactly(false);
+			}
+		}
+		finally {
+			this.jdbc.execute("drop role " + login);
+		}
+	}
+
+	private Connection connectAs(String login) throws SQLException {
+		return DriverManager.getConnection(this.database.jdbcUrl() + "&user=" + login + "&password=test");
+	}
+
+	private static JdbcTemplate on(Connection connection) {
+		return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 	}
 
 	private static UUID queue(DataSource dataSource) {

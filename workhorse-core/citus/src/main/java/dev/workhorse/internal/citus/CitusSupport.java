@@ -13,9 +13,11 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.schema.Distribution;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.schema.SchemaException;
+import dev.workhorse.internal.schema.ScriptConnections;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.DistributedSchemas;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.StatementForm;
 import dev.workhorse.internal.transaction.OwnConnections;
@@ -53,15 +55,14 @@ public final class CitusSupport implements DistributedSchemas {
 	}
 
 	private static void checkName(String schema) {
-		if (!schema.matches("[a-z_][a-z0-9_]{0,62}")) {
-			throw new InvalidRequestException("schema", "a lower-case identifier of at most 63 characters",
-					"'" + schema + "'");
+		if (!SchemaName.isValid(schema)) {
+			throw new InvalidRequestException("schema", SchemaName.RULE, "'" + schema + "'");
 		}
 	}
 
 	public void upgrade(DataSource coordinator, String schema) {
 		checkName(schema);
-		SchemaJdbc jdbc = new SchemaJdbc(new OwnConnections(coordinator), schema);
+		SchemaJdbc jdbc = new SchemaJdbc(new ScriptConnections(new OwnConnections(coordinator)), schema);
 		change(jdbc, () -> {
 			Installation.lock(jdbc.template(), schema);
 			Installation.allowChanges(jdbc.template());

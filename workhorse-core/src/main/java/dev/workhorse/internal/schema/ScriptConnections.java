@@ -1,0 +1,67 @@
+package dev.workhorse.internal.schema;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+import javax.sql.DataSource;
+
+import org.postgresql.jdbc.PgConnection;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/**
+ * Connections that can run a script of several statements. With
+ * {@code prepareThreshold=-1} the driver would prepare all of them before it runs the
+ * first, and fail on a table that the script has yet to create.
+ */
+public final class ScriptConnections extends DelegatingDataSource {
+
+	public ScriptConnections(DataSource dataSource) {
+		super(dataSource);
+	}
+
+	@Override
+	public Connection getConnection() throws SQLException {
+		Connection connection = super.getConnection();
+		InvocationHandler handler = (proxy, method, arguments) -> {
+			if (method.getName().equals("equals")) {
+				return proxy == arguments[0];
+			}
+			if (method.getName().equals("createStatement") && arguments == null) {
+				return unpreparedStatement(connection);
+			}
+			try {
+				return method.invoke(connection, arguments);
+			}
+			catch (InvocationTargetException ex) {
+				throw ex.getTargetException();
+			}
+		};
+		return (Connection) Proxy.newProxyInstance(ScriptConnections.class.getClassLoader(),
+				new Class<?>[] { Connection.class }, handler);
+	}
+
+	// A statement copies these settings when it is created, and cannot undo them.
+	private static Statement unpreparedStatement(Connection connection) throws SQLException {
+		if (!connection.isWrapperFor(PgConnection.class)) {
+			return connection.createStatement();
+		}
+		PgConnection driver = connection.unwrap(PgConnection.class);
+		int threshold = driver.getPrepareThreshold();
+		boolean forceBinary = driver.getForceBinary();
+		driver.setPrepareThreshold(0);
+		driver.setForceBinary(false);
+		try {
+			return connection.createStatement();
+		}
+		finally {
+			driver.setPrepareThreshold(threshold);
+			driver.setForceBinary(forceBinary);
+		}
+	}
+
+}
