@@ -98,6 +98,7 @@ final class TestJobStore implements DisposableBean {
 		this.jdbc = new JdbcTemplate(dataSource);
 		this.schema = schema;
 		this.workers = workers;
+		TestDatabaseCheck.requirePostgres(this.jdbc);
 		this.jdbc.queryForList(FIND_ABANDONED, String.class).forEach(this::drop);
 		this.jdbc.execute("create schema " + schema);
 		this.jdbc.execute("comment on schema %s is '%s'".formatted(schema, Instant.now()));
@@ -206,9 +207,7 @@ final class TestJobStore implements DisposableBean {
 		this.jdbc.update(in("delete from ${schema}.job where id = ?"), jobId);
 	}
 
-	// A server that the test has started may have stopped first, and a pool would wait
-	// for
-	// it for half a minute.
+	// The test's server may have stopped first, and a pool would wait 30 seconds for it.
 	@Override
 	public void destroy() throws InterruptedException {
 		Thread dropping = new Thread(() -> drop(this.schema), "drop-" + this.schema);
