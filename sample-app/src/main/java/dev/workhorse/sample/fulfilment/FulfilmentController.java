@@ -3,12 +3,12 @@ package dev.workhorse.sample.fulfilment;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueResult;
+import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
-import dev.workhorse.conductor.InvokeOptions;
-import dev.workhorse.conductor.InvokeResult;
 import jakarta.validation.Valid;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -25,11 +25,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class FulfilmentController {
 
+	private final Queue queue;
+
 	private final Conductor conductor;
 
 	private final FulfilmentSteps steps;
 
-	FulfilmentController(Conductor conductor, FulfilmentSteps steps) {
+	FulfilmentController(Queue queue, Conductor conductor, FulfilmentSteps steps) {
+		this.queue = queue;
 		this.conductor = conductor;
 		this.steps = steps;
 	}
@@ -37,8 +40,9 @@ final class FulfilmentController {
 	@PostMapping("/fulfilments")
 	@ResponseStatus(HttpStatus.ACCEPTED)
 	Started start(@Valid @RequestBody Purchase purchase) {
-		InvokeResult result = this.conductor.invokeWithResult("order.fulfil", purchase,
-				InvokeOptions.dedupeKey(purchase.orderId()));
+		// A repeat gets the first job, so it cannot restart a workflow that has charged.
+		EnqueueResult result = this.queue.enqueueWithResult("order.fulfil", purchase,
+				EnqueueOptions.idempotencyKey(purchase.orderId()));
 		return new Started(purchase.orderId(), result.jobId(), result.outcome().label());
 	}
 
@@ -60,9 +64,9 @@ final class FulfilmentController {
 	 *
 	 * @param orderId the id of the order
 	 * @param jobId the execution
-	 * @param outcome what became of the invoke
+	 * @param outcome whether it is new
 	 */
-	record Started(String orderId, @Nullable UUID jobId, String outcome) {
+	record Started(String orderId, UUID jobId, String outcome) {
 
 	}
 

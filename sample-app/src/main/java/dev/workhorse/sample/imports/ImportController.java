@@ -34,12 +34,17 @@ final class ImportController {
 	@ResponseStatus(HttpStatus.ACCEPTED)
 	ImportAccepted accept(@PathVariable String name, @RequestBody String file) {
 		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key(name).scope("imports"));
-		List<EnqueueRequest> lines = file.lines()
+		List<EnqueueRequest> lines = withoutByteOrderMark(file).lines()
 			.filter((line) -> !line.isBlank())
 			.map((line) -> new EnqueueRequest("import.line", line))
 			.toList();
 		EnqueueResult group = this.workflows.enqueueGroup(new EnqueueRequest("import.done", name, once), lines);
 		return new ImportAccepted(group.jobId(), group.outcome().label());
+	}
+
+	// Windows programs write one at the start of UTF-8 files.
+	private static String withoutByteOrderMark(String file) {
+		return (file.startsWith("\uFEFF")) ? file.substring(1) : file;
 	}
 
 	@GetMapping("/imports/{jobId}/progress")

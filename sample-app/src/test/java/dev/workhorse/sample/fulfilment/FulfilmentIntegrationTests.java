@@ -28,7 +28,7 @@ class FulfilmentIntegrationTests {
 
 	@Test
 	void paidOrderIsShippedAndEveryStepIsDoneOnce() {
-		assertOutcomeOfFulfilment("created");
+		assertOutcomeOfFulfilment("accepted");
 		this.jobs.runDue();
 		pay("other");
 		this.jobs.runDue();
@@ -36,16 +36,24 @@ class FulfilmentIntegrationTests {
 		pay("A-1");
 		this.jobs.runDue();
 		assertSteps("reserved", "charged", "shipped");
-		assertOutcomeOfFulfilment("retained");
+		assertOutcomeOfFulfilment("replayed");
 	}
 
 	@Test
 	void orderThatIsNotPaidInTimeIsReleased() {
-		assertOutcomeOfFulfilment("created");
+		assertOutcomeOfFulfilment("accepted");
 		this.jobs.advance(Duration.ofMinutes(14));
 		assertSteps("reserved", "charged");
 		this.jobs.advance(Duration.ofMinutes(1));
 		assertSteps("reserved", "charged", "released");
+	}
+
+	@Test
+	void repeatDoesNotRestartAnOrderThatWasCharged() {
+		assertOutcomeOfFulfilment("accepted");
+		this.jobs.runDue();
+		assertOutcomeOfFulfilment("replayed");
+		assertThat(this.jobs.runDue()).isZero();
 	}
 
 	private void assertOutcomeOfFulfilment(String outcome) {
