@@ -179,9 +179,19 @@ final class DeclaredStores implements Stores {
 	}
 
 	@Override
+	public void stopWorker(Duration grace) {
+		stopLoops();
+		this.registry.stopWorkers(grace);
+	}
+
+	@Override
 	public void stop(Duration grace) {
-		this.loops.forEach((loop) -> loop.stop(System.nanoTime() + TimeUnit.SECONDS.toNanos(2)));
+		stopLoops();
 		this.registry.stop(grace);
+	}
+
+	private void stopLoops() {
+		this.loops.forEach((loop) -> loop.stop(System.nanoTime() + TimeUnit.SECONDS.toNanos(2)));
 	}
 
 	Optional<String> currentName() {

@@ -163,10 +163,20 @@ final class ServedStore {
 		}
 	}
 
+	void stopWorker(Duration grace) {
+		this.closed = true;
+		if (this.started) {
+			this.runtime.stopWorker(grace);
+		}
+	}
+
 	void close(Duration grace) {
 		this.closed = true;
 		if (this.started) {
 			this.runtime.stop(grace);
+		}
+		else {
+			this.runtime.endWaits();
 		}
 	}
 

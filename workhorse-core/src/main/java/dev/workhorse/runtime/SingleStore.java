@@ -43,6 +43,11 @@ final class SingleStore implements Stores {
 	}
 
 	@Override
+	public void stopWorker(Duration grace) {
+		this.store.stopWorker(grace);
+	}
+
+	@Override
 	public void stop(Duration grace) {
 		this.store.stop(grace);
 		this.database.stopNotifications();

@@ -133,6 +133,17 @@ final class StoreRegistry {
 		all().forEach((store) -> start(store, node));
 	}
 
+	/**
+	 * Stop running jobs, and keep the stores for callers.
+	 */
+	void stopWorkers(Duration grace) {
+		synchronized (this) {
+			this.node = null;
+			all().forEach((store) -> stopInBackground(() -> store.stopWorker(grace)));
+		}
+		awaitClosed();
+	}
+
 	void stop(Duration grace) {
 		synchronized (this) {
 			this.node = null;
@@ -146,18 +157,23 @@ final class StoreRegistry {
 		}
 	}
 
-	// Each on its own thread, so that their grace periods overlap.
 	private void close(ServedStore store, Duration grace) {
 		this.closing.add(store);
-		this.stops.removeIf(CompletableFuture::isDone);
-		this.stops.add(CompletableFuture.runAsync(() -> {
+		stopInBackground(() -> {
 			try {
 				store.close(grace);
 			}
 			finally {
 				forget(store).forEach(StoreDatabase::close);
 			}
-		}, (task) -> SharedThreads.newThread("stores-stop", task).start()));
+		});
+	}
+
+	// Each on its own thread, so that their grace periods overlap.
+	private void stopInBackground(Runnable stop) {
+		this.stops.removeIf(CompletableFuture::isDone);
+		this.stops
+			.add(CompletableFuture.runAsync(stop, (task) -> SharedThreads.newThread("stores-stop", task).start()));
 	}
 
 	/**

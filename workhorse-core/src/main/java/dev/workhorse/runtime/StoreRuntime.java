@@ -307,7 +307,7 @@ final class StoreRuntime {
 		return current.run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
 	}
 
-	void stop(Duration grace) {
+	synchronized void stopWorker(Duration grace) {
 		WorkerPool stopping = this.pool;
 		if (stopping == null) {
 			return;
@@ -316,10 +316,18 @@ final class StoreRuntime {
 		if (this.workerEnabled || this.manual) {
 			stopping.stop(grace);
 		}
-		this.awaited.stop();
+		this.pool = null;
+	}
+
+	void stop(Duration grace) {
+		stopWorker(grace);
+		endWaits();
 		this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
 		this.database.notifications.remove(this.schemaName, this.wakeUps);
-		this.pool = null;
+	}
+
+	void endWaits() {
+		this.awaited.stop();
 	}
 
 	WorkerStatus workerStatus(Set<String> types) {

@@ -24,6 +24,8 @@ interface Stores {
 
 	void start(NodeWorker node);
 
+	void stopWorker(Duration grace);
+
 	void stop(Duration grace);
 
 	WorkerStatus workerStatus(Set<String> types);

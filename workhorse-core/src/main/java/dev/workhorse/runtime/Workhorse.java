@@ -57,6 +57,8 @@ public final class Workhorse {
 
 	private volatile @Nullable NodeWorker node;
 
+	private volatile boolean workerStopped;
+
 	// Takes everything out of the builder, which may change before a start.
 	Workhorse(WorkhorseBuilder configuration) {
 		StoreSettings settings = new StoreSettings(configuration);
@@ -164,6 +166,9 @@ public final class Workhorse {
 	 */
 	public void start() {
 		synchronized (this.lifecycle) {
+			if (this.workerStopped) {
+				stop(Duration.ZERO);
+			}
 			if (this.node == null) {
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.worker, this.handlers);
@@ -193,7 +198,22 @@ public final class Workhorse {
 
 	/**
 	 * Stop claiming jobs, let handlers finish within the grace period, and release the
-	 * remaining jobs without counting an attempt. Does nothing if not started.
+	 * remaining jobs without counting an attempt. Callers can still enqueue jobs and wait
+	 * for their results until {@link #stop}. Does nothing if not started.
+	 * @param grace how long handlers may still run
+	 */
+	public void stopWorker(Duration grace) {
+		synchronized (this.lifecycle) {
+			if (isRunning()) {
+				this.stores.stopWorker(grace);
+				this.workerStopped = true;
+			}
+		}
+	}
+
+	/**
+	 * {@linkplain #stopWorker Stop the worker}, end the waits for results, and stop
+	 * notifying other nodes. Does nothing if not started.
 	 * @param grace how long handlers may still run
 	 */
 	public void stop(Duration grace) {
@@ -203,16 +223,17 @@ public final class Workhorse {
 				this.stores.stop(grace);
 				stopping.close();
 				this.node = null;
+				this.workerStopped = false;
 			}
 		}
 	}
 
 	/**
-	 * Whether it was started and has not stopped since.
+	 * Whether it was started, and neither it nor its worker has stopped since.
 	 * @return whether it runs
 	 */
 	public boolean isRunning() {
-		return this.node != null;
+		return this.node != null && !this.workerStopped;
 	}
 
 	/**

@@ -204,6 +204,27 @@ class AwaitIntegrationTests {
 	}
 
 	@Test
+	void waitOutlastsTheWorkerOfItsNodeWhichCanStartAgain() {
+		Workhorse node = database.builder()
+			.handler(HandlerDefinition.of("divide", Integer.class, (divisor, job) -> new Quotient(-1)))
+			.build();
+		node.start();
+		try {
+			UUID later = node.queue().enqueue("divide", 2, EnqueueOptions.defaults().delay(HOUR));
+			CompletableFuture<Quotient> result = node.workflows().awaitAsync(later, Quotient.class, HOUR);
+			node.stopWorker(Duration.ZERO);
+			node.jobs().runNow(later, AUDIT);
+			this.worker.run(later);
+			assertThat(result).succeedsWithin(Polling.TIMEOUT).isEqualTo(new Quotient(30));
+			node.start();
+			assertThat(node.workflows().await(enqueue(2), Quotient.class, Polling.TIMEOUT)).isEqualTo(new Quotient(-1));
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+	}
+
+	@Test
 	void invalidCallsAreRefusedAtOnce() {
 		UUID job = enqueue(1);
 		for (Duration timeout : Arrays.asList(null, Duration.ZERO, HOUR.plusMillis(1))) {

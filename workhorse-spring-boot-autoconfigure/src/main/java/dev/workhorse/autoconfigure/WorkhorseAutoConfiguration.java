@@ -141,6 +141,12 @@ public final class WorkhorseAutoConfiguration {
 		return new WorkhorseLifecycle(workhorse, (known != null) ? known.get() : null, grace);
 	}
 
+	@Bean
+	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
+	CallersLifecycle workhorseCallersLifecycle(Workhorse workhorse) {
+		return new CallersLifecycle(workhorse);
+	}
+
 	/**
 	 * The job store and its parts, unless the application brings its own.
 	 */

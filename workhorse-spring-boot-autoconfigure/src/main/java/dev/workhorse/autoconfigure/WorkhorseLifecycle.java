@@ -17,6 +17,7 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Starts to run jobs last and stops first: handlers may use everything else in the
  * application, from the web server to the connection pools, until they have ended.
+ * {@link CallersLifecycle} stops the rest.
  */
 final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -49,12 +50,10 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 		}
 	}
 
-	// Stops on the calling thread, so that the grace period is the only limit: the
-	// context
-	// waits for a phase without its own timeout until this method returns.
+	// Stops on the calling thread, so the timeout of the phase does not apply.
 	@Override
 	public void stop() {
-		this.workhorse.stop(this.grace);
+		this.workhorse.stopWorker(this.grace);
 	}
 
 	@Override
@@ -65,7 +64,7 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 	// A context whose start failed half way destroys its beans without stopping them.
 	@Override
 	public void destroy() {
-		stop();
+		this.workhorse.stop(this.grace);
 	}
 
 }
