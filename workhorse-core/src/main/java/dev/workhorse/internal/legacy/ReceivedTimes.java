@@ -63,14 +63,6 @@ public final class ReceivedTimes implements WorkhorseInterceptor {
 		}
 	}
 
-	public static void begin() {
-		OF_THREAD.set(new HashSet<>());
-	}
-
-	public static void end() {
-		OF_THREAD.remove();
-	}
-
 	/**
 	 * Remember the times in JSON that the handler is about to receive.
 	 * @return the same JSON
