@@ -180,7 +180,7 @@ final class PostgresRequests {
 	}
 
 	private static MapSqlParameterSource bounded(MapSqlParameterSource values, Session session) {
-		return values.addValue("most_wait", session.mostWait(), Types.VARCHAR);
+		return values.addValue("max_wait", session.maxWait(), Types.VARCHAR);
 	}
 
 	/**

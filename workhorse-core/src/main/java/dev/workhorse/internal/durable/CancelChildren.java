@@ -21,7 +21,7 @@ public final class CancelChildren {
 	private static final SqlStatement TAKE_ENDED_PARENTS = SqlStatement.load(CancelChildren.class,
 			"take-ended-parents.sql");
 
-	private static final int MOST = 100;
+	private static final int MAX_PARENTS = 100;
 
 	private CancelChildren() {
 	}
@@ -45,7 +45,7 @@ public final class CancelChildren {
 	 */
 	public static void ofEndedParents(SchemaJdbc jdbc) {
 		jdbc.inTransaction(() -> {
-			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("most", MOST),
+			List<UUID> parents = jdbc.query(TAKE_ENDED_PARENTS, new MapSqlParameterSource("max_rows", MAX_PARENTS),
 					(row, index) -> row.getObject("job_id", UUID.class));
 			of(jdbc, parents);
 			return parents;

@@ -173,7 +173,7 @@ public final class PostgresEvents {
 	}
 
 	private static MapSqlParameterSource bound(MapSqlParameterSource values, Session session) {
-		return values.addValue("most_wait", session.mostWait(), Types.VARCHAR);
+		return values.addValue("max_wait", session.maxWait(), Types.VARCHAR);
 	}
 
 	private void announce(EmitDecided decided) {

@@ -49,7 +49,7 @@ public final class KeyWait {
 	 * @param keys the keys
 	 * @param shown supplies the previews of the keys for the message
 	 * @param statement what to run; in a transaction of our own it bounds its waits by
-	 * {@link Session#mostWait()}
+	 * {@link Session#maxWait()}
 	 * @return the answer
 	 */
 	public <T> T bounded(Session session, Collection<KeyDigest> keys, Supplier<String> shown, Supplier<T> statement) {

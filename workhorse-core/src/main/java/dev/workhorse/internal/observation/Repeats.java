@@ -5,20 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Counts what comes again and again, so that it is logged in full only once an hour.
+ * Counts repeated messages, so that each is logged in full only once an hour.
  */
 public final class Repeats {
 
 	private static final Duration SILENCE = Duration.ofHours(1);
 
-	private static final int MOST = 1_000;
+	private static final int MAX_MESSAGES = 1_000;
 
-	/** Since when each is counted, by Java's clock, which only measures. */
+	/** When each message was last logged in full, as {@code nanoTime}. */
 	private final Map<String, Repeat> repeats = new LinkedHashMap<>() {
 
 		@Override
 		protected boolean removeEldestEntry(Map.Entry<String, Repeat> eldest) {
-			return size() > MOST;
+			return size() > MAX_MESSAGES;
 		}
 
 	};

@@ -38,7 +38,7 @@ public final class RecurringDispatcher extends Loop {
 	private static final SqlStatement FIND_NEXT_OCCURRENCE = SqlStatement.load(RecurringDispatcher.class,
 			"find-next-occurrence.sql");
 
-	private static final int MOST = 1_000;
+	private static final int MAX_DUE = 1_000;
 
 	/** Longer payloads may have filled a batch before it had all due jobs. */
 	private static final int SHORT_PAYLOAD = 256;
@@ -127,7 +127,7 @@ public final class RecurringDispatcher extends Loop {
 		}
 		List<DueJob> due = run(false, Duration.ZERO);
 		announce(due);
-		if (due.size() == MOST || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
+		if (due.size() == MAX_DUE || due.stream().anyMatch((job) -> job.job().payload().length() > SHORT_PAYLOAD)) {
 			return Duration.ZERO;
 		}
 		return due.stream()
@@ -174,7 +174,7 @@ public final class RecurringDispatcher extends Loop {
 	 * @return what was due and no other node had taken
 	 */
 	private List<DueJob> run(boolean onlyAsked, Duration ahead) {
-		MapSqlParameterSource values = ownSchedules().addValue("most", MOST)
+		MapSqlParameterSource values = ownSchedules().addValue("max_rows", MAX_DUE)
 			.addValue("only_asked", onlyAsked)
 			.addValue("ahead_ms", ahead.toMillis())
 			.addValue("max_bytes", HeapShare.STATEMENT)

@@ -75,7 +75,8 @@ public final class JobRemoval {
 	}
 
 	private long purge(MapSqlParameterSource values) {
-		return this.jdbc.queryOne(PURGE_QUEUE, values.addValue("most", PURGED_AT_ONCE), (row, index) -> row.getLong(1));
+		return this.jdbc.queryOne(PURGE_QUEUE, values.addValue("max_rows", PURGED_AT_ONCE),
+				(row, index) -> row.getLong(1));
 	}
 
 	private MapSqlParameterSource values(@Nullable String queue, @Nullable UUID jobId) {

@@ -47,7 +47,7 @@ public final class Session {
 
 	private final @Nullable Transaction joined;
 
-	private @Nullable String mostWait;
+	private @Nullable String maxWait;
 
 	private boolean undoable;
 
@@ -85,7 +85,7 @@ public final class Session {
 	 * it themselves, which saves a round trip.
 	 */
 	public void limitWaits(Duration limit) {
-		this.mostWait = lockTimeout(limit);
+		this.maxWait = lockTimeout(limit);
 	}
 
 	// PostgreSQL accepts no more than about 24 days.
@@ -94,11 +94,11 @@ public final class Session {
 	}
 
 	/**
-	 * The longest wait for a lock, as PostgreSQL takes it.
+	 * The max wait for a lock, as a value for {@code lock_timeout}.
 	 * @return the time, {@code null} to leave it as it is
 	 */
-	public @Nullable String mostWait() {
-		return this.mostWait;
+	public @Nullable String maxWait() {
+		return this.maxWait;
 	}
 
 	/**

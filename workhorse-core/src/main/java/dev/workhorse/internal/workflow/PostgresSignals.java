@@ -123,7 +123,7 @@ public final class PostgresSignals {
 		Supplier<String> shown = () -> PrintableText.of("The key of signal '" + signal.name() + "'");
 		for (int round = 0; round < Rounds.MAX; round++) {
 			Answer answer = this.keyWait.bounded(session, digests, shown, () -> session.jdbc()
-				.queryOne(SEND_SIGNAL, values.addValue("most_wait", session.mostWait(), Types.VARCHAR), Answer::read));
+				.queryOne(SEND_SIGNAL, values.addValue("max_wait", session.maxWait(), Types.VARCHAR), Answer::read));
 			if (answer.sent()) {
 				return SignalOutcome.ACCEPTED;
 			}

@@ -2,7 +2,7 @@
 -- it inserted the job, which tells whether the insert had to wait. Returns no row and writes nothing if the key is
 -- held, or was hashed with an outdated secret. It does not look for the key first, which would cost every new key a
 -- tenth more.
--- Locks: no existing row. Waits up to :most_wait for an open transaction that inserts the same key.
+-- Locks: no existing row. Waits up to :max_wait for an open transaction that inserts the same key.
 -- Index: job_key_hash_uq.
 with moment as materialized (
   select

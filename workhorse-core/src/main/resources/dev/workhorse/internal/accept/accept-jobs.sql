@@ -1,7 +1,7 @@
 -- Accepts the requests of a batch whose keys are free, and returns the new jobs. No two requests may have the same key.
 -- decide-held.sql decides the others. Inserts nothing if the keys were hashed with an outdated secret. It does not look
 -- for the keys first, because a plan made for a small table would keep reading all of it.
--- Locks: no existing row. Inserts in the order of the key hashes, and waits up to :most_wait for an open transaction
+-- Locks: no existing row. Inserts in the order of the key hashes, and waits up to :max_wait for an open transaction
 -- that inserts one of the keys.
 -- Index: job_key_hash_uq.
 with bound as materialized (

@@ -3,7 +3,7 @@
 -- Returns one row for each request, in their order: its outcome, or 'held' with the holder to compare it with. The
 -- outcome is null if the key is free or has just passed to another job. All jobs of a batch join their queues at one
 -- time.
--- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :most_wait for each. A
+-- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :max_wait for each. A
 -- request that is only a repeat locks and writes nothing.
 -- Indexes: job_key_hash_uq, job_pk, job_run_pk, job_outcome_pk.
 with bound as materialized (

@@ -1,6 +1,6 @@
 -- Gives a newer request to the job that holds its key, if that job was never claimed and its window is still open: the
 -- fast form of decide-held.sql. Returns the job, or no row in any other case, which decide-held.sql then decides.
--- Locks: the job, then its run, and waits up to :most_wait for each. Reads the clock between the two.
+-- Locks: the job, then its run, and waits up to :max_wait for each. Reads the clock between the two.
 -- Indexes: job_key_hash_uq, job_run_pk, job_pk.
 with request as not materialized (
   select
@@ -19,7 +19,7 @@ holder as materialized (
     where job.key_hash = :key_hash
       and job.key_mode = :key_mode
       and job.redrive_of is null
-      and (cast(:most_wait as text) is null or set_config('lock_timeout', :most_wait, true) is not null)
+      and (cast(:max_wait as text) is null or set_config('lock_timeout', :max_wait, true) is not null)
     limit 1
     for no key update
   ) as locked

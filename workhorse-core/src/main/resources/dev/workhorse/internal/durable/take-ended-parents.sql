@@ -1,5 +1,5 @@
--- Deletes up to :most requests to cancel children whose parent has ended. Returns the parents whose children must now
--- be cancelled: those that were cancelled, superseded or purged, but not those that succeeded or failed.
+-- Deletes up to :max_rows requests to cancel children whose parent has ended. Returns the parents whose children must
+-- now be cancelled: those that were cancelled, superseded or purged, but not those that succeeded or failed.
 -- Locks: the requests; skips locked ones.
 -- Indexes: follow_up_pk, job_run_pk, job_outcome_pk.
 with taken as materialized (
@@ -8,7 +8,7 @@ with taken as materialized (
   where follow_up.kind = 'cancel-children'
     and (select true from workhorse.job_run where job_run.job_id = follow_up.job_id) is null
   order by follow_up.id
-  limit :most
+  limit :max_rows
   for update skip locked
 ),
 removed as (

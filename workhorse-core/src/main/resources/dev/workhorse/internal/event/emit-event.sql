@@ -1,10 +1,10 @@
 -- Inserts an event unless its key is held. Returns one row with the id of the new event, or of the event that holds the
 -- key. Both are null if another transaction has just won the key, or if the key was hashed with an outdated secret; the
 -- caller then tries again.
--- Locks: no existing row. Waits up to :most_wait for an open transaction that emits the same key.
+-- Locks: no existing row. Waits up to :max_wait for an open transaction that emits the same key.
 -- Indexes: event_key_hash_uq, key_secret_pk.
 with bound as materialized (
-  select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
+  select case when cast(:max_wait as text) is not null then set_config('lock_timeout', :max_wait, true) end as max_wait
 ),
 held as materialized (
   select

@@ -1,8 +1,8 @@
 -- Deletes a dispatched event whose retention is over, so that a new event can take its key.
--- Locks: the event, waiting up to :most_wait. If callers race, one deletes it and the others find it gone.
+-- Locks: the event, waiting up to :max_wait. If callers race, one deletes it and the others find it gone.
 -- Index: event_pk.
 with bound as materialized (
-  select case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most
+  select case when cast(:max_wait as text) is not null then set_config('lock_timeout', :max_wait, true) end as max_wait
 )
 delete from workhorse.event
 using bound

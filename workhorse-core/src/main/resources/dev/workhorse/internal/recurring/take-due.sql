@@ -44,7 +44,7 @@ locked as materialized (
       )
     )
   order by recurring_job.next_at
-  limit :most
+  limit :max_rows
   for update of recurring_job skip locked
 ),
 -- Stops once the payloads fill the given bytes. Compressed ones are estimated from above, without reading them.

@@ -20,7 +20,7 @@ purging as materialized (
   cross join lateral (
     select job.id, job.parent_id from workhorse.job where job.id = waiting.job_id for update skip locked
   ) as job
-  limit :most
+  limit :max_rows
 ),
 \ir ../state/purge.part.sql,
 before as (

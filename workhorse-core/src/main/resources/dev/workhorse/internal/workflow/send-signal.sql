@@ -1,11 +1,11 @@
 -- Stores a signal and asks for its job to be woken. It stores nothing if the signal's key is held, the job is not live,
 -- or the job has :max_signals already. Returns one row that tells which of these applies. If none does and nothing was
 -- sent, another transaction has just won the key.
--- Locks: no existing row. Waits up to :most_wait for an open transaction that uses the same key.
+-- Locks: no existing row. Waits up to :max_wait for an open transaction that uses the same key.
 -- Indexes: event_key_hash_uq, event_job_idx, job_pk, job_run_pk.
 with found as materialized (
   select
-    case when cast(:most_wait as text) is not null then set_config('lock_timeout', :most_wait, true) end as most_wait,
+    case when cast(:max_wait as text) is not null then set_config('lock_timeout', :max_wait, true) end as max_wait,
     (select job.created_at from workhorse.job where job.id = :job_id) as accepted_at,
     (select true from workhorse.job_run where job_run.job_id = :job_id) is not null as live,
     (select cast(event.payload as text) from workhorse.event where event.key_hash = :key_hash) as earlier_payload,
