@@ -16,7 +16,7 @@ ended as (
       from ending
     ) as given
   ) as given
-  -- One of the two is a constant null, so the planner keeps only the other comparison.
+  -- One of the two is null by default, so the planner keeps only the other comparison.
   where job_run.ctid = given.row_id or job_run.job_id = given.job_id
   returning
     job_run.job_id, job_run.fence, job_run.started_at, job_run.next_id, job_run.watched, given.state, given.at,
