@@ -348,6 +348,25 @@ class SeveralStoresIntegrationTests {
 	}
 
 	@Test
+	void idleStoreLearnsOfAJobThatANodeWithoutItsHandlerMadeReady() {
+		Workhorse worker = start(this.tenants.builder().handler(this.handler));
+		start(this.tenants.builder()
+			.pollInterval(Duration.ofMillis(10))
+			.handler(HandlerDefinition.of(first.unique("other"), String.class, (payload, job) -> null)));
+		UUID job = worker.inStore("c", () -> worker.queue()
+			.enqueue(this.type, "later", EnqueueOptions.withoutKey().delay(Duration.ofHours(1))));
+		Polling.await("the store to rest")
+			.until(() -> worker.stores()
+				.stream()
+				.allMatch((store) -> store.idleFor().compareTo(Duration.ofSeconds(5)) > 0));
+		// Only the other node sees it become due, as if that had won the race for it.
+		first.jdbc().update("update c.job_run set run_at = c.clock() where job_id = ?", job);
+		Polling.await("a run before the next idle poll")
+			.atMost(Duration.ofSeconds(15))
+			.until(() -> this.ran.contains("later in c"));
+	}
+
+	@Test
 	void databaseThatHangsWithEverySlotStopsNoOther() {
 		try (TcpProxy proxy = TcpProxy.inFrontOf(second.database().jdbcUrl());
 				HikariDataSource pool = second.database()

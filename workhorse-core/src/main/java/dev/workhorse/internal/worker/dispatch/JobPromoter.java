@@ -145,6 +145,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
 		if (this.idleness != null && promoted.foundWork()) {
 			this.idleness.onChange();
+			// The node with the handler or a free slot may be resting.
+			this.idleness.announceChange();
 		}
 		if (this.idleness == null || !this.idleness.mayRest()) {
 			return regular;
