@@ -77,8 +77,8 @@ public final class LinkQueries {
 	}
 
 	private Stream<LinkedJob> stream(SqlStatement statement, UUID jobId, MapSqlParameterSource values) {
-		List<Row> first = this.transaction.query(statement, values.addValue("id", jobId).addValue("most", PAGE_SIZE),
-				this::read);
+		List<Row> first = this.transaction.query(statement,
+				values.addValue("id", jobId).addValue("max_jobs", PAGE_SIZE), this::read);
 		if (first.isEmpty() && isCallback(jobId).isEmpty()) {
 			throw unknown(jobId);
 		}

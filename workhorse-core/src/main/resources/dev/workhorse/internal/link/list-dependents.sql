@@ -12,7 +12,7 @@ cross join lateral (
   where job_link.job_id = linked.id
     and job_link.waiter_id > cast(:after as uuid)
   order by job_link.waiter_id
-  limit :most
+  limit :max_jobs
 ) as link
 left join lateral (
   select state, coalesce(error ->> 'message', error ->> 'reason', error_type) as error, result is not null as has_result
@@ -21,4 +21,4 @@ left join lateral (
   limit 1
 ) as outcome on true
 order by link.job_id
-limit :most
+limit :max_jobs

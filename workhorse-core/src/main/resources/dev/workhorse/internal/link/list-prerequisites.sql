@@ -9,7 +9,7 @@ from (
   where place > cast(:after as integer)
     and (:with_succeeded or state <> 'succeeded')
   order by place
-  limit :most
+  limit :max_jobs
 ) as link
 left join lateral (
   select

@@ -154,7 +154,8 @@ class BatchCostIntegrationTests {
 					+ " update workhorse.job_run set state = 'scheduled'" })
 	void takesNoMoreThanItLooksAtWhenPlannedOnEmptyTables(String file, String before)
 			throws SQLException, JsonProcessingException {
-		assertThat(mostTouchedAsPlanned(file, List.of(), before)).isBetween((long) BatchPlan.MOST, 3L * BatchPlan.MOST);
+		assertThat(mostTouchedAsPlanned(file, List.of(), before)).isBetween((long) BatchPlan.MAX_JOBS,
+				3L * BatchPlan.MAX_JOBS);
 	}
 
 	@Test
@@ -165,7 +166,7 @@ class BatchCostIntegrationTests {
 			long before = fetched(statement);
 			takeTurns(statement);
 			// two claims of as many jobs, each looked at a few times
-			assertThat(fetched(statement) - before).isBetween(2L * BatchPlan.MOST, 12L * BatchPlan.MOST);
+			assertThat(fetched(statement) - before).isBetween(2L * BatchPlan.MAX_JOBS, 12L * BatchPlan.MAX_JOBS);
 		}
 		finally {
 			plain.rollback();
@@ -186,7 +187,7 @@ class BatchCostIntegrationTests {
 		for (boolean inOrder : new boolean[] { false, true }) {
 			statement.execute(
 					"select workhorse.lock_jobs_in_turns(('queue-1', '{type-1}', %d, 1, 1000, 1000, %s), ('', %d, 2, ''), 24, '{}', '{}')"
-						.formatted(BatchPlan.MOST, inOrder, Short.MIN_VALUE));
+						.formatted(BatchPlan.MAX_JOBS, inOrder, Short.MIN_VALUE));
 		}
 	}
 

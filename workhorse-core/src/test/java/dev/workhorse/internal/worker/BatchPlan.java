@@ -10,7 +10,7 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
-import dev.workhorse.internal.worker.dispatch.ClaimPlace;
+import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 
@@ -28,7 +28,7 @@ final class BatchPlan {
 			+ " set plan_cache_mode = force_generic_plan";
 
 	/** How many jobs a claim or a promotion takes. */
-	static final int MOST = 100;
+	static final int MAX_JOBS = 100;
 
 	private static final String WAIT = """
 			{"kind": "sleep", "delayMs": 1000, "steps": [{"name": "nap", "seq": 1}]}""";
@@ -90,7 +90,7 @@ final class BatchPlan {
 			.addValue("longest_payload", 10_000)
 			.addValue("begun", SqlArrays.bool(Collections.nCopies(batch.size(), true)), Types.ARRAY)
 			.addValue("worker", UUID.randomUUID())
-			.addValue("most", MOST)
+			.addValue("max_jobs", MAX_JOBS)
 			.addValue("running", null, Types.INTEGER)
 			.addValue("starts", null, Types.INTEGER)
 			.addValue("period_ms", null, Types.BIGINT)
@@ -104,13 +104,13 @@ final class BatchPlan {
 			.addValue("round", 2)
 			.addValue("key", "", Types.VARCHAR)
 			.addValue("freed_keys", SqlArrays.text(List.of("key-1")), Types.ARRAY)
-			.addValue("most_passed", 24)
+			.addValue("max_skipped_keys", 24)
 			.addValue("max_crashes", 3)
 			.addValue("polls", true)
 			.addValue("queues", SqlArrays.text(List.of("queue-1", "queue-2")), Types.ARRAY)
-			.addValue("after_rank", ClaimPlace.START.rank())
-			.addValue("after_run_at", ClaimPlace.START.runAt(), Types.VARCHAR)
-			.addValue("after_id", ClaimPlace.START.jobId())
+			.addValue("after_rank", ClaimCursor.START.rank())
+			.addValue("after_run_at", ClaimCursor.START.runAt(), Types.VARCHAR)
+			.addValue("after_id", ClaimCursor.START.jobId())
 			.addValue("lease_ms", 30_000L)
 			.addValue("job_ids", SqlArrays.uuid(batch.stream().map(Lease::jobId).toList()), Types.ARRAY)
 			.addValue("fences", SqlArrays.bigint(batch.stream().map(Lease::fence).toList()), Types.ARRAY)

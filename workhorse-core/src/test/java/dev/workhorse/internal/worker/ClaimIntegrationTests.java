@@ -20,7 +20,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.worker.dispatch.ClaimPlace;
+import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.Claim;
 import dev.workhorse.operations.JobDetails;
@@ -126,11 +126,11 @@ class ClaimIntegrationTests {
 			jobs.add(database.queue().enqueue("place", i, options.runAt(past)));
 		}
 		UUID low = database.queue().enqueue("place", 4, options.priority(0));
-		Claim first = claim(behind(ClaimPlace.START, 2));
+		Claim first = claim(behind(ClaimCursor.START, 2));
 		UUID urgent = database.queue().enqueue("place", 5, options.priority(9));
 		UUID older = database.queue().enqueue("place", 6, options.runAt(past.minusSeconds(60)));
 		Claim second = claim(behind(first.last(), 10));
-		Claim third = claim(behind(ClaimPlace.START, 10));
+		Claim third = claim(behind(ClaimCursor.START, 10));
 		assertThat(ids(first)).containsExactlyElementsOf(jobs.subList(0, 2));
 		assertThat(ids(second)).containsExactly(jobs.get(2), jobs.get(3), low);
 		assertThat(ids(third)).containsExactly(urgent, older);
@@ -143,7 +143,7 @@ class ClaimIntegrationTests {
 		return Attempts.claim(database, UUID.randomUUID(), request);
 	}
 
-	private static ClaimRequest behind(ClaimPlace place, int most) {
+	private static ClaimRequest behind(ClaimCursor place, int most) {
 		return new ClaimRequest("place", List.of("place"), null, most, place);
 	}
 

@@ -20,7 +20,7 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
-import dev.workhorse.internal.worker.dispatch.ClaimPlace;
+import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.runtime.Workhorse;
@@ -119,7 +119,7 @@ class CostBudgetIntegrationTests {
 		workhorse.conductor()
 			.invokeAll(running.stream().map((key) -> new InvokeRequest("running", PAYLOAD, key)).toList());
 		new PostgresClaims(worker, UUID.randomUUID(), Duration.ofMinutes(1), 10_000)
-			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimPlace.START));
+			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimCursor.START));
 		Conductor other = Workhorse.builder(database.dataSource()).build().conductor();
 		Iterator<InvokeOptions> next = running.iterator();
 		assertThat(ofEach(() -> other.invoke("running", PAYLOAD, next.next())).statements()).isEqualTo(2);
@@ -151,7 +151,7 @@ class CostBudgetIntegrationTests {
 
 	private List<ClaimedJob> claimAhead() {
 		List<ClaimedJob> jobs = new PostgresClaims(worker, UUID.randomUUID(), Duration.ofMinutes(1), 10_000)
-			.claim(new ClaimRequest("default", List.of("cost"), List.of("cost"), JOBS, ClaimPlace.START))
+			.claim(new ClaimRequest("default", List.of("cost"), List.of("cost"), JOBS, ClaimCursor.START))
 			.jobs();
 		assertThat(jobs).hasSize(JOBS);
 		return jobs;

@@ -109,7 +109,7 @@ class KeyedStatesIntegrationTests {
 	}
 
 	private static List<String> promote() {
-		MapSqlParameterSource values = new MapSqlParameterSource("most", 100).addValue("polls", false)
+		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", 100).addValue("polls", false)
 			.addValue("queues", SqlArrays.text(List.of()))
 			.addValue("types", SqlArrays.text(List.of()))
 			.addValue("unknown_zones", SqlArrays.text(List.of()))

@@ -18,7 +18,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.dispatch.ClaimPlace;
+import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
@@ -177,7 +177,7 @@ class NodeDeathIntegrationTests {
 	}
 
 	private List<ClaimedJob> claim(@Nullable Collection<String> ahead) {
-		return Attempts.claim(database, this.worker, new ClaimRequest("default", TYPES, ahead, 10, ClaimPlace.START))
+		return Attempts.claim(database, this.worker, new ClaimRequest("default", TYPES, ahead, 10, ClaimCursor.START))
 			.jobs();
 	}
 

@@ -39,7 +39,7 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue)
 			.addValue("types", SqlArrays.text(types))
 			.addValue("type", handler.type())
-			.addValue("most", Objects.requireNonNull(handler.batching()).size())
+			.addValue("max_jobs", Objects.requireNonNull(handler.batching()).size())
 			.addValue("looked", LOOKED);
 		return jdbc.extract(FIND_BATCH_CANDIDATES, values, (rows) -> read(rows, handler));
 	}

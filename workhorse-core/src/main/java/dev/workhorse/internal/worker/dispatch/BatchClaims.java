@@ -127,11 +127,11 @@ public final class BatchClaims {
 		}
 		LimitedClaims ofType = this.limited.computeIfAbsent(type,
 				(key) -> new LimitedClaims(withinBudget, this.settings));
-		return ofType.claim(request(type, ofType.most(wanted))).jobs();
+		return ofType.claim(request(type, ofType.maxJobs(wanted))).jobs();
 	}
 
-	private ClaimRequest request(String type, int most) {
-		return new ClaimRequest(this.queue, List.of(type), null, most, ClaimPlace.START);
+	private ClaimRequest request(String type, int maxJobs) {
+		return new ClaimRequest(this.queue, List.of(type), null, maxJobs, ClaimCursor.START);
 	}
 
 }

@@ -45,7 +45,7 @@ final class BatchLinger {
 			return this.everything;
 		}
 		Set<String> types = new HashSet<>(this.everything.types());
-		int most = Integer.MAX_VALUE;
+		int maxJobs = Integer.MAX_VALUE;
 		Duration untilNext = SlotClaim.UNTIL_WOKEN;
 		for (HandlerDefinition handler : this.lingering) {
 			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.everything.types(), handler);
@@ -57,7 +57,7 @@ final class BatchLinger {
 			Duration left = batching.linger().minus(ready.longestWait());
 			if (ready.maxSizes().size() == batching.size() || left.compareTo(Duration.ZERO) <= 0) {
 				// a larger claim would also take the start of the next batch
-				most = Math.min(most, batching.size());
+				maxJobs = Math.min(maxJobs, batching.size());
 			}
 			else {
 				types.remove(handler.type());
@@ -66,23 +66,23 @@ final class BatchLinger {
 				}
 			}
 		}
-		return new Claimable(types, most, untilNext);
+		return new Claimable(types, maxJobs, untilNext);
 	}
 
 	/**
 	 * The jobs that the next claim may take.
 	 *
 	 * @param types the job types
-	 * @param most how many jobs
+	 * @param maxJobs how many jobs to claim at most
 	 * @param untilNext how long until another type may be claimed
 	 */
-	record Claimable(Set<String> types, int most, Duration untilNext) {
+	record Claimable(Set<String> types, int maxJobs, Duration untilNext) {
 
 		/**
 		 * Shorten the wait after a claim, so that the jobs it left out are not forgotten.
 		 */
 		SlotClaim adjust(SlotClaim claim) {
-			Duration wait = (claim.jobs().size() == this.most) ? Duration.ZERO : this.untilNext;
+			Duration wait = (claim.jobs().size() == this.maxJobs) ? Duration.ZERO : this.untilNext;
 			return (wait.compareTo(claim.untilNext()) < 0) ? new SlotClaim(claim.jobs(), wait) : claim;
 		}
 

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param types the job types that the node handles
  * @param ahead the types it may claim ahead of free slots, {@code null} for a claim for
  * free slots, which takes any job
- * @param most how many jobs
- * @param after the place in the queue behind which to begin
+ * @param maxJobs how many jobs to claim at most
+ * @param after the position in the queue after which to begin
  */
-public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int most,
-		ClaimPlace after) {
+public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
+		ClaimCursor after) {
 
 }

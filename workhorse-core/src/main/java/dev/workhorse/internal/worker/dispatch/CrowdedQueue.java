@@ -35,7 +35,7 @@ final class CrowdedQueue {
 
 	private boolean afterKeyless;
 
-	private ClaimPlace after = ClaimPlace.START;
+	private ClaimCursor after = ClaimCursor.START;
 
 	CrowdedQueue(SchemaJdbc jdbc, String queue) {
 		this.jdbc = jdbc;
@@ -50,7 +50,7 @@ final class CrowdedQueue {
 					.addValue("after_rank", this.after.rank())
 					.addValue("after_run_at", this.after.runAt())
 					.addValue("after_id", this.after.jobId())
-					.addValue("most", SLICE),
+					.addValue("max_jobs", SLICE),
 				this::advance);
 	}
 
@@ -65,8 +65,8 @@ final class CrowdedQueue {
 		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);
 		this.afterKeyless = row.getBoolean("keyless");
 		UUID last = row.getObject("job_id", UUID.class);
-		this.after = (last != null) ? new ClaimPlace(row.getInt("rank"), row.getString("run_at"), last)
-				: ClaimPlace.START;
+		this.after = (last != null) ? new ClaimCursor(row.getInt("rank"), row.getString("run_at"), last)
+				: ClaimCursor.START;
 		return false;
 	}
 

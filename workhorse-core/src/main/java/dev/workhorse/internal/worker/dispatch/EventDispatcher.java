@@ -20,9 +20,9 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 	private static final SqlStatement DISPATCH_EVENTS = SqlStatement.load(EventDispatcher.class, "dispatch-events.sql");
 
 	/** With the subscribers, a bound for the payloads that one statement copies. */
-	private static final int MOST_EVENTS = 20;
+	private static final int MAX_EVENTS = 20;
 
-	private static final int MOST_SUBSCRIBERS = 20;
+	private static final int MAX_SUBSCRIBERS = 20;
 
 	private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
 
@@ -43,14 +43,14 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected Duration round() {
-		MapSqlParameterSource values = new MapSqlParameterSource("most_events", MOST_EVENTS)
-			.addValue("most_subscribers", MOST_SUBSCRIBERS);
+		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS).addValue("max_subscribers",
+				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues").forEach((queue) -> this.wakeUps.accepted(queue, 0));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.scheduled(Duration.ZERO);
 			}
-			return (row.getBoolean("unfinished") || row.getInt("events") == MOST_EVENTS) ? Duration.ZERO : UNTIL_WOKEN;
+			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS) ? Duration.ZERO : UNTIL_WOKEN;
 		});
 	}
 

@@ -22,8 +22,8 @@ final class HandlerSpeed {
 	/**
 	 * How many jobs the handlers get through within a time.
 	 */
-	int jobsWithin(Duration time, int slots, int most) {
-		return (int) Math.min(most, slots * (time.toNanos() / Math.max(1.0, this.averageNanos)));
+	int jobsWithin(Duration time, int slots, int maxJobs) {
+		return (int) Math.min(maxJobs, slots * (time.toNanos() / Math.max(1.0, this.averageNanos)));
 	}
 
 }

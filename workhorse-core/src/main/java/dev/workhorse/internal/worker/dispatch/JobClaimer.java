@@ -48,8 +48,8 @@ public final class JobClaimer {
 
 	private final BatchLinger linger;
 
-	/** The place behind which the next large claim begins. */
-	private ClaimPlace resumesFrom = ClaimPlace.START;
+	/** Where the next large claim begins. */
+	private ClaimCursor resumesFrom = ClaimCursor.START;
 
 	private long passBegan = System.nanoTime();
 
@@ -120,8 +120,8 @@ public final class JobClaimer {
 		if (claimable.types().isEmpty()) {
 			return claimable.adjust(SlotClaim.NOTHING);
 		}
-		int most = Math.min(claimable.most(), (this.limited != null) ? this.limited.most(free) : free);
-		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, most, ClaimPlace.START);
+		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, ClaimCursor.START);
 		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
 				: new SlotClaim(this.claims.claim(request).jobs(), SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
@@ -129,8 +129,8 @@ public final class JobClaimer {
 		return claimable.adjust(claimed);
 	}
 
-	private ClaimRequest request(int most, @Nullable Collection<String> ahead) {
-		return new ClaimRequest(this.queue, this.types, ahead, most, ClaimPlace.START);
+	private ClaimRequest request(int maxJobs, @Nullable Collection<String> ahead) {
+		return new ClaimRequest(this.queue, this.types, ahead, maxJobs, ClaimCursor.START);
 	}
 
 	/**
@@ -144,24 +144,24 @@ public final class JobClaimer {
 	 * Claim jobs ahead of free slots. If there are fewer, the rest, if any, has to wait
 	 * for a free slot.
 	 */
-	List<ClaimedJob> ahead(int most) {
+	List<ClaimedJob> ahead(int maxJobs) {
 		if (this.limited != null) {
-			int possible = this.limited.most(most);
+			int possible = this.limited.maxJobs(maxJobs);
 			List<ClaimedJob> jobs = this.limited.claim(request(possible, this.repeatable)).jobs();
 			this.mayGoAhead = jobs.size() == possible;
 			return jobs;
 		}
 		long now = System.nanoTime();
-		boolean resumes = !this.resumesFrom.equals(ClaimPlace.START) && most >= LARGE_CLAIM
+		boolean resumes = !this.resumesFrom.equals(ClaimCursor.START) && maxJobs >= LARGE_CLAIM
 				&& now - this.passBegan < LONGEST_PASS.toNanos();
 		if (!resumes) {
-			this.resumesFrom = ClaimPlace.START;
+			this.resumesFrom = ClaimCursor.START;
 			this.passBegan = now;
 		}
 		Claim claim = this.claims
-			.claim(new ClaimRequest(this.queue, this.types, this.repeatable, most, this.resumesFrom));
-		boolean full = claim.jobs().size() == most;
-		this.resumesFrom = (full) ? claim.last() : ClaimPlace.START;
+			.claim(new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs, this.resumesFrom));
+		boolean full = claim.jobs().size() == maxJobs;
+		this.resumesFrom = (full) ? claim.last() : ClaimCursor.START;
 		this.mayGoAhead = full || resumes;
 		return claim.jobs();
 	}

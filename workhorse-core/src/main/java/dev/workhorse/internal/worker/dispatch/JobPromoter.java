@@ -36,7 +36,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private static final SqlStatement PROMOTE_JOBS = SqlStatement.load(JobPromoter.class, "promote-jobs.sql");
 
-	private static final int MOST = 1_000;
+	private static final int MAX_JOBS = 1_000;
 
 	private final SchemaJdbc jdbc;
 
@@ -163,7 +163,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private Promoted promote(boolean polls) {
 		List<String> idle = (polls) ? this.dispatchers.idleQueues() : List.of();
-		MapSqlParameterSource values = new MapSqlParameterSource("most", MOST).addValue("polls", polls)
+		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", MAX_JOBS).addValue("polls", polls)
 			.addValue("queues", SqlArrays.text(idle))
 			.addValue("types", SqlArrays.text(this.types))
 			.addValue("declared", SqlArrays.text(this.dispatchers.recurring().declared()))

@@ -21,7 +21,7 @@ final class LateStarts {
 	/** Shorter delays are too common to be worth a statement. */
 	private static final Duration MIN_TOLERANCE = Duration.ofMillis(20);
 
-	/** Each key takes a lock, and PostgreSQL has room for so many. */
+	/** Each key takes a lock, and PostgreSQL's lock table is small. */
 	private static final int MAX_AT_ONCE = 100;
 
 	private final PostgresClaims claims;

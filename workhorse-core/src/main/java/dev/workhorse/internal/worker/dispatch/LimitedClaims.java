@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LimitedClaims {
 
-	/** Each key is locked for its claim, and PostgreSQL has room for so many locks. */
-	private static final int MOST_KEYS = 100;
+	/** Each key is locked for its claim, and PostgreSQL's lock table is small. */
+	private static final int MAX_KEYS = 100;
 
-	private static final int MOST_FREED = 100;
+	private static final int MAX_FREED = 100;
 
 	/** Between claims that find too few jobs, so that many full keys cost little. */
 	private static final Duration PAUSE = Duration.ofMillis(5);
@@ -71,10 +71,10 @@ final class LimitedClaims {
 	}
 
 	/**
-	 * The most jobs that a claim can have.
+	 * Cap the number of jobs for one claim.
 	 */
-	int most(int wanted) {
-		return (this.settings.ofKey().exist()) ? Math.min(wanted, MOST_KEYS) : wanted;
+	int maxJobs(int wanted) {
+		return (this.settings.ofKey().exist()) ? Math.min(wanted, MAX_KEYS) : wanted;
 	}
 
 	SlotClaim claim(ClaimRequest request) {
@@ -103,11 +103,11 @@ final class LimitedClaims {
 	private SlotClaim claimFrom(OpenKeys open, ClaimRequest request) {
 		this.freedKeys.clear();
 		LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, Turn.NONE, open.keys());
-		if (claim.room() == 0) {
+		if (claim.capacity() == 0) {
 			return awaitQueue(claim);
 		}
 		// After starts, the next refresh tells when they expire.
-		boolean soon = claim.passedBusyKey() || !claim.jobs().isEmpty();
+		boolean soon = claim.skippedBusyKey() || !claim.jobs().isEmpty();
 		return new SlotClaim(claim.jobs(), (soon) ? PAUSE : atLeast(SHORTEST_WAIT, open.untilNext()));
 	}
 
@@ -117,7 +117,7 @@ final class LimitedClaims {
 	}
 
 	private SlotClaim claimInTurns(ClaimRequest request) {
-		List<String> freed = this.freedKeys.stream().limit(MOST_FREED).toList();
+		List<String> freed = this.freedKeys.stream().limit(MAX_FREED).toList();
 		if (!this.resumes) {
 			this.outdated = false;
 			this.rateAllowsAt = System.nanoTime() + SlotClaim.UNTIL_WOKEN.toNanos();
@@ -129,14 +129,14 @@ final class LimitedClaims {
 		// before the claim, so that a key that is freed meanwhile stays
 		this.freedKeys.removeAll(freed);
 		LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, this.turn, freed);
-		boolean enough = claim.jobs().size() == claim.room();
-		if (enough || claim.passedBusyKey()) {
+		boolean enough = claim.jobs().size() == claim.capacity();
+		if (enough || claim.skippedBusyKey()) {
 			this.freedKeys.addAll(freed);
 		}
-		if (claim.room() == 0) {
+		if (claim.capacity() == 0) {
 			return awaitQueue(claim);
 		}
-		if (claim.passedBusyKey()) {
+		if (claim.skippedBusyKey()) {
 			this.outdated = true;
 		}
 		if (claim.untilRateAllows() != null) {
@@ -149,7 +149,7 @@ final class LimitedClaims {
 		this.resumes = claim.stoppedEarly();
 		boolean onlySkipped = this.resumes && claim.untilRateAllows() != null
 				&& claim.jobs().stream().allMatch((job) -> Objects.requireNonNull(job.limited()).key() == null);
-		this.skippedKeys = (onlySkipped) ? this.skippedKeys + PostgresClaims.MOST_PASSED : 0;
+		this.skippedKeys = (onlySkipped) ? this.skippedKeys + PostgresClaims.MAX_SKIPPED_KEYS : 0;
 		this.turn = (this.resumes) ? claim.stop() : Turn.behind(claim.stop().key());
 		// if there are more, the next claim finds out how long they have to wait
 		return new SlotClaim(claim.jobs(), (enough) ? Duration.ZERO : (this.resumes || this.outdated) ? PAUSE

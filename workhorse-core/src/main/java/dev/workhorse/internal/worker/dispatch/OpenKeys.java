@@ -101,7 +101,7 @@ final class OpenKeys {
 					.addValue("since", this.since)
 					.addValue("after_key", Objects.requireNonNullElse(this.afterKey, Turn.BEFORE_ALL_KEYS))
 					.addValue("slice", slice)
-					.addValue("most", MAX_OPEN + 1),
+					.addValue("max_keys", MAX_OPEN + 1),
 				Found::read);
 	}
 

@@ -42,7 +42,7 @@ public final class PostgresClaims {
 	private static final SqlStatement POSTPONE_STARTS = SqlStatement.load(PostgresClaims.class, "postpone-starts.sql");
 
 	/** How many full keys a claim looks at before it leaves the rest to the next one. */
-	static final int MOST_PASSED = 24;
+	static final int MAX_SKIPPED_KEYS = 24;
 
 	private final SchemaJdbc jdbc;
 
@@ -72,7 +72,7 @@ public final class PostgresClaims {
 	}
 
 	public Claim claim(ClaimRequest request) {
-		ClaimPlace after = request.after();
+		ClaimCursor after = request.after();
 		MapSqlParameterSource values = values(request).addValue("after_rank", after.rank())
 			.addValue("after_run_at", after.runAt())
 			.addValue("after_id", after.jobId());
@@ -93,11 +93,11 @@ public final class PostgresClaims {
 			.addValue("ordered_queues", SqlArrays.text(ordered))
 			.addValue("job_id", jobId, Types.OTHER);
 		Optional<ClaimedJob> claimed = this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
-			// exactly that one: the first behind the place before its own
+			// exactly that one: begin just before it
 			UUID id = row.getObject("job_id", UUID.class);
 			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
-					new ClaimPlace(row.getInt("rank"), row.getString("run_at"), before));
+					new ClaimCursor(row.getInt("rank"), row.getString("run_at"), before));
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
@@ -107,7 +107,7 @@ public final class PostgresClaims {
 	/**
 	 * Claim from a queue that has limits.
 	 * @param turn where to go on if they hold for each concurrency key
-	 * @param freedKeys keys that may be free again, tried once it has passed many full
+	 * @param freedKeys keys that may be free again, tried once it has skipped many full
 	 * ones
 	 */
 	LimitedClaim claimWithinLimits(ClaimRequest request, QueueSettings settings, Turn turn,
@@ -122,7 +122,7 @@ public final class PostgresClaims {
 			.addValue("round", turn.round())
 			.addValue("key", turn.key())
 			.addValue("freed_keys", SqlArrays.text(freedKeys))
-			.addValue("most_passed", turn.equals(Turn.NONE) ? 0 : MOST_PASSED)
+			.addValue("max_skipped_keys", turn.equals(Turn.NONE) ? 0 : MAX_SKIPPED_KEYS)
 			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
 		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
 				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
@@ -154,7 +154,7 @@ public final class PostgresClaims {
 		Collection<String> ahead = request.ahead();
 		return new MapSqlParameterSource("queue", request.queue()).addValue("types", SqlArrays.text(request.types()))
 			.addValue("ahead_types", (ahead != null) ? SqlArrays.text(ahead) : null, Types.ARRAY)
-			.addValue("most", request.most())
+			.addValue("max_jobs", request.maxJobs())
 			.addValue("worker", this.worker)
 			.addValue("lease_ms", this.lease.toMillis())
 			.addValue("longest_payload", this.longestPayload);
@@ -166,16 +166,16 @@ public final class PostgresClaims {
 	 * @param jobs the jobs, in their order
 	 * @param last where the next claim can continue
 	 */
-	public record Claim(List<ClaimedJob> jobs, ClaimPlace last) {
+	public record Claim(List<ClaimedJob> jobs, ClaimCursor last) {
 
 		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
 			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
-			ClaimPlace last = request.after();
+			ClaimCursor last = request.after();
 			while (rows.next()) {
 				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
 				String runAt = rows.getString("last_run_at");
 				if (runAt != null) {
-					last = new ClaimPlace(rows.getInt("rank"), runAt, rows.getObject("job_id", UUID.class));
+					last = new ClaimCursor(rows.getInt("rank"), runAt, rows.getObject("job_id", UUID.class));
 				}
 			}
 			return new Claim(List.copyOf(byPosition.values()), last);
@@ -187,16 +187,16 @@ public final class PostgresClaims {
 	 * The answer to a claim from a queue that has limits.
 	 *
 	 * @param jobs the jobs
-	 * @param room how many it could have had
+	 * @param capacity how many jobs the limits allowed
 	 * @param stop where the turns stopped
-	 * @param stoppedEarly whether it has not looked at all keys: it has passed many full
+	 * @param stoppedEarly whether it has not looked at all keys: it has skipped many full
 	 * ones, or others have taken jobs that it had found
-	 * @param passedBusyKey whether it has passed a key that others have locked, or jobs
+	 * @param skippedBusyKey whether it has skipped a key that others have locked, or jobs
 	 * that have just become ready
 	 * @param untilRateAllows how long until the used-up rate of the queue or of a skipped
 	 * key allows another start, {@code null} if none is used up
 	 */
-	record LimitedClaim(List<ClaimedJob> jobs, int room, Turn stop, boolean stoppedEarly, boolean passedBusyKey,
+	record LimitedClaim(List<ClaimedJob> jobs, int capacity, Turn stop, boolean stoppedEarly, boolean skippedBusyKey,
 			@Nullable Duration untilRateAllows) {
 
 		private static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, Turn start)
@@ -210,10 +210,10 @@ public final class PostgresClaims {
 					: start;
 			long rateFree = rows.getLong("rate_free_ms");
 			Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
-			int room = rows.getInt("room");
+			int capacity = rows.getInt("capacity");
 			boolean early = rows.getBoolean("early");
 			boolean busy = rows.getBoolean("busy");
-			return new LimitedClaim(readJobs(rows, queue, settings), room, stop, early, busy, untilRateAllows);
+			return new LimitedClaim(readJobs(rows, queue, settings), capacity, stop, early, busy, untilRateAllows);
 		}
 
 		private static List<ClaimedJob> readJobs(ResultSet rows, String queue, QueueSettings settings)

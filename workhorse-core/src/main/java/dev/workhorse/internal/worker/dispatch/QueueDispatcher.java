@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
-	/** How many jobs are claimed ahead at the most. */
-	public static final int MOST_AHEAD = 500;
+	/** The maximum number of jobs that are claimed ahead. */
+	public static final int MAX_AHEAD = 500;
 
 	/** How much work may wait in memory behind the running handlers. */
 	private static final Duration WORK_AHEAD = Duration.ofMillis(50);
@@ -217,7 +217,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	// Short jobs may exceed their store's share, because they return the slots soon.
 	private int freeInTurn() {
-		if (!this.nodeSlots.isShared() || this.speed.jobsWithin(WORK_AHEAD, slots(), MOST_AHEAD) > 0) {
+		if (!this.nodeSlots.isShared() || this.speed.jobsWithin(WORK_AHEAD, slots(), MAX_AHEAD) > 0) {
 			return free();
 		}
 		return Math.min(free(), Math.max(1, this.nodeSlots.share() - inFlight()));
@@ -243,15 +243,15 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 				return claimed.untilNext();
 			}
 		}
-		int ahead = this.speed.jobsWithin(WORK_AHEAD, slots(), MOST_AHEAD);
-		int room = free() + ahead;
+		int ahead = this.speed.jobsWithin(WORK_AHEAD, slots(), MAX_AHEAD);
+		int capacity = free() + ahead;
 		// With threads to spare, jobs claimed ahead would begin at once.
 		boolean spareThreads = slots() < this.nodeSlots.size();
-		if (ahead == 0 || spareThreads || room <= ahead / 2 || !this.claimer.mayGoAhead()) {
+		if (ahead == 0 || spareThreads || capacity <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		long sentAt = System.nanoTime();
-		execute(this.claimer.ahead(room), true, sentAt);
+		execute(this.claimer.ahead(capacity), true, sentAt);
 		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
 

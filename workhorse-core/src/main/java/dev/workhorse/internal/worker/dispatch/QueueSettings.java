@@ -54,9 +54,9 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		}
 	}
 
-	private static void range(String field, int value, int least, int most) {
-		if (value < least || value > most) {
-			throw new InvalidRequestException(field, "%d to %,d".formatted(least, most), Integer.toString(value));
+	private static void range(String field, int value, int min, int max) {
+		if (value < min || value > max) {
+			throw new InvalidRequestException(field, "%d to %,d".formatted(min, max), Integer.toString(value));
 		}
 	}
 
@@ -130,8 +130,8 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		}
 
 		/**
-		 * The limits for claims ahead. Half of the seats stay free, so that other nodes
-		 * can start jobs at once.
+		 * The limits for claims ahead. Half of the capacity stays free, so that other
+		 * nodes can start jobs at once.
 		 */
 		Limits ahead() {
 			return new Limits((this.running != null) ? this.running / 2 : null, this.rate);

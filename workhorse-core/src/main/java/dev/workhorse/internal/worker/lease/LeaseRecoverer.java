@@ -46,7 +46,7 @@ public final class LeaseRecoverer {
 		Map<Lease, Long> seen = new HashMap<>();
 		found.forEach((expired) -> seen.put(expired.lease(), this.suspects.getOrDefault(expired.lease(), now)));
 		this.suspects = seen;
-		// a living node renews a row late that another transaction had locked
+		// a live node is late to renew a row that another transaction had locked
 		long patience = 2 * this.heartbeat.interval().toNanos();
 		List<Lease> lost = found.stream()
 			.filter((expired) -> !expired.workerAlive() || now - seen.getOrDefault(expired.lease(), now) > patience)

@@ -1,7 +1,7 @@
 -- Claims ready jobs of a queue without limits: by priority, then due time, then id. Claims nothing while the queue is
 -- paused. Begins after a cursor in that order, to skip the index entries of earlier claims that await vacuum. The
 -- caller sorts the returned jobs by position.
--- Locks: up to :most runs with a concurrency key and as many without; skips locked ones.
+-- Locks: up to :max_jobs runs with a concurrency key and as many without; skips locked ones.
 -- Indexes: job_run_ready_idx, queue_control_pk, job_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -19,7 +19,7 @@ keyless as materialized (
     and
       \ir claim/queue-is-open.part.sql
   order by -job_run.priority, job_run.run_at, job_run.job_id
-  limit :most
+  limit :max_jobs
   for no key update skip locked
 ),
 keyed as materialized (
@@ -30,13 +30,13 @@ keyed as materialized (
     and
       \ir claim/queue-is-open.part.sql
   order by -job_run.priority, job_run.run_at, job_run.job_id
-  limit :most
+  limit :max_jobs
   for no key update skip locked
 ),
 -- Arrays keep the planner from expecting so many rows that it reads all of job_run to find them again.
 picked as (
   select array_agg(first.row_id) as row_ids, array_agg(first.job_id) as job_ids
-  from (select * from keyless union all select * from keyed order by rank, run_at, job_id limit :most) as first
+  from (select * from keyless union all select * from keyed order by rank, run_at, job_id limit :max_jobs) as first
 ),
 claiming as (
   select next.*, cardinality(picked.job_ids) as last_position, cast(null as boolean) as ordered

@@ -10,7 +10,7 @@
 -- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_running_idx, job_run_order_idx, queue_control_pk, start_log_pk,
 -- job_pk.
 with queue_state as materialized (
-  select least(:most, (queue.limits).jobs) as capacity, (queue.limits).rate_free_at, queue.held_back
+  select least(:max_jobs, (queue.limits).jobs) as capacity, (queue.limits).rate_free_at, queue.held_back
   from (
     select
       case
@@ -29,7 +29,7 @@ turn as materialized (
   from queue_state
   cross join lateral workhorse.lock_jobs_in_turns(
     (:queue, :types, queue_state.capacity, :running_per_key, :starts_per_key, :period_ms_per_key, :ordered),
-    (:first_key, :rank, :round, :key), :most_passed, :freed_keys, queue_state.held_back
+    (:first_key, :rank, :round, :key), :max_skipped_keys, :freed_keys, queue_state.held_back
   ) as turn
   where :in_turns
     and queue_state.capacity > 0
@@ -83,7 +83,7 @@ counted as materialized (
     or cast(:starts_per_key as integer) is not null
 )
 select
-  queue_state.capacity as room, (turn.stop).rank as at_rank, (turn.stop).round as at_round, (turn.stop).key as at_key,
+  queue_state.capacity, (turn.stop).rank as at_rank, (turn.stop).round as at_round, (turn.stop).key as at_key,
   turn.early,
   turn.busy or (select count(*) from claiming) < least(queue_state.capacity, cardinality(turn.row_ids)) as busy,
   ceil(date_part('epoch', least(queue_state.rate_free_at, turn.rate_free_at) - workhorse.clock()) * 1000)

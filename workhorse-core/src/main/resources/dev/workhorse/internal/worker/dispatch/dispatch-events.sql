@@ -12,7 +12,7 @@ picked as materialized (
   from workhorse.event
   where event.dispatched_at is null
   order by event.emitted_at
-  limit :most_events
+  limit :max_events
   for no key update skip locked
 ),
 subscriber as materialized (
@@ -26,7 +26,7 @@ subscriber as materialized (
       and subscription.type > coalesce(picked.dispatched_to, '')
       and subscription.ended_at is null
     order by subscription.type
-    limit :most_subscribers
+    limit :max_subscribers
   ) as next
 ),
 new_job as (
@@ -77,7 +77,7 @@ awaited as (
   returning job_id
 ),
 progress as (
-  select picked.id, count(subscriber.type) < :most_subscribers as complete, max(subscriber.type) as last_type
+  select picked.id, count(subscriber.type) < :max_subscribers as complete, max(subscriber.type) as last_type
   from picked
   left join subscriber on subscriber.event_id = picked.id
   group by picked.id

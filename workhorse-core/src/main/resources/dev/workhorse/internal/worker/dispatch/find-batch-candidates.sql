@@ -29,4 +29,4 @@ from (
 ) as seen
 where seen.type = :type or seen.position = :looked
 order by seen.rank, seen.run_at, seen.job_id
-limit :most
+limit :max_jobs

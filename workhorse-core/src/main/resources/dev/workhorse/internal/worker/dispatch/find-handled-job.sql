@@ -44,12 +44,12 @@ slice as materialized (
     and (job_run.concurrency_key is null, -job_run.priority, job_run.run_at, job_run.job_id)
       > (:after_keyless, cast(:after_rank as smallint), cast(:after_run_at as timestamptz), cast(:after_id as uuid))
   order by 1, 2, 3, 4
-  limit :most
+  limit :max_jobs
 )
 select
   exists (select from slice where slice.type = any (:types)) or exists (select from recent) as handled,
   last.keyless, last.rank, cast(last.run_at as text) as run_at, last.job_id, workhorse.clock() as at
 from (select) as always
-left join (select * from slice order by 1, 2, 3, 4 offset :most - 1) as last on true
+left join (select * from slice order by 1, 2, 3, 4 offset :max_jobs - 1) as last on true
 where
   \ir claim/queue-is-open.part.sql

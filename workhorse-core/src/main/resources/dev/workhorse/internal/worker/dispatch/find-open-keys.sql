@@ -72,7 +72,7 @@ open as (
     ) as job
     limit 1
   ) end
-  limit :most
+  limit :max_keys
 ),
 expiring as (
   select start_log.queue, start_log.keep_until as at

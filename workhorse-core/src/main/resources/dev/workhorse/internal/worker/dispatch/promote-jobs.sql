@@ -17,7 +17,7 @@ due as materialized (
     and job_run.after_id is null
     and job_run.run_at <= (select moment.at from moment)
   order by job_run.run_at
-  limit :most
+  limit :max_jobs
   for no key update skip locked
 ),
 requested as materialized (
@@ -25,7 +25,7 @@ requested as materialized (
   from workhorse.follow_up
   where follow_up.kind = 'wake'
   order by follow_up.id
-  limit :most
+  limit :max_jobs
   for update skip locked
 ),
 satisfied as materialized (
@@ -75,7 +75,7 @@ polled as materialized (
       where job_run.queue = given.queue
         and job_run.state = 'ready'
     ) as ready
-    where ready.handled or ready.position = :most
+    where ready.handled or ready.position = :max_jobs
     limit 1
   ) as first
 ),
@@ -97,8 +97,8 @@ select
     select polled.queue from polled where polled.handled
   ) as queues,
   array(select polled.queue from polled where not polled.handled) as crowded_queues,
-  (select count(*) from due) = :most
-    or (select count(*) from requested) = :most
+  (select count(*) from due) = :max_jobs
+    or (select count(*) from requested) = :max_jobs
     or exists (select from promoted where promoted.state = 'scheduled') as more,
   (
     select ceil(extract(epoch from min(job_run.run_at) - (select moment.at from moment)) * 1000)

@@ -89,7 +89,7 @@ class LimitedClaimsIntegrationTests {
 		}
 		LimitedClaim claim = claim((ordered) ? ORDERED : ONE_PER_KEY, null, 10);
 		assertThat(claim.jobs()).as("no job of an ordered queue overtakes another").hasSize((ordered) ? 0 : 5);
-		assertThat(claim.passedBusyKey()).isFalse();
+		assertThat(claim.skippedBusyKey()).isFalse();
 		assertThat(claim.untilRateAllows()).isNull();
 		assertThat(claim.stoppedEarly()).isFalse();
 	}
@@ -149,9 +149,9 @@ class LimitedClaimsIntegrationTests {
 		});
 		LimitedClaim late = claim.get(10, TimeUnit.SECONDS);
 		assertThat(late.jobs()).isEmpty();
-		assertThat(late.passedBusyKey()).isTrue();
+		assertThat(late.skippedBusyKey()).isTrue();
 		assertThat(claim(settings, null, 2).jobs()).hasSize(1);
-		assertThat(claim(settings, null, 2).passedBusyKey()).isFalse();
+		assertThat(claim(settings, null, 2).skippedBusyKey()).isFalse();
 	}
 
 	@Test
@@ -187,7 +187,7 @@ class LimitedClaimsIntegrationTests {
 	}
 
 	private LimitedClaim claim(QueueSettings settings, @Nullable Collection<String> ahead, int most) {
-		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimPlace.START),
+		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimCursor.START),
 				settings, Turn.FIRST, List.of());
 	}
 

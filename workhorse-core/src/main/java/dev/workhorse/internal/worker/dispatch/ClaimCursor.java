@@ -3,15 +3,15 @@ package dev.workhorse.internal.worker.dispatch;
 import java.util.UUID;
 
 /**
- * A place in the order in which the jobs of a queue are claimed.
+ * A position in the order in which the jobs of a queue are claimed.
  *
  * @param rank the priority, negated
  * @param runAt when the job was due, as PostgreSQL writes it, since no digit may be lost
  * @param jobId the job
  */
-public record ClaimPlace(int rank, String runAt, UUID jobId) {
+public record ClaimCursor(int rank, String runAt, UUID jobId) {
 
 	/** Before every job. */
-	public static final ClaimPlace START = new ClaimPlace(Short.MIN_VALUE, "-infinity", new UUID(0, 0));
+	public static final ClaimCursor START = new ClaimCursor(Short.MIN_VALUE, "-infinity", new UUID(0, 0));
 
 }
