@@ -95,7 +95,7 @@ final class TestJobStore implements DisposableBean {
 	private final String empty;
 
 	TestJobStore(DataSource dataSource, String schema, boolean workers) {
-		this.jdbc = new JdbcTemplate(dataSource);
+		this.jdbc = new JdbcTemplate(new AutoCommitDataSource(dataSource));
 		this.schema = schema;
 		this.workers = workers;
 		TestDatabaseCheck.requirePostgres(this.jdbc);
@@ -103,14 +103,20 @@ final class TestJobStore implements DisposableBean {
 		this.jdbc.execute("create schema " + schema);
 		this.jdbc.execute("comment on schema %s is '%s'".formatted(schema, Instant.now()));
 		// Plain SQL, because Liquibase takes about five times as long.
-		this.jdbc.execute(SchemaSql.create(schema));
+		runScript(SchemaSql.create(schema));
 		if (!workers) {
-			this.jdbc.execute(in(read("manual-runs.sql")));
+			runScript(in(read("manual-runs.sql")));
 		}
 		List<String> tables = this.jdbc.queryForList(FIND_TABLES, String.class, schema);
 		this.empty = String.join(";", tables.stream().map((table) -> "delete from " + schema + "." + table).toList())
 				+ ";delete from " + schema + ".recurring_job where declared_by is null" + ";update " + schema
 				+ ".recurring_job set last_at = null, last_job_id = null, skipped = 0, unsuccessful_since = null";
+	}
+
+	// As one statement, because a driver may prepare all of them before it runs the
+	// first.
+	private void runScript(String script) {
+		this.jdbc.execute("do $run$ begin execute $script$" + script + "$script$; end $run$");
 	}
 
 	private static String read(String file) {
