@@ -1,5 +1,6 @@
 -- Finds the job that holds a key, unless its ttl or window is over.
--- Locks nothing. Index: job_key_hash_uq.
+-- Locks: none.
+-- Index: job_key_hash_uq.
 select id as job_id, key_fingerprint
 from workhorse.job
 where key_hash = :key_hash

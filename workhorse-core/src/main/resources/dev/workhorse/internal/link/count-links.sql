@@ -1,6 +1,6 @@
 -- Counts the prerequisites of a job by state. Returns no row for an unknown job.
 -- Locks: none.
--- Indexes: job_pk, job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk.
+-- Indexes: job_pk, job_link_pk, job_outcome_pk, job_run_pk.
 select
   count(*) as total,
   count(*) filter (where link.state in ('scheduled', 'ready', 'running', 'waiting')) as pending,

@@ -1,5 +1,6 @@
 -- Finds the dead letters that failed because of these jobs, at any depth, unless they were dismissed or redriven.
--- Locks nothing. Indexes: job_link_job_idx, job_outcome_pk.
+-- Locks: none.
+-- Indexes: job_link_job_idx, job_outcome_pk.
 with recursive failed (id, dependent) as (
   select unnest(cast(:ids as uuid[])), false
   union

@@ -1,4 +1,4 @@
--- Returns whether a job is the callback of a group, or no row for an unknown job.
+-- Tells whether a job is the callback of a group. Returns no row for an unknown job.
 -- Locks: none.
 -- Index: job_pk.
 select job.options ->> 'members' is not null as callback

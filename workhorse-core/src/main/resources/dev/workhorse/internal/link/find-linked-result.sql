@@ -1,5 +1,6 @@
 -- Reads the result of a linked job, which a list of links did not include.
--- Locks nothing. Index: job_outcome_pk.
+-- Locks: none.
+-- Index: job_outcome_pk.
 select cast(result as text) as result
 from workhorse.job_outcome
 where job_id = :id

@@ -1,4 +1,4 @@
--- Returns those of the given jobs that are dependents or callbacks and were never released by their prerequisites.
+-- Finds those of the given jobs that are waiters and ended before their links released them.
 -- Locks: none.
 -- Index: job_waiter_pk.
 select job_id

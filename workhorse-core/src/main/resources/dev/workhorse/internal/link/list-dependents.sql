@@ -1,6 +1,7 @@
 -- Lists a page of the jobs that wait for a job, or for one that it replaces, in the order of their ids.
 -- find-linked-result.sql reads their results.
--- Locks nothing. Indexes: job_link_job_idx, job_pk, job_outcome_pk, job_run_pk.
+-- Locks: none.
+-- Indexes: job_link_job_idx, job_pk, job_outcome_pk, job_run_pk.
 select distinct on (link.job_id)
   link.job_id as position, link.*, outcome.error, outcome.has_result, null as result,
   coalesce(outcome.state, (select state from workhorse.job_run where job_run.job_id = link.job_id)) as state

@@ -1,5 +1,6 @@
 -- Lists a page of a job's prerequisites in the order in which they were given, with their results if these are small.
--- Locks nothing. Indexes: job_link_pk, job_pk, job_outcome_pk, job_run_pk.
+-- Locks: none.
+-- Indexes: job_link_pk, job_pk, job_outcome_pk, job_run_pk.
 select
   link.place as position, link.job_id, link.kind, link.state, outcome.*,
   (select job.type from workhorse.job where job.id = link.job_id)

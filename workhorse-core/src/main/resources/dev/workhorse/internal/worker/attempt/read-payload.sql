@@ -1,5 +1,6 @@
 -- Reads a payload that was too long to come with the claim. Returns no row if the attempt has lost its lease.
--- Locks nothing. Indexes: job_run_pk, job_pk.
+-- Locks: none.
+-- Indexes: job_run_pk, job_pk.
 select cast(job.payload as text) as payload
 from workhorse.job_run
 join workhorse.job on job.id = job_run.job_id

@@ -1,6 +1,7 @@
 -- Lists the ready jobs of one type, in the order of claims. No index leads to a type, so it reads at most :looked ready
 -- jobs. If it reaches that many, it also returns the last one, whatever its type.
--- Locks nothing. Indexes: job_run_ready_idx, job_pk.
+-- Locks: none.
+-- Indexes: job_run_ready_idx, job_pk.
 select
   seen.type = :type as matches, seen.attempt + 1 as attempt, seen.crashes,
   case when seen.attempt > 0 then (select job.options from workhorse.job where job.id = seen.job_id) end as options,

@@ -1,7 +1,8 @@
 -- Tells whether a queue has a ready job of the given types. Reads the jobs that became due since a given time, and one
 -- slice of all jobs. Returns where the slice ended, or nulls at the end of the queue, and no row if the queue is
 -- paused.
--- Locks nothing. Indexes: job_run_ready_idx, queue_control_pk.
+-- Locks: none.
+-- Indexes: job_run_ready_idx, queue_control_pk.
 with recursive level (keyless, rank) as (
   values (false, -32768), (true, -32768)
   union all

@@ -1,7 +1,8 @@
 -- Finds the next ready job of all queues that are not paused, or the given job if it is ready, for a test that runs
 -- jobs one by one. Returns what a cursor needs to claim exactly that job. In an ordered queue only the first job of a
 -- key can be next, and only while no job of that key runs.
--- Locks nothing; the claim that follows does. Reads the whole table, which is small in a test.
+-- Locks: none; the claim that follows locks the run.
+-- Reads the whole table, which is small in a test.
 select job_run.queue, -job_run.priority as rank, cast(job_run.run_at as text) as run_at, job_run.job_id
 from workhorse.job_run
 where job_run.state = 'ready'

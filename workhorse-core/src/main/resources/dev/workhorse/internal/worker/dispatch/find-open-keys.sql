@@ -1,7 +1,8 @@
 -- Finds concurrency keys that have a ready job and whose rate allows a start. Checks the given keys, those whose starts
 -- expired or whose jobs became due since a given time, and one slice of all keys. Also returns where the slice ended
 -- and when the next start expires.
--- Locks nothing. Indexes: job_run_turn_idx, job_run_ready_idx, start_log_pk, start_log_kept_idx.
+-- Locks: none.
+-- Indexes: job_run_turn_idx, job_run_ready_idx, start_log_pk, start_log_kept_idx.
 with recursive moment as materialized (
   select workhorse.clock() as at
 ),
