@@ -7,8 +7,8 @@ as $$
 begin
   with ending as (
     select
-      job.id as job_id, end_waiter.ending as state, moment as at, 0 as attempt, end_waiter.cause as error,
-      case when end_waiter.ending = 'cancelled' then workhorse.cancelled_until(job.type, moment) end as keep_until
+      job.id as job_id, ending as state, moment as at, 0 as attempt, cause as error,
+      case when ending = 'cancelled' then workhorse.cancelled_until(job.type, moment) end as keep_until
     from workhorse.job
     where job.id = of_waiter
   ),
@@ -16,7 +16,7 @@ begin
   update workhorse.job
   -- Bulk recovery goes by due_at, so it reaches the prerequisites first.
   set due_at = greatest(workhorse.first_due_at(job), moment),
-      key_hash = case when end_waiter.ending = 'failed' then key_hash end
+      key_hash = case when ending = 'failed' then key_hash end
   where id = of_waiter;
 end
 $$;
