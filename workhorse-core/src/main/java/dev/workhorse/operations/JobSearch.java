@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
@@ -29,6 +30,8 @@ public final class JobSearch {
 	private @Nullable String text;
 
 	private @Nullable BiPredicate<String, Object> searchableValues;
+
+	private Predicate<String> searchableConcurrencyKeys = (key) -> true;
 
 	private JobSearch(JobFilter filter) {
 		this.filter = filter;
@@ -104,7 +107,8 @@ public final class JobSearch {
 	 * Select the jobs that a text identifies, with their descendants and the jobs of the
 	 * events that they emitted. The text is a job id or its last 12 characters, an event
 	 * id, a key that the job still holds (without an owner) or its digest, or whole words
-	 * of a tag or a concurrency key, ignoring case.
+	 * of a tag or a concurrency key, ignoring case and the kind of white space. The text
+	 * is not sent to the database.
 	 * @param text 1 to 512 UTF-8 bytes
 	 * @return the new search
 	 */
@@ -131,6 +135,18 @@ public final class JobSearch {
 	public JobSearch inPayloads(BiPredicate<String, Object> searchable) {
 		JobSearch copy = copy();
 		copy.searchableValues = Objects.requireNonNull(searchable, "searchable");
+		return copy;
+	}
+
+	/**
+	 * Look for the text only in some concurrency keys, instead of in all. Exclude the
+	 * keys that you mask, or a search would reveal them.
+	 * @param searchable tests a concurrency key
+	 * @return the new search
+	 */
+	public JobSearch inConcurrencyKeys(Predicate<String> searchable) {
+		JobSearch copy = copy();
+		copy.searchableConcurrencyKeys = Objects.requireNonNull(searchable, "searchable");
 		return copy;
 	}
 
@@ -190,6 +206,14 @@ public final class JobSearch {
 		return this.searchableValues;
 	}
 
+	/**
+	 * Return which concurrency keys are searched.
+	 * @return the test, which accepts all keys by default
+	 */
+	public Predicate<String> searchableConcurrencyKeys() {
+		return this.searchableConcurrencyKeys;
+	}
+
 	private JobSearch copy() {
 		JobSearch copy = new JobSearch(this.filter);
 		copy.retrying = this.retrying;
@@ -198,6 +222,7 @@ public final class JobSearch {
 		copy.ids = this.ids;
 		copy.text = this.text;
 		copy.searchableValues = this.searchableValues;
+		copy.searchableConcurrencyKeys = this.searchableConcurrencyKeys;
 		return copy;
 	}
 

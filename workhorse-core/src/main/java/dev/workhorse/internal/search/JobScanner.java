@@ -39,8 +39,6 @@ public final class JobScanner {
 
 	private static final int MAX_JOBS = 10_000;
 
-	private static final long MAX_SEARCHED_BYTES = 8 * 1024 * 1024;
-
 	private static final int MAX_SHOWN_BYTES = 16 * 1024;
 
 	/** With fewer matches in a step, reading all jobs of a tag beats scanning on. */
@@ -90,11 +88,9 @@ public final class JobScanner {
 		if (text == null || scan.ids().isEmpty()) {
 			return scan;
 		}
-		Map<UUID, String> matches = new TextMatcher(this.transaction, this.hasher,
-				new SearchText(text, search.searchableValues()))
-			.match(scan.ids());
-		return new Scan(scan.ids().stream().filter(matches::containsKey).toList(), matches, scan.scanned(),
-				scan.lastId());
+		JobMatcher matcher = new JobMatcher(this.hasher, text, search);
+		return scan
+			.narrowTo(new TextMatcher(this.transaction, matcher, search.searchableValues() != null).match(scan.ids()));
 	}
 
 	private Scan candidates(JobSearch search, Source source, @Nullable UUID after) {
@@ -112,8 +108,6 @@ public final class JobScanner {
 	private Scan read(JobSearch search, Source source, @Nullable UUID after) {
 		JobFilter filter = search.filter();
 		JobState state = filter.state();
-
-		boolean readsPayloads = search.text() != null && search.searchableValues() != null;
 		MapSqlParameterSource values = new MapSqlParameterSource("source", source.label())
 			.addValue("before_id", (after != null) ? after : firstId(filter.acceptedUntil(), new UUID(-1, -1)))
 			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
@@ -125,8 +119,7 @@ public final class JobScanner {
 			.addValue("parent_id", search.parentId(), Types.OTHER)
 			.addValue("retrying", search.isRetrying())
 			.addValue("error", search.error(), Types.VARCHAR)
-			.addValue("max_jobs", MAX_JOBS)
-			.addValue("max_bytes", (readsPayloads) ? MAX_SEARCHED_BYTES : Long.MAX_VALUE);
+			.addValue("max_jobs", MAX_JOBS);
 		return this.transaction.query(SCAN_JOBS, values, Scan::read).get(0);
 	}
 
@@ -169,11 +162,36 @@ public final class JobScanner {
 
 	}
 
-	private record Scan(List<UUID> ids, Map<UUID, String> matches, int scanned, @Nullable UUID lastId) {
+	/**
+	 * One step of a scan.
+	 *
+	 * @param ids the selected jobs, newest first
+	 * @param positions until the text is matched, the position of each among the scanned
+	 * jobs, starting at 1
+	 * @param matches the field in which each matches the text
+	 * @param scanned the number of scanned jobs
+	 * @param lastId the last scanned job, or {@code null} if the scan is complete
+	 */
+	private record Scan(List<UUID> ids, List<Long> positions, Map<UUID, String> matches, int scanned,
+			@Nullable UUID lastId) {
+
 		static Scan read(ResultSet row, int index) throws SQLException {
-			return new Scan(List.of((UUID[]) row.getArray("ids").getArray()), Map.of(), row.getInt("scanned"),
+			return new Scan(List.of((UUID[]) row.getArray("ids").getArray()),
+					List.of((Long[]) row.getArray("row_nos").getArray()), Map.of(), row.getInt("scanned"),
 					row.getObject("last_id", UUID.class));
 		}
+
+		// The step ends early if the matcher has used its budget.
+		Scan narrowTo(TextMatcher.Matches matches) {
+			List<UUID> matching = List.copyOf(matches.jobs().keySet());
+			if (matches.examined() == this.ids.size()) {
+				return new Scan(matching, List.of(), matches.jobs(), this.scanned, this.lastId);
+			}
+			int last = matches.examined() - 1;
+			return new Scan(matching, List.of(), matches.jobs(), this.positions.get(last).intValue(),
+					this.ids.get(last));
+		}
+
 	}
 
 	private record Result(List<SearchHit> hits, @Nullable String next, int scanned) implements SearchStep {

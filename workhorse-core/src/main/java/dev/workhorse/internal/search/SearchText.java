@@ -2,25 +2,32 @@ package dev.workhorse.internal.search;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-
 /**
  * Finds a text as whole words: {@code 4711} is in {@code order-4711}, but not in
- * {@code 14711}.
+ * {@code 14711}. It ignores case, and the differences that a reader cannot see. Only Java
+ * compares, so the locale of the database does not matter.
  */
 final class SearchText {
+
+	/** The page shows this many characters of an id or a digest. */
+	private static final int SHORT_FORM = 12;
 
 	private static final JsonFactory json = JsonFactory.builder()
 		.streamReadConstraints(StreamReadConstraints.builder()
@@ -31,45 +38,97 @@ final class SearchText {
 			.build())
 		.build();
 
-	private final String text;
+	private final String words;
 
-	private final Pattern words;
+	private final List<EnqueueKey> keys;
 
-	private final @Nullable BiPredicate<String, Object> searchable;
-
-	SearchText(String text, @Nullable BiPredicate<String, Object> searchable) {
-		this.text = text;
-		this.searchable = searchable;
-		String start = (Character.isLetterOrDigit(text.codePointAt(0))) ? "(?<![\\p{L}\\p{N}])" : "";
-		String end = (Character.isLetterOrDigit(text.codePointBefore(text.length()))) ? "(?![\\p{L}\\p{N}])" : "";
-		this.words = Pattern.compile(start + Pattern.quote(text) + end,
-				Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+	SearchText(String text) {
+		this.words = fold(text, true).strip();
+		this.keys = Stream.of(text, fold(text, false).strip())
+			.distinct()
+			.filter((key) -> !key.isEmpty() && key.getBytes(StandardCharsets.UTF_8).length <= Bounds.MAX_KEY_BYTES)
+			.map(EnqueueKey::of)
+			.toList();
 	}
 
-	EnqueueKey asKey(String scope) {
-		return new EnqueueKey(scope, this.text);
-	}
-
-	MapSqlParameterSource values() {
-		return new MapSqlParameterSource("text", this.text)
-			.addValue("json_text", new String(JsonStringEncoder.getInstance().quoteAsString(this.text)))
-			.addValue("key_length", EnqueueKey.of(this.text).length())
-			.addValue("in_payloads", this.searchable != null);
-	}
-
-	boolean isIn(@Nullable String value) {
-		return value != null && this.words.matcher(value).find();
-	}
-
-	@Nullable String pathIn(@Nullable String payload) {
-		if (payload == null || this.searchable == null) {
-			return null;
+	/**
+	 * Compose accents, drop invisible characters, and turn each run of white space,
+	 * including no-break spaces, into one space.
+	 */
+	private static String fold(String text, boolean ignoreCase) {
+		String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
+		StringBuilder folded = new StringBuilder(composed.length());
+		boolean afterSpace = false;
+		int next = 0;
+		while (next < composed.length()) {
+			int character = composed.codePointAt(next);
+			next += Character.charCount(character);
+			if (character > ' ' && character <= '~') {
+				// a shortcut for visible ASCII, which most payloads consist of
+				folded.append((char) ((ignoreCase) ? Character.toLowerCase(character) : character));
+				afterSpace = false;
+			}
+			else if (Character.isWhitespace(character) || Character.isSpaceChar(character)) {
+				folded.append((afterSpace) ? "" : " ");
+				afterSpace = true;
+			}
+			else if (Character.getType(character) != Character.FORMAT) {
+				folded.appendCodePoint(
+						(ignoreCase) ? Character.toLowerCase(Character.toUpperCase(character)) : character);
+				afterSpace = false;
+			}
 		}
+		return folded.toString();
+	}
+
+	/**
+	 * The keys that the text may stand for: as it was given, and as it looks.
+	 */
+	List<EnqueueKey> keys() {
+		return this.keys;
+	}
+
+	boolean isId(UUID id) {
+		String text = id.toString();
+		return text.equals(this.words) || (this.words.length() == SHORT_FORM && text.endsWith(this.words));
+	}
+
+	boolean isEventId(@Nullable String id) {
+		return this.words.equals(id);
+	}
+
+	boolean isDigestOf(byte[] keyHash) {
+		return this.words.length() >= SHORT_FORM && HexFormat.of().formatHex(keyHash).startsWith(this.words);
+	}
+
+	boolean isIn(String value) {
+		if (this.words.isEmpty()) {
+			return false;
+		}
+		String text = fold(value, true);
+		for (int start = text.indexOf(this.words); start >= 0; start = text.indexOf(this.words, start + 1)) {
+			if (!splitsWord(text, start) && !splitsWord(text, start + this.words.length())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean splitsWord(String text, int index) {
+		return index > 0 && index < text.length() && Character.isLetterOrDigit(text.codePointBefore(index))
+				&& Character.isLetterOrDigit(text.codePointAt(index));
+	}
+
+	/**
+	 * Find the first searchable value of a payload that contains the text.
+	 * @return its path, or {@code null} if there is none
+	 */
+	@Nullable String pathIn(String payload, BiPredicate<String, Object> searchable) {
 		try (JsonParser parser = json.createParser(payload)) {
 			for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
 				if (token.isScalarValue() && token != JsonToken.VALUE_NULL && isIn(parser.getText())) {
 					String path = path(parser.getParsingContext());
-					if (this.searchable.test(path, value(parser, token))) {
+					if (searchable.test(path, value(parser, token))) {
 						return path;
 					}
 				}

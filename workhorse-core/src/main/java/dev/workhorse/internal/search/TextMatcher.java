@@ -2,126 +2,143 @@ package dev.workhorse.internal.search;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
-import dev.workhorse.EnqueueKey;
-import dev.workhorse.internal.key.KeyHasher;
-import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Matches the jobs of one step against a text. A job also matches through the jobs that
- * it stems from, so finding a family takes no index and no second pass.
+ * it stems from, so finding a family takes no index and no second pass. Everything that
+ * the step reads counts against one budget, whether it belongs to a job or to its
+ * origins.
  */
 final class TextMatcher {
 
 	private static final SqlStatement FIND_ORIGINS = SqlStatement.load(TextMatcher.class, "find-origins.sql");
 
-	private static final SqlStatement MATCH_JOBS = SqlStatement.load(TextMatcher.class, "match-jobs.sql");
+	private static final SqlStatement READ_SEARCHED_JOBS = SqlStatement.load(TextMatcher.class,
+			"read-searched-jobs.sql");
+
+	private static final int MAX_LEVELS = 32;
+
+	/** The number of jobs whose origins are in memory at once. */
+	private static final int SLICE = 1_000;
 
 	private final CallerTransaction transaction;
 
-	private final KeyHasher hasher;
+	private final JobMatcher matcher;
 
-	private final SearchText text;
+	private final boolean withPayloads;
 
-	private final Map<KeyPlace, List<byte[]>> hashes = new HashMap<>();
+	/** The jobs that were read, with the field in which each matches. */
+	private final Map<UUID, Optional<String>> read = new HashMap<>();
 
-	TextMatcher(CallerTransaction transaction, KeyHasher hasher, SearchText text) {
+	private long bytes;
+
+	TextMatcher(CallerTransaction transaction, JobMatcher matcher, boolean withPayloads) {
 		this.transaction = transaction;
-		this.hasher = hasher;
-		this.text = text;
+		this.matcher = matcher;
+		this.withPayloads = withPayloads;
 	}
 
 	/**
-	 * Find the matches among some jobs.
-	 * @param ids the jobs
-	 * @return where the text was found, by job; may include their origins
+	 * Match jobs in their order until the budget is used, but at least one.
 	 */
-	Map<UUID, String> match(List<UUID> ids) {
-		Map<UUID, List<Link>> offspring = this.transaction
-			.query(FIND_ORIGINS, new MapSqlParameterSource("ids", SqlArrays.uuid(ids)), Link::read)
-			.stream()
-			.collect(Collectors.groupingBy(Link::originId));
-		Set<UUID> all = new LinkedHashSet<>(ids);
-		all.addAll(offspring.keySet());
-		Map<UUID, String> matches = directMatches(all);
-		Deque<UUID> open = new ArrayDeque<>(matches.keySet());
-		while (!open.isEmpty()) {
-			for (Link link : offspring.getOrDefault(open.remove(), List.of())) {
-				if (matches.putIfAbsent(link.id(), (link.isChild()) ? "parent" : "emitter") == null) {
-					open.add(link.id());
-				}
+	Matches match(List<UUID> ids) {
+		Map<UUID, String> matches = new LinkedHashMap<>();
+		int examined = 0;
+		while (examined < ids.size() && this.bytes < HeapShare.STATEMENT) {
+			List<UUID> slice = ids.subList(examined, Math.min(examined + SLICE, ids.size()));
+			Map<UUID, Link> links = links(slice);
+			Set<UUID> wanted = new LinkedHashSet<>();
+			slice.forEach((id) -> wanted.addAll(lineage(id, links)));
+			do {
+				read(wanted);
+			}
+			while (!isRead(slice.get(0), links));
+			for (int i = 0; i < slice.size() && isRead(slice.get(i), links); i++) {
+				UUID id = slice.get(i);
+				matchOf(id, links).ifPresent((match) -> matches.put(id, match));
+				examined++;
 			}
 		}
-		return matches;
+		return new Matches(matches, examined);
 	}
 
-	private Map<UUID, String> directMatches(Set<UUID> ids) {
-		// The first hash may load the key secret, which needs a connection of its own.
-		this.hasher.digest(KeySpace.ENQUEUE, this.text.asKey(EnqueueKey.DEFAULT_SCOPE));
-		MapSqlParameterSource values = this.text.values().addValue("ids", SqlArrays.uuid(ids));
-		return this.transaction.execute((session) -> session.jdbc().extract(MATCH_JOBS, values, (rows) -> {
-			Map<UUID, String> matches = new HashMap<>();
-			while (rows.next()) {
-				String place = placeOfMatch(rows);
-				if (place != null) {
-					matches.put(rows.getObject("id", UUID.class), place);
+	private Map<UUID, Link> links(List<UUID> ids) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
+				MAX_LEVELS);
+		Map<UUID, Link> links = new HashMap<>();
+		this.transaction.query(FIND_ORIGINS, values, Link::read).forEach((link) -> links.put(link.id(), link));
+		return links;
+	}
+
+	// The job, followed by its origins.
+	private static List<UUID> lineage(UUID id, Map<UUID, Link> links) {
+		List<UUID> lineage = new ArrayList<>(List.of(id));
+		for (Link link = links.get(id); link != null
+				&& lineage.size() <= MAX_LEVELS; link = links.get(link.originId())) {
+			lineage.add(link.originId());
+		}
+		return lineage;
+	}
+
+	private boolean isRead(UUID id, Map<UUID, Link> links) {
+		return this.read.keySet().containsAll(lineage(id, links));
+	}
+
+	// Reads as many of the unread jobs as one statement may return.
+	private void read(Set<UUID> wanted) {
+		List<UUID> ids = wanted.stream().filter((id) -> !this.read.containsKey(id)).toList();
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
+			.addValue("with_payloads", this.withPayloads)
+			.addValue("max_bytes", HeapShare.STATEMENT);
+		this.bytes += this.transaction
+			.execute((session) -> session.jdbc().extract(READ_SEARCHED_JOBS, values, (rows) -> {
+				long total = 0;
+				while (rows.next()) {
+					UUID id = ids.get(rows.getInt("row_no") - 1);
+					this.read.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
+					total = Math.max(total, rows.getLong("total_bytes"));
 				}
-			}
-			return matches;
-		}));
+				return total;
+			}));
 	}
 
-	private @Nullable String placeOfMatch(ResultSet row) throws SQLException {
-		if (row.getBoolean("id_matches")) {
-			return "id";
+	private Optional<String> matchOf(UUID id, Map<UUID, Link> links) {
+		Optional<String> own = ownMatch(id);
+		Link link = links.get(id);
+		if (own.isPresent() || link == null) {
+			return own;
 		}
-		if (row.getBoolean("event_matches")) {
-			return "event";
-		}
-		if (row.getBoolean("digest_matches") || holdsKey(row)) {
-			return "key";
-		}
-		if (SqlValues.texts(row, "tags").stream().anyMatch(this.text::isIn)) {
-			return "tag";
-		}
-		return (this.text.isIn(row.getString("concurrency_key"))) ? "concurrency-key"
-				: this.text.pathIn(row.getString("payload"));
+		boolean inherited = lineage(id, links).stream().anyMatch((origin) -> ownMatch(origin).isPresent());
+		return (inherited) ? Optional.of((link.isChild()) ? "parent" : "emitter") : Optional.empty();
 	}
 
-	private boolean holdsKey(ResultSet row) throws SQLException {
-		byte[] held = row.getBytes("key_hash");
-		KeyPlace place = new KeyPlace(Objects.requireNonNullElse(row.getString("key_scope"), EnqueueKey.DEFAULT_SCOPE),
-				row.getString("type"), row.getString("queue"));
-		return held != null && this.hashes.computeIfAbsent(place, this::hash)
-			.stream()
-			.anyMatch((hash) -> Arrays.equals(hash, held));
+	private Optional<String> ownMatch(UUID id) {
+		return this.read.getOrDefault(id, Optional.empty());
 	}
 
-	private List<byte[]> hash(KeyPlace place) {
-		EnqueueKey key = this.text.asKey(place.scope());
-		return List.of(this.hasher.digest(KeySpace.ENQUEUE, key).bytes(),
-				this.hasher.dedupe(place.type(), place.queue(), key).bytes());
-	}
-
-	private record KeyPlace(String scope, String type, String queue) {
+	/**
+	 * The result of a step.
+	 *
+	 * @param jobs where the text was found, by job, in the given order
+	 * @param examined how many of the given jobs were compared
+	 */
+	record Matches(Map<UUID, String> jobs, int examined) {
 	}
 
 	private record Link(UUID id, UUID originId, boolean isChild) {

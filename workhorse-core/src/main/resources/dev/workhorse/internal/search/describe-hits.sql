@@ -1,4 +1,5 @@
--- Reads what a list shows of some jobs, newest first. Locks nothing.
+-- Reads what a list shows of the given jobs, newest first. A payload of more than :max_bytes is left out.
+-- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
 select
   job.id, job.queue, job.type, job.priority, job.tags, job.created_at, run.run_at, outcome.finished_at,

@@ -1,4 +1,6 @@
--- Finds the parents and emitters that jobs stem from, up to 32 levels. Locks nothing. Index: job_pk.
+-- Finds the parent or emitter of each given job, and theirs in turn, up to :max_levels.
+-- Locks: none.
+-- Indexes: job_pk.
 with recursive link as (
   select cast(null as uuid) as id, given.id as origin_id, false as is_child, 0 as level
   from unnest(cast(:ids as uuid[])) as given (id)
@@ -14,6 +16,6 @@ with recursive link as (
     limit 1
   ) as job
   where job.origin_id is not null
-    and link.level < 32
+    and link.level < :max_levels
 )
 select distinct id, origin_id, is_child from link where id is not null

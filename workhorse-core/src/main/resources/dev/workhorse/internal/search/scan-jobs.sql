@@ -1,5 +1,5 @@
--- Scans the next jobs of one source, newest first, and returns those that meet the criteria other than the text. If
--- payloads will be read, the step also ends after a number of bytes. Locks nothing.
+-- Scans the next :max_jobs jobs of one source, newest first, and returns those that meet all criteria except the text.
+-- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk.
 with listed as materialized (
   select job.id from workhorse.job where :source = 'tagged' and job.tags @> array[cast(:tag as text)]
@@ -43,13 +43,10 @@ candidate as materialized (
   (select id from listed where id < :before_id and id >= :from_id order by id desc limit :max_jobs)
 ),
 passing as materialized (
-  select job.id, sum(job.bytes) over (order by job.id desc) - job.bytes as bytes_before
-  from candidate
+  select candidate.id, candidate.row_no
+  from (select id, row_number() over (order by id desc) as row_no from candidate) as candidate
   cross join lateral (
-    -- estimates the size without reading the payload
-    select
-      job.id,
-      pg_column_size(job.payload) * case when pg_column_compression(job.payload) is null then 1 else 20 end as bytes
+    select job.id
     from workhorse.job
     where job.id = candidate.id
       and (cast(:queue as text) is null or job.queue = :queue)
@@ -78,16 +75,10 @@ passing as materialized (
         limit 1
       )
     )
-),
-last as materialized (
-  select case
-    when (select max(bytes_before) from passing) >= :max_bytes
-      then (select id from passing where bytes_before < :max_bytes order by id limit 1)
-    when (select count(*) from candidate) = :max_jobs then (select id from candidate order by id limit 1)
-  end as id
 )
 select
-  array(select id from passing where bytes_before < :max_bytes order by id desc) as ids,
-  (select count(*) from candidate where last.id is null or candidate.id >= last.id) as scanned,
-  last.id as last_id
-from last
+  array(select id from passing order by row_no) as ids,
+  array(select row_no from passing order by row_no) as row_nos,
+  count(*) as scanned,
+  case when count(*) = :max_jobs then (select id from candidate order by id limit 1) end as last_id
+from candidate

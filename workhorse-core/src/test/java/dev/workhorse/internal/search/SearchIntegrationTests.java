@@ -1,11 +1,15 @@
 package dev.workhorse.internal.search;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -14,13 +18,22 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
+import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +110,80 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 		assertThat(matches(text("needle").inPayloads())).containsOnlyKeys(oldest);
 	}
 
+	@Test
+	void originsCountAgainstTheBytesOfAStep() {
+		database.jdbc()
+			.update("""
+					with parent as (
+					  insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
+					  select gen_random_uuid(), 'default', 'parent', to_jsonb(n || repeat(' hay', 200000)), 0, '{}', now()
+					  from generate_series(1, 30) as n
+					  returning id
+					), child as (
+					  insert into workhorse.job (
+					    id, queue, type, payload, priority, options, created_at, parent_id, child_name, depth, cancel_with_parent
+					  )
+					  select gen_random_uuid(), 'default', 'child', '0', 0, '{}', now(), id, 'child', 1, true from parent
+					  returning id
+					)
+					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
+					select id, 'succeeded', 1, now() from (table parent union all table child) as job
+					""");
+		JobSearch children = JobSearch.of(JobFilter.all().ofType("child")).matching("hay").inPayloads();
+		SearchStep first = this.jobs.search(children, null, 100);
+		assertThat(first.hits()).hasSizeBetween(1, HeapShare.STATEMENT / 800_000 + 1);
+		assertThat(hits(children, 100)).extracting(SearchHit::id).doesNotHaveDuplicates().hasSize(30);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "örebro län", "ÖREBRO LÄN", "örebro\u00a0län", "\u00a0örebro  län\u200b", "o\u0308rebro" })
+	void ignoresCaseAndWhatAReaderCannotSee(String text) {
+		UUID tagged = enqueue("a", EnqueueOptions.defaults().tags("Örebro län"));
+		UUID carrying = enqueue("to Örebro\u202flän", EnqueueOptions.defaults());
+		enqueue("Störebro län", EnqueueOptions.defaults());
+		assertThat(matches(text(text).inPayloads())).isEqualTo(Map.of(tagged, "tag", carrying, "payload"));
+	}
+
+	@Test
+	void findsAPastedIdOrKey() {
+		UUID keyed = enqueue("a", EnqueueOptions.idempotencyKey("Order 4711"));
+		assertThat(matches(text(keyed + "\u00a0"))).containsOnlyKeys(keyed);
+		assertThat(matches(text("Order\u00a04711 "))).containsOnlyKeys(keyed);
+		assertThat(matches(text("\u00a0").inPayloads())).isEmpty();
+	}
+
+	@Test
+	void skipsConcurrencyKeysThatAreNotSearchable() {
+		UUID open = enqueue("a", EnqueueOptions.defaults().concurrencyKey("shop ada"));
+		enqueue("b", EnqueueOptions.defaults().concurrencyKey("patient ada"));
+		assertThat(matches(text("ada").inConcurrencyKeys((key) -> key.startsWith("shop")))).containsOnlyKeys(open);
+	}
+
+	@Test
+	void textIsNeverSentToTheDatabase() {
+		String key = "tok_live_1234567890";
+		UUID keyed = enqueue("a", EnqueueOptions.idempotencyKey(key));
+		List<String> sent = new ArrayList<>();
+		Jobs jobs = Workhorse.builder(recording(DataSource.class, database.dataSource(), sent)).build().jobs();
+		JobSearch search = JobSearch.of(JobFilter.all().ofType("work")).matching(key).inPayloads();
+		assertThat(jobs.search(search, null, 10).hits()).extracting(SearchHit::id).containsExactly(keyed);
+		assertThat(jobs.prepareBulk(BulkAction.cancel(), search).total()).isOne();
+		assertThat(jobs.findKeys("default", key)).hasSize(1);
+		assertThat(sent).contains("work").noneMatch((argument) -> argument.contains(key));
+	}
+
+	// Records the arguments of all calls to a data source, its connections and their
+	// statements.
+	private static <T> T recording(Class<T> type, Object target, List<String> sent) {
+		return type
+			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, args) -> {
+				Stream.ofNullable(args).flatMap(Stream::of).map(ObjectUtils::nullSafeToString).forEach(sent::add);
+				Object result = ReflectionUtils.invokeMethod(method, target, args);
+				boolean sends = method.getName().equals("getConnection") || method.getName().equals("prepareStatement");
+				return (sends) ? recording(method.getReturnType(), result, sent) : result;
+			}));
+	}
+
 	private UUID enqueue(String payload, EnqueueOptions options) {
 		return this.node.queue().enqueue("work", payload, options);
 	}
@@ -110,10 +197,14 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	private List<SearchHit> hits(JobSearch search) {
+		return hits(search, 2);
+	}
+
+	private List<SearchHit> hits(JobSearch search, int pageSize) {
 		List<SearchHit> hits = new ArrayList<>();
 		String after = null;
 		do {
-			SearchStep step = this.jobs.search(search, after, 2);
+			SearchStep step = this.jobs.search(search, after, pageSize);
 			hits.addAll(step.hits());
 			after = step.next();
 		}

@@ -172,6 +172,14 @@ class EndpointOperationsIntegrationTests {
 	}
 
 	@Test
+	void concurrencyKeyIsFoundOnlyByThoseWhoMaySeeIt() throws Exception {
+		UUID job = this.queue.enqueue("unhandled", 1,
+				EnqueueOptions.defaults().queue("elsewhere").concurrencyKey("patient lovelace"));
+		assertThat(get("/search?q=lovelace", "grace", "operator").at("/items/0/id").asText()).isEqualTo(job.toString());
+		assertThat(get("/search?q=lovelace", "grace", "guest").at("/items")).isEmpty();
+	}
+
+	@Test
 	void actionsAreNotedUnderTheNameOfThePrincipal() throws Exception {
 		UUID first = this.queue.enqueue("unhandled", 1, EnqueueOptions.defaults().queue("elsewhere"));
 		JsonNode done = post("/jobs/" + first, Map.of("action", "cancel", "reason", "not needed", "by", "mallory"),

@@ -61,6 +61,7 @@ final class JobCriteria {
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
 		Values values = request.values();
+		search = search.inConcurrencyKeys((key) -> values.isUnmasked("concurrencyKey", key));
 		return (values.areShown()) ? search.inPayloads(values::isUnmasked) : search;
 	}
 

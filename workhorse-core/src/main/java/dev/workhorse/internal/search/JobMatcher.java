@@ -1,0 +1,99 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+
+import dev.workhorse.EnqueueKey;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySpace;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.operations.JobSearch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a job's own fields with the text of a search.
+ */
+final class JobMatcher {
+
+	private final KeyHasher hasher;
+
+	private final SearchText text;
+
+	private final JobSearch search;
+
+	private final Map<KeyContext, List<byte[]>> hashes = new HashMap<>();
+
+	JobMatcher(KeyHasher hasher, String text, JobSearch search) {
+		this.hasher = hasher;
+		this.text = new SearchText(text);
+		this.search = search;
+		// The first hash may load the key secret, which needs a connection of its own.
+		hasher.digest(KeySpace.ENQUEUE, EnqueueKey.of(text));
+	}
+
+	/**
+	 * Match a row of {@code read-searched-jobs.sql}.
+	 * @return the field that matches, or {@code null} if none does
+	 */
+	@Nullable String match(UUID id, ResultSet row) throws SQLException {
+		if (row.getString("type") == null) {
+			return null;
+		}
+		if (this.text.isId(id)) {
+			return "id";
+		}
+		if (this.text.isEventId(row.getString("event_id"))) {
+			return "event";
+		}
+		if (holdsKey(row)) {
+			return "key";
+		}
+		if (SqlValues.texts(row, "tags").stream().anyMatch(this.text::isIn)) {
+			return "tag";
+		}
+		String concurrencyKey = row.getString("concurrency_key");
+		if (concurrencyKey != null && this.text.isIn(concurrencyKey)
+				&& this.search.searchableConcurrencyKeys().test(concurrencyKey)) {
+			return "concurrency-key";
+		}
+		BiPredicate<String, Object> searchable = this.search.searchableValues();
+		return (searchable != null) ? this.text.pathIn(row.getString("payload"), searchable) : null;
+	}
+
+	private boolean holdsKey(ResultSet row) throws SQLException {
+		byte[] held = row.getBytes("key_hash");
+		if (held == null) {
+			return false;
+		}
+		KeyContext context = new KeyContext(
+				Objects.requireNonNullElse(row.getString("key_scope"), EnqueueKey.DEFAULT_SCOPE), row.getString("type"),
+				row.getString("queue"), row.getInt("key_length"));
+		return this.text.isDigestOf(held) || this.hashes.computeIfAbsent(context, this::hash)
+			.stream()
+			.anyMatch((hash) -> Arrays.equals(hash, held));
+	}
+
+	private List<byte[]> hash(KeyContext context) {
+		List<byte[]> hashes = new ArrayList<>();
+		for (EnqueueKey text : this.text.keys()) {
+			if (text.length() == context.keyLength()) {
+				EnqueueKey key = new EnqueueKey(context.scope(), text.value());
+				hashes.add(this.hasher.digest(KeySpace.ENQUEUE, key).bytes());
+				hashes.add(this.hasher.dedupe(context.type(), context.queue(), key).bytes());
+			}
+		}
+		return hashes;
+	}
+
+	private record KeyContext(String scope, String type, String queue, int keyLength) {
+	}
+
+}
