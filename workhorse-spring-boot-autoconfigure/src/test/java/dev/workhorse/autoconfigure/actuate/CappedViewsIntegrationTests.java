@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,15 +37,23 @@ class CappedViewsIntegrationTests {
 	private final Workhorse workhorse = Workhorse.builder(this.database.dataSource()).build();
 
 	@Test
-	void queuesThatShareTheCountLimitAreAllCapped() {
+	void queuesThatShareTheCountLimitAreAllCappedAndNoneIsReportedMissing() {
+		assertThat(get("queues/Q0")).isNull();
 		this.jdbc.update("""
 				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
-				select gen_random_uuid(), 'q' || i % 2, 'later', 'scheduled', 0, now() + make_interval(mins => i)
+				select
+				  gen_random_uuid(), case when i > 100000 then 'Q0' else 'q' || i % 2 end, 'later', 'scheduled', 0,
+				  now() + make_interval(mins => i)
 				from generate_series(1, 100010) as i
 				""");
-		assertThat(((PageDescriptor<?>) get("queues")).items()).hasSize(2)
+		assertThat(((PageDescriptor<?>) JavaCalls.released(get("queues"))).items()).hasSize(2)
 			.allSatisfy((queue) -> assertThat(((QueueDescriptor) queue).jobs()).containsEntry("scheduled",
 					new CountDescriptor(50_000, true)));
+		assertThat(json(get("queues"))).endsWith("\"capped\":true}");
+		assertThat(((QueueDescriptor) get("queues/Q0")).jobs()).containsEntry("scheduled",
+				new CountDescriptor(0, true));
+		assertThat(json(TestRoutes.post(this.workhorse, "queues/Q0", "pause"))).contains("\"outcome\":\"paused\"",
+				"could not count all jobs");
 	}
 
 	@Test
@@ -88,7 +97,7 @@ class CappedViewsIntegrationTests {
 		});
 	}
 
-	private Object get(String path) {
+	private OperationResponseBody get(String path) {
 		return TestRoutes.get(this.workhorse, new Values(List.of(), true), path);
 	}
 

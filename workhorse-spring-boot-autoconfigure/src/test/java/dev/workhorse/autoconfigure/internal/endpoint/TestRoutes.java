@@ -15,7 +15,7 @@ import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 
 /**
- * Reads from the endpoint without a web server.
+ * Calls the endpoint without a web server.
  */
 public final class TestRoutes {
 
@@ -23,10 +23,19 @@ public final class TestRoutes {
 	}
 
 	public static OperationResponseBody get(Workhorse workhorse, Values values, String path) {
+		return call(workhorse, values, OperationType.READ, path, Map.of());
+	}
+
+	public static OperationResponseBody post(Workhorse workhorse, String path, String action) {
+		return call(workhorse, new Values(List.of(), false), OperationType.WRITE, path, Map.of("action", action));
+	}
+
+	private static OperationResponseBody call(Workhorse workhorse, Values values, OperationType type, String path,
+			Map<String, Object> arguments) {
 		RouteTable table = new RoutesConfiguration().workhorseRouteTable(workhorse, workhorse.jobs(),
 				new OutcomeCounts());
-		return new Router(table, workhorse, (caller) -> values).answer(new Call(Call.Channel.HTTP, SecurityContext.NONE,
-				OperationType.READ, List.of(path.split("/", -1)), Map.of()));
+		return new Router(table, workhorse, (caller) -> values)
+			.answer(new Call(Call.Channel.HTTP, SecurityContext.NONE, type, List.of(path.split("/", -1)), arguments));
 	}
 
 }

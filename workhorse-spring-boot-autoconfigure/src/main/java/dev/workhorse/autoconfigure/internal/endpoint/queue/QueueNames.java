@@ -29,10 +29,17 @@ final class QueueNames {
 		Set<String> known = new TreeSet<>();
 		this.jobs.workers().forEach((node) -> known.addAll(node.queues()));
 		this.jobs.pausedQueues().forEach((paused) -> known.add(paused.queue()));
-		if (!known.contains(queue)) {
-			this.jobs.countLive().forEach((count) -> known.add(count.queue()));
-		}
 		if (known.contains(queue)) {
+			return queue;
+		}
+		QueueView view = new QueueView(this.jobs);
+		known.addAll(view.counts().keySet());
+		if (known.contains(queue)) {
+			return queue;
+		}
+		if (view.isCapped()) {
+			request.warn("Found no nodes for queue '%s', and could not count all jobs; check its name"
+				.formatted(PrintableText.of(queue)));
 			return queue;
 		}
 		for (String other : known) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.CountDescriptor;
 import dev.workhorse.autoconfigure.actuate.QueueDescriptor;
 import dev.workhorse.autoconfigure.internal.CappedStates;
@@ -21,56 +22,84 @@ import dev.workhorse.operations.WorkerNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes queues and counts their jobs.
+ * Describes queues and counts their jobs. Where counting has stopped for all queues
+ * together, any queue may have jobs that were not seen.
  */
 public final class QueueView {
 
 	private final Jobs jobs;
 
+	private final List<QueueCount> counts;
+
+	private final Set<JobState> capped;
+
+	/**
+	 * Count the live jobs now.
+	 */
 	public QueueView(Jobs jobs) {
 		this.jobs = jobs;
+		this.counts = jobs.countLive();
+		this.capped = CappedStates.of(this.counts);
 	}
 
+	/**
+	 * Return whether there may be queues that this view does not know.
+	 */
+	boolean isCapped() {
+		return !this.capped.isEmpty();
+	}
+
+	/**
+	 * The counts of the queues that have counted jobs, by state.
+	 */
 	public Map<String, Map<String, CountDescriptor>> counts() {
-		return counts(Set.of());
-	}
-
-	private Map<String, Map<String, CountDescriptor>> counts(Set<String> knownQueues) {
 		Map<String, Map<String, CountDescriptor>> queues = new TreeMap<>();
-		knownQueues.forEach((queue) -> queues.put(queue, new TreeMap<>()));
-		List<QueueCount> counts = this.jobs.countLive();
-		Set<JobState> capped = CappedStates.of(counts);
-		for (QueueCount count : counts) {
-			queues.computeIfAbsent(count.queue(), (queue) -> new TreeMap<>())
-				.put(count.state().label(), (capped.contains(count.state())) ? new CountDescriptor(count.jobs(), true)
-						: Descriptors.count(count.jobs()));
-		}
-		for (JobState state : capped) {
-			queues.values().forEach((states) -> states.putIfAbsent(state.label(), new CountDescriptor(0, true)));
+		for (QueueCount count : this.counts) {
+			queues.computeIfAbsent(count.queue(), (queue) -> uncounted())
+				.put(count.state().label(), (this.capped.contains(count.state()))
+						? new CountDescriptor(count.jobs(), true) : Descriptors.count(count.jobs()));
 		}
 		return queues;
 	}
 
-	@Nullable QueueDescriptor queue(String name) {
-		return queues().stream().filter((queue) -> queue.queue().equals(name)).findFirst().orElse(null);
+	private Map<String, CountDescriptor> uncounted() {
+		Map<String, CountDescriptor> states = new TreeMap<>();
+		this.capped.forEach((state) -> states.put(state.label(), new CountDescriptor(0, true)));
+		return states;
 	}
 
 	/**
-	 * All queues that have jobs, are paused or have a node that works on them.
+	 * Describe a queue.
+	 * @return the queue, or {@code null} if it certainly has no jobs, no pause and no
+	 * node
+	 */
+	@Nullable QueueDescriptor queue(String name) {
+		return queues((isCapped()) ? Set.of(Bounds.name("name", name)) : Set.of()).stream()
+			.filter((queue) -> queue.queue().equals(name))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * All queues that have counted jobs, are paused or have a node that works on them.
 	 */
 	List<QueueDescriptor> queues() {
+		return queues(Set.of());
+	}
+
+	private List<QueueDescriptor> queues(Set<String> assumed) {
 		List<PausedQueue> paused = this.jobs.pausedQueues();
 		List<UnhandledType> unhandled = this.jobs.unhandledTypes();
 		List<WorkerNode> nodes = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
 		Map<String, Instant> readySince = this.jobs.oldestReady();
-		TreeSet<String> names = new TreeSet<>();
+		Map<String, Map<String, CountDescriptor>> counts = counts();
+		TreeSet<String> names = new TreeSet<>(assumed);
 		paused.forEach((queue) -> names.add(queue.queue()));
 		nodes.forEach((node) -> names.addAll(node.queues()));
-		Map<String, Map<String, CountDescriptor>> counts = counts(names);
 		names.addAll(counts.keySet());
 		List<QueueDescriptor> queues = new ArrayList<>();
 		for (String name : names) {
-			queues.add(new QueueDescriptor(name, counts.getOrDefault(name, Map.of()), readySince.get(name),
+			queues.add(new QueueDescriptor(name, counts.getOrDefault(name, uncounted()), readySince.get(name),
 					paused.stream().filter((queue) -> queue.queue().equals(name)).findFirst().orElse(null),
 					unhandled.stream().filter((type) -> type.queue().equals(name)).toList(),
 					nodes.stream().filter((node) -> node.queues().contains(name)).map(WorkerNode::name).toList()));
