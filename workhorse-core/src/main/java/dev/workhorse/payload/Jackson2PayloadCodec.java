@@ -110,9 +110,10 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		}
 	}
 
-	private static PayloadException unwritable(@Nullable Object value, IOException ex) {
+	private PayloadException unwritable(@Nullable Object value, IOException ex) {
 		if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
-			return new PayloadTooDeepException(value.getClass(), ex);
+			return new PayloadTooDeepException(value.getClass(),
+					this.mapper.getFactory().streamWriteConstraints().getMaxNestingDepth(), ex);
 		}
 		String reason = (ex instanceof JsonProcessingException json) ? json.getOriginalMessage() : ex.getMessage();
 		return new PayloadException("Cannot write %s as JSON: %s; give it properties that Jackson can write"

@@ -1,19 +1,47 @@
 package dev.workhorse.payload;
 
+import java.util.OptionalInt;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * A payload or result is nested beyond the depth limit, possibly because it contains
  * itself.
  */
 public class PayloadTooDeepException extends PayloadException {
 
+	/** The depth limit of the codec, if it is known. */
+	private final @Nullable Integer maxDepth;
+
 	/**
-	 * Create the exception.
+	 * Create the exception for a codec that does not know its limit.
 	 * @param type what could not be written
 	 * @param cause the failure of the JSON library
 	 */
 	public PayloadTooDeepException(Class<?> type, Throwable cause) {
 		super("Cannot write %s as JSON: it is nested too deeply or contains itself; flatten it"
 			.formatted(type.getName()), cause);
+		this.maxDepth = null;
+	}
+
+	/**
+	 * Create the exception.
+	 * @param type what could not be written
+	 * @param maxDepth the number of levels that the codec writes
+	 * @param cause the failure of the JSON library
+	 */
+	public PayloadTooDeepException(Class<?> type, int maxDepth, Throwable cause) {
+		super("Cannot write %s as JSON: it is nested deeper than %,d levels or contains itself; flatten it"
+			.formatted(type.getName(), maxDepth), cause);
+		this.maxDepth = maxDepth;
+	}
+
+	/**
+	 * Return the number of levels that the codec writes.
+	 * @return the limit, or empty if the codec has not named it
+	 */
+	public OptionalInt maxDepth() {
+		return (this.maxDepth != null) ? OptionalInt.of(this.maxDepth) : OptionalInt.empty();
 	}
 
 }

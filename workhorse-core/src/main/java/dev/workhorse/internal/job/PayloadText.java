@@ -39,12 +39,20 @@ public final class PayloadText {
 			return BoundedJson.of(this.codec, "payload", payload, this.maxBytes);
 		}
 		catch (PayloadTooDeepException ex) {
-			InvalidRequestException invalid = new InvalidRequestException("payload",
-					"JSON at most %,d levels deep".formatted(JsonCanonicalizer.MAX_DEPTH),
+			InvalidRequestException invalid = new InvalidRequestException("payload", depthBound(ex),
 					"nested deeper, or containing itself");
 			invalid.initCause(ex);
 			throw invalid;
 		}
+	}
+
+	// The codec's limit applies if it is lower than ours.
+	private static String depthBound(PayloadTooDeepException ex) {
+		if (ex.maxDepth().isEmpty()) {
+			return "no deeper than its PayloadCodec allows";
+		}
+		return "JSON at most %,d levels deep"
+			.formatted(Math.min(ex.maxDepth().getAsInt(), JsonCanonicalizer.MAX_DEPTH));
 	}
 
 	/**

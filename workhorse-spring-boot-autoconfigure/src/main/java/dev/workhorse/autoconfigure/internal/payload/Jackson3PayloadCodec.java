@@ -127,9 +127,10 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		}
 	}
 
-	private static PayloadException unwritable(@Nullable Object value, JacksonException ex) {
+	private PayloadException unwritable(@Nullable Object value, JacksonException ex) {
 		if (value != null && NestedExceptionUtils.getMostSpecificCause(ex) instanceof StreamConstraintsException) {
-			return new PayloadTooDeepException(value.getClass(), ex);
+			return new PayloadTooDeepException(value.getClass(),
+					this.mapper.tokenStreamFactory().streamWriteConstraints().getMaxNestingDepth(), ex);
 		}
 		return new PayloadException("Cannot write %s as JSON; give it properties that Jackson can write"
 			.formatted((value != null) ? value.getClass().getName() : "null"), ex);

@@ -10,10 +10,13 @@ import java.util.Optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.Queue;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadTooDeepException;
+import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +28,7 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -84,6 +88,19 @@ class Jackson3PayloadCodecTests {
 		cycle.add(cycle);
 		assertThatExceptionOfType(PayloadTooDeepException.class).isThrownBy(() -> this.codec.write(cycle))
 			.withMessageContaining("contains itself");
+	}
+
+	@Test
+	void refusalOfADeepPayloadNamesTheBoundOfTheMapper() {
+		Object payload = 1;
+		for (int depth = 0; depth < 500; depth++) {
+			payload = List.of(payload);
+		}
+		assertThat(this.codec.write(payload)).hasSize(1_001);
+		Object tooDeep = List.of(payload);
+		Queue queue = Workhorse.builder(new SimpleDriverDataSource()).codec(this.codec).build().queue();
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> queue.enqueue("deep", tooDeep))
+			.withMessageContaining("'payload' must be JSON at most 500 levels deep");
 	}
 
 	@Test
