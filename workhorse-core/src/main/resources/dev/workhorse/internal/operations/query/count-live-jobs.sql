@@ -1,5 +1,7 @@
--- Counts live jobs by queue and state: the ready ones of each queue, the running ones, and those that are due later, up
--- to the given number, as well as those that wait behind a started job. Locks nothing.
+-- Counts live jobs by queue and state. Ready jobs count up to :max_rows in each of 1,000 queues. Running jobs, jobs
+-- that are due later, and jobs that wait behind another each share :max_rows among all queues, so a queue can be
+-- missing once that bound is reached.
+-- Locks: none.
 -- Indexes: job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx, job_run_after_uq.
 with recursive head as (
   (
