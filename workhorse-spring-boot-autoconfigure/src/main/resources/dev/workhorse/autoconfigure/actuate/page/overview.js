@@ -17,6 +17,7 @@ export async function load() {
     get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits')]);
   return {
     queues: queues.items.map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
+    queuesCapped: queues.capped,
     failures: failures.items.map((group) => ({ ...group, capped: failures.capped })),
     handlers: handlers.items,
     activity,
@@ -24,7 +25,7 @@ export async function load() {
   };
 }
 
-export function View({ data: { queues, failures, handlers, activity, retrying } }) {
+export function View({ data: { queues, queuesCapped, failures, handlers, activity, retrying } }) {
   const found = [...incidents(retrying), ...concerns(queues, failures, handlers)];
   const finished = sum(activity.total.succeeded);
   return html`
@@ -41,7 +42,7 @@ export function View({ data: { queues, failures, handlers, activity, retrying } 
       <${Waits} activity=${activity} />
     </div>
     <div class="columns">
-      <${Queues} queues=${queues} activity=${activity} />
+      <${Queues} queues=${queues} capped=${queuesCapped} activity=${activity} />
       <${Requests} requests=${activity.requests} />
     </div>`;
 }
@@ -79,7 +80,7 @@ const Waits = ({ activity: { from, total } }) => html`
     <p class="legend">95% of due jobs started within this time</p>
   </section>`;
 
-function Queues({ queues, activity }) {
+function Queues({ queues, capped, activity }) {
   const columns = [
     { name: 'queue', cell: ({ queue, paused, overridden }) => html`
       <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}` },
@@ -96,6 +97,7 @@ function Queues({ queues, activity }) {
       <h2>Queues</h2>
       <${Table} label="Queues" columns=${columns} rows=${queues.map((queue) => ({ key: queue.queue, ...queue }))}
         empty="No queues have nodes or jobs yet." />
+      ${capped && html`<p class="hint">Counting stopped early, so queues without a node may be missing.</p>`}
     </section>`;
 }
 

@@ -49,8 +49,10 @@ export const title = ({ name }) => `Queue ${name}`;
 /** @param {{ name: string }} route */
 export async function load({ name }) {
   // A name with a slash cannot be part of a path.
-  const [{ items }, tuning] = await Promise.all([get('queues'), name.includes('/') ? null : get(`limits/${name}`)]);
-  return { queue: items.find((/** @type {Queue} */ { queue }) => queue === name) ?? { queue: name, jobs: {}, nodes: [] }, tuning };
+  const inPath = !name.includes('/');
+  const [{ items, capped }, tuning] = await Promise.all([get('queues'), inPath ? get(`limits/${name}`) : null]);
+  const listed = items.find((/** @type {Queue} */ { queue }) => queue === name);
+  return { queue: listed ?? (capped && inPath ? await get(`queues/${name}`) : { queue: name, jobs: {}, nodes: [] }), tuning };
 }
 
 /** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning } }} props */
