@@ -16,13 +16,15 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.logging.LogLevel;
 
 /**
- * The names and types of all {@code workhorse.*} properties.
+ * The names and types of all properties of Workhorse and its endpoint.
  */
 final class KnownProperties {
 
 	static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("workhorse");
 
 	static final ConfigurationPropertyName QUEUES = ROOT.append("worker.queues");
+
+	static final ConfigurationPropertyName ENDPOINT = ConfigurationPropertyName.of("management.endpoint.workhorse");
 
 	private final Map<ConfigurationPropertyName, Class<?>> types = new LinkedHashMap<>();
 
@@ -37,6 +39,10 @@ final class KnownProperties {
 		add(ROOT.append("metrics.interval"), Duration.class);
 		add(ROOT.append("metrics.per-store"), Boolean.class);
 		add(ROOT.append("web.problem-details"), Boolean.class);
+		add(ENDPOINT.append("roles"), List.class);
+		add(ENDPOINT.append("show-values"), String.class);
+		// Spring Boot reads these itself.
+		List.of("access", "enabled", "cache.time-to-live").forEach((name) -> add(ENDPOINT.append(name), Object.class));
 		add(QUEUES.append("default"), WorkhorseProperties.Queue.class);
 		configured.stream()
 			.filter(QUEUES::isAncestorOf)
@@ -55,6 +61,21 @@ final class KnownProperties {
 
 	Set<ConfigurationPropertyName> names() {
 		return this.types.keySet();
+	}
+
+	/**
+	 * The prefixes of the configured queues and of the default queue.
+	 */
+	List<ConfigurationPropertyName> queues() {
+		return names().stream()
+			.filter(QUEUES::isAncestorOf)
+			.map(ConfigurationPropertyName::getParent)
+			.distinct()
+			.toList();
+	}
+
+	static boolean isOurs(ConfigurationPropertyName name) {
+		return ROOT.isAncestorOf(name) || ENDPOINT.isAncestorOf(name);
 	}
 
 	List<ConfigurationPropertyName> durations() {

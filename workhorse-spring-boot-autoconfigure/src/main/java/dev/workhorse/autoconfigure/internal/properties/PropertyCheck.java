@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Warns about {@code workhorse.*} properties that Spring Boot ignores or reads in a
+ * Warns about properties of Workhorse that have no effect, or that Spring Boot reads in a
  * surprising way. The value of an unknown property is never shown: it may be a secret.
  */
 public final class PropertyCheck {
@@ -60,12 +60,13 @@ public final class PropertyCheck {
 
 	public PropertyWarnings run() {
 		for (IterableConfigurationPropertySource source : this.sources) {
-			source.stream().filter(KnownProperties.ROOT::isAncestorOf).forEach((name) -> checkName(source, name));
+			source.stream().filter(KnownProperties::isOurs).forEach((name) -> checkName(source, name));
 			if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> written) {
 				Arrays.stream(written.getPropertyNames()).forEach(this::checkQueueName);
 			}
 		}
 		this.known.durations().forEach(this::checkUnit);
+		this.warnings.addAll(new DependentProperties(this.binder).check(this.known.queues()));
 		this.warnings.forEach(logger::warn);
 		return new PropertyWarnings(List.copyOf(this.warnings));
 	}

@@ -42,6 +42,7 @@ class PropertyCheckTests {
 			workhorse.worker.queues.mail.concurency, workhorse.worker.queues.mail.concurrency
 			workhorse.worker.queues.mail.out.concurrency, workhorse.worker.queues[mail.out].concurrency
 			workhorse.worker.queues.mail/out.concurrency, workhorse.worker.queues[mail/out].concurrency
+			management.endpoint.workhorse.role, management.endpoint.workhorse.roles
 			WORKHORSE_WORKER_QUEUES_MAIL_OUT_CONCURRENCY, workhorse.worker.queues[mail.out].concurrency
 			WORKHORSE_WORKER_QUEUES_MAIL_OUT_RATE_LIMIT, workhorse.worker.queues[mail.out].rate-limit
 			""")
@@ -68,9 +69,29 @@ class PropertyCheckTests {
 	@ValueSource(strings = { "workhorse.retention.failed", "WORKHORSE_ENQUEUE_IDEMPOTENCY_TTL",
 			"workhorse.worker.queues.mail.rate-period", "workhorse.metrics.interval" })
 	void saysHowABareNumberIsRead(String name) {
+		set("workhorse.worker.queues.mail.rate-limit", 5);
 		set("days", 30);
 		set(name, "${days}");
 		assertThat(warnings()).singleElement().asString().contains("30 milliseconds", "30d");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			workhorse.worker.queues.mail.rate-period, 1m, workhorse.worker.queues.mail.rate-limit, '', 5
+			WORKHORSE_WORKER_QUEUES_MAIL_RATE_PERIOD, 1m, workhorse.worker.queues.mail.rate-limit, , 5
+			workhorse.worker.queues[a.b].ratePeriodPerKey, 1m, workhorse.worker.queues[a.b].rate-limit-per-key, , 5
+			management.endpoint.workhorse.roles, ops, management.endpoint.workhorse.show-values, always, WHEN_AUTHORIZED
+			management.endpoint.workhorse.roles[0], ops, management.endpoint.workhorse.show-values, , when-authorized
+			workhorse.metrics.per-store, true, workhorse.metrics.interval, 0, 5s
+			""")
+	void namesThePropertyThatAnotherDependsOn(String name, String value, String other, String without, String with) {
+		set(name, value);
+		if (without != null) {
+			set(other, without);
+		}
+		assertThat(warnings()).singleElement().asString().contains("has no effect", "'" + other);
+		set(other, with);
+		assertThat(warnings()).isEmpty();
 	}
 
 	@Test

@@ -1,0 +1,75 @@
+package dev.workhorse.autoconfigure.internal.properties;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Finds properties that have no effect because of another property.
+ */
+final class DependentProperties {
+
+	private final Binder binder;
+
+	private final List<String> warnings = new ArrayList<>();
+
+	DependentProperties(Binder binder) {
+		this.binder = binder;
+	}
+
+	/**
+	 * Check all such properties.
+	 * @param queues the prefixes of the queues
+	 * @return a warning for each property that is ignored
+	 */
+	List<String> check(List<ConfigurationPropertyName> queues) {
+		for (ConfigurationPropertyName queue : queues) {
+			checkPeriod(queue.append("rate-period"), queue.append("rate-limit"));
+			checkPeriod(queue.append("rate-period-per-key"), queue.append("rate-limit-per-key"));
+		}
+		checkRoles(KnownProperties.ENDPOINT.append("roles"), KnownProperties.ENDPOINT.append("show-values"));
+		checkPerStore(KnownProperties.ROOT.append("metrics.per-store"),
+				KnownProperties.ROOT.append("metrics.interval"));
+		return this.warnings;
+	}
+
+	private void checkPeriod(ConfigurationPropertyName period, ConfigurationPropertyName limit) {
+		if (is(period, Duration.class, (value) -> true) && !is(limit, String.class, (value) -> !value.isBlank())) {
+			warn(period, "Set '%s' to limit the rate.".formatted(limit));
+		}
+	}
+
+	private void checkRoles(ConfigurationPropertyName roles, ConfigurationPropertyName show) {
+		if (is(roles, String[].class, (value) -> value.length > 0)
+				&& !is(show, String.class, (value) -> !value.matches("(?i)never|always|"))) {
+			warn(roles, "Set '%s=when-authorized' to show values to these roles only.".formatted(show));
+		}
+	}
+
+	private void checkPerStore(ConfigurationPropertyName perStore, ConfigurationPropertyName interval) {
+		if (is(perStore, Boolean.class, Boolean::booleanValue) && is(interval, Duration.class, Duration::isZero)) {
+			warn(perStore, "Set '%s' to more than 0 to count jobs.".formatted(interval));
+		}
+	}
+
+	private <T> boolean is(ConfigurationPropertyName name, Class<T> type, Predicate<T> condition) {
+		try {
+			return this.binder.bind(name, Bindable.of(type)).map(condition::test).orElseGet(() -> false);
+		}
+		catch (BindException ex) {
+			// The class that the property belongs to reports an invalid value.
+			return false;
+		}
+	}
+
+	private void warn(ConfigurationPropertyName name, String cure) {
+		this.warnings.add("Property '%s' has no effect. %s".formatted(name, cure));
+	}
+
+}
