@@ -57,9 +57,9 @@ class SignalsPageIntegrationTests {
 	@Test
 	void staleAndInvalidAnswersAreNotSent() throws Exception {
 		UUID job = page.bean(Queue.class).enqueue("expense.approve", 1);
-		assertThat(post(job, "'key': 'k', 'payload': '{}'")).contains("accepted");
+		assertThat(post(job, "'key': 'k', 'payload': {'amount': 1}")).contains("accepted");
 		awaitStep(job, "finance");
-		assertThat(post(job, "'key': 'k', 'payload': '{}'")).contains("replayed");
+		assertThat(post(job, "'key': 'k', 'payload': {'amount': 1}")).contains("replayed");
 		assertThat(post(job, "'key': 'k', 'payload': '1'")).contains("conflict");
 		assertThat(post(job, "'step': 'manager'")).contains("not-waiting");
 		assertThat(post(job, "'payload': 'yes'")).startsWith("400").contains("'payload' must be JSON");
