@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.workhorse.JobOptions;
+import dev.workhorse.PrintableText;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.EventMatch;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.transaction.UnexpectedRollbackException;
 
 /**
  * Serves the steps of all attempts: their statements, and how values become JSON. The
@@ -103,9 +105,9 @@ public final class DurableExecution {
 	}
 
 	/**
-	 * Run an action if the step that was just written is rolled back.
+	 * Run an action if what the handler has just done is rolled back.
 	 */
-	void afterRollback(Runnable action) {
+	public void afterRollback(Runnable action) {
 		this.transaction.afterRollback(action);
 	}
 
@@ -114,6 +116,19 @@ public final class DurableExecution {
 	 */
 	boolean hasUncommittedWrites() {
 		return this.transaction.hasWrites();
+	}
+
+	/**
+	 * Refuse a wait in a transaction that is already marked as rollback-only. A mark that
+	 * is found later was therefore set by the wait itself.
+	 */
+	void requireCommittable(String step) {
+		if (this.transaction.isRollbackOnly()) {
+			throw new UnexpectedRollbackException(
+					("Cannot wait at step '%s', because the transaction is marked as rollback-only, for example by a "
+							+ "@Transactional method that threw an exception")
+						.formatted(PrintableText.of(step)));
+		}
 	}
 
 	void requireWritable() {

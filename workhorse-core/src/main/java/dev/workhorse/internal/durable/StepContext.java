@@ -302,6 +302,7 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private Suspension suspend(WaitRequest wait, boolean hasWorkToLose) {
+		this.durable.requireCommittable(wait.name());
 		if (hasWorkToLose) {
 			this.durable.afterRollback(() -> this.rolledBackAtWait = true);
 		}

@@ -13,6 +13,7 @@ import dev.workhorse.ReadOnlyTransactionException;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.TransactionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,10 +92,19 @@ public final class CallerTransaction {
 	}
 
 	/**
-	 * Whether the caller's transaction has written or locked rows. Takes a round trip.
+	 * Whether the caller's transaction may have written or locked rows. Takes a round
+	 * trip.
 	 */
 	public boolean hasWrites() {
-		return open().filter((open) -> open.connection.hasWrites()).isPresent();
+		return open().filter((open) -> open.connection.is(TransactionState.FAILED) || open.connection.hasWrites())
+			.isPresent();
+	}
+
+	/**
+	 * Whether the caller's transaction is marked so that it cannot commit.
+	 */
+	public boolean isRollbackOnly() {
+		return open().filter(Transaction::isRollbackOnly).isPresent();
 	}
 
 	/**

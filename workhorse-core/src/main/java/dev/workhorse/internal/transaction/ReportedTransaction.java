@@ -47,6 +47,12 @@ final class ReportedTransaction extends Transaction {
 		return this.endedCleanly || this.connection.is(TransactionState.IDLE);
 	}
 
+	// JPA keeps the mark in its own transaction
+	@Override
+	boolean isRollbackOnly() {
+		return this.execution.isRollbackOnly();
+	}
+
 	@Override
 	boolean isGone() {
 		return this.execution.isCompleted();

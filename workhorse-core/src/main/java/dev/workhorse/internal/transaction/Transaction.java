@@ -54,6 +54,10 @@ abstract class Transaction implements TransactionSynchronization, PriorityOrdere
 	/** Whether it is safe to commit on the connection, now that calls no longer join. */
 	abstract boolean isConnectionFree();
 
+	boolean isRollbackOnly() {
+		return this.connection.holder().isRollbackOnly();
+	}
+
 	/** Whether the manager has cleaned up without a last callback. */
 	boolean isGone() {
 		return false;

@@ -175,6 +175,13 @@ public final class Attempt extends StepContext {
 		this.notes.log(line);
 	}
 
+	/**
+	 * Run an action if the handler's current transaction on the job database rolls back.
+	 */
+	void afterRollback(Runnable action) {
+		this.durable.afterRollback(action);
+	}
+
 	AttemptNotes notes() {
 		return this.notes;
 	}

@@ -98,6 +98,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		}
 		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
 			TransactionSynchronizationManager.registerSynchronization(new TakeBackOnRollback());
+			// this also sees savepoints, and a commit that PostgreSQL turns into a
+			// rollback
+			this.attempt.afterRollback(this::takeBack);
 		}
 		this.result = json;
 		this.decided = true;
@@ -105,6 +108,9 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	}
 
 	private synchronized void takeBack() {
+		if (this.error != null) {
+			return;
+		}
 		this.rolledBack = true;
 		this.decided = false;
 		this.result = null;

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.time.Duration;
+import java.util.List;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.PermanentFailureException;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.UnexpectedRollbackException;
 
 /**
  * Decides how an attempt ends whose handler has reached a wait. The wait is stored only
@@ -29,13 +31,13 @@ final class WaitOutcome {
 	 * Suspend an attempt, or throw why it cannot wait.
 	 * @param thrown what the handler threw, {@code null} if it returned
 	 */
-	static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown, Duration duration) {
+	static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown, Duration duration)
+			throws Exception {
 		String step = suspension.request().name();
 		boolean rethrown = thrown != null && Causes.include(thrown, suspension);
 		if (attempt.wasRolledBackAtWait()) {
-			if (!rethrown && (thrown instanceof TransactionException || thrown instanceof DataAccessException)) {
-				// the commit failed, which is an ordinary failure
-				throw (RuntimeException) thrown;
+			if (!rethrown && thrown instanceof Exception failure && isFailedCommit(failure)) {
+				throw failure;
 			}
 			throw rolledBack(suspension, (rethrown) ? null : thrown);
 		}
@@ -47,14 +49,21 @@ final class WaitOutcome {
 		return AttemptResult.suspended(attempt, suspension.request(), duration);
 	}
 
+	// That is an ordinary failure, unless the wait has marked the transaction itself.
+	private static boolean isFailedCommit(Exception thrown) {
+		List<Throwable> causes = Causes.of(thrown);
+		return causes.stream().noneMatch(UnexpectedRollbackException.class::isInstance) && causes.stream()
+			.anyMatch((cause) -> cause instanceof TransactionException || cause instanceof DataAccessException);
+	}
+
 	/**
 	 * Fail the job permanently, because every further attempt would repeat the steps
 	 * before the wait and lose them again.
 	 */
 	static PermanentFailureException rolledBack(Suspension suspension, @Nullable Throwable cause) {
 		return new PermanentFailureException(("The transaction around the wait '%s' was rolled back, with the steps "
-				+ "before it; a retry repeats their work. Move the wait out of the TransactionTemplate, or use "
-				+ "@Transactional or @JobHandler(transactional = true) and let SuspendExecution pass")
+				+ "before it; a retry repeats their work. Do not wait inside a TransactionTemplate or after a "
+				+ "failed SQL statement; use @Transactional, and let SuspendExecution pass unchanged")
 			.formatted(PrintableText.of(suspension.request().name())), cause);
 	}
 

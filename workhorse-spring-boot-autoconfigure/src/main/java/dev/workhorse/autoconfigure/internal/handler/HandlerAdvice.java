@@ -116,6 +116,7 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 			result = invocation.proceed();
 		}
 		catch (Throwable ex) {
+			call.adviceThrew(ex);
 			if (call.suspension() == null) {
 				throw ex;
 			}

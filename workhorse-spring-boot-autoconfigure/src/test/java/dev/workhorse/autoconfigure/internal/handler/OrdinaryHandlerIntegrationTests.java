@@ -41,6 +41,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.test.annotation.DirtiesContext;
@@ -58,6 +60,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for the transactions and the thread state that handlers bring along.
@@ -83,14 +86,15 @@ class OrdinaryHandlerIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "service", "service.transactional" })
+	@ValueSource(strings = { "service", "service.transactional", "wraps" })
 	void waitInATransactionalServiceCommits(String type) {
 		assertThat(run(type).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(this.effects.of(type)).containsExactly(1, 1);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "template", "template.transactional", "template.event", "replaces" })
+	@ValueSource(strings = { "template", "template.transactional", "template.event", "template.inner", "replaces",
+			"aborted.wait" })
 	void waitThatRollsBackItsStepsFailsBeforeTheyAreRepeated(String type) {
 		JobDetails job = run(type);
 		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
@@ -104,12 +108,29 @@ class OrdinaryHandlerIntegrationTests {
 		assertThat(this.effects.of("template.first")).containsExactly(1, 1);
 	}
 
-	@Test
-	void failedCommitAtAWaitIsAnOrdinaryFailure() {
-		JobDetails job = run("commit");
+	@ParameterizedTest
+	@ValueSource(strings = { "commit", "commit.retryable" })
+	void failedCommitAtAWaitIsAnOrdinaryFailure(String type) {
+		JobDetails job = run(type);
 		assertThat(job).returns(JobState.SUCCEEDED, JobDetails::state).returns(2, JobDetails::attempt);
 		assertThat(job.errors().get(0).type()).isEqualTo(DataIntegrityViolationException.class.getName());
-		assertThat(this.effects.of("commit")).containsExactly(2, 1);
+		assertThat(this.effects.of(type)).containsExactly(2, 1);
+	}
+
+	@Test
+	void waitInATransactionThatIsAlreadyMarkedIsAnOrdinaryFailure() {
+		JobDetails job = run("marked");
+		assertThat(job).returns(JobState.SUCCEEDED, JobDetails::state).returns(2, JobDetails::attempt);
+		assertThat(job.errors().get(0).message()).contains("Cannot wait at step 'nap'");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "aborted", "aborted.batch" })
+	void commitThatPostgresTurnsIntoARollbackIsNoSuccess(String type) {
+		JobDetails job = run(type);
+		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
+		assertThat(job.errors().get(0).message()).contains("after a failed SQL statement");
+		assertThat(this.effects.of(type)).containsExactly(1, 0);
 	}
 
 	@Test
@@ -164,6 +185,7 @@ class OrdinaryHandlerIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
 			JdbcTemplateAutoConfiguration.class, TransactionAutoConfiguration.class, WorkhorseAutoConfiguration.class })
+	@EnableResilientMethods
 	@Import({ Effects.class, Service.class, Handlers.class })
 	static class Application {
 
@@ -185,6 +207,10 @@ class OrdinaryHandlerIntegrationTests {
 		void chargeAndWait(String name, JobContext job) {
 			job.checkpoint("charge", String.class, () -> cause(name));
 			job.sleep("nap", Duration.ofMillis(1));
+		}
+
+		void ignoreFailedStatement() {
+			assertThatRuntimeException().isThrownBy(() -> this.jdbc.execute("select 1 / 0"));
 		}
 
 		/** The number of calls, and of committed rows. */
@@ -232,6 +258,42 @@ class OrdinaryHandlerIntegrationTests {
 
 			});
 			this.effects.chargeAndWait(name, job);
+		}
+
+		@JobHandler("wraps")
+		void wraps(String name, JobContext job) {
+			try {
+				this.self.chargeAndWait(name, job);
+			}
+			catch (SuspendExecution ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		@JobHandler(value = "marked", transactional = true)
+		void marked(String name, JobContext job) {
+			if (job.attempt() == 1) {
+				this.self.rollback(name);
+			}
+			job.sleep("nap", Duration.ofMillis(1));
+		}
+
+		@JobHandler("aborted")
+		void aborted(String name) {
+			this.effects.cause(name);
+			this.effects.ignoreFailedStatement();
+		}
+
+		@JobHandler(value = "aborted.batch", batch = 2)
+		void abortedBatch(List<JobItem<String>> items) {
+			items.forEach((item) -> item.succeed(this.effects.cause(item.payload())));
+			this.effects.ignoreFailedStatement();
+		}
+
+		void abortAndWait(String name, JobContext job) {
+			job.checkpoint("charge", String.class, () -> this.effects.cause(name));
+			this.effects.ignoreFailedStatement();
+			job.sleep("nap", Duration.ofMillis(1));
 		}
 
 		@JobHandler("rollback")
@@ -282,6 +344,24 @@ class OrdinaryHandlerIntegrationTests {
 		@JobHandler(value = "template.transactional", transactional = true)
 		void templateInTransaction(String name, JobContext job) {
 			template(name, job);
+		}
+
+		@JobHandler("template.inner")
+		@Transactional
+		void templateInOwnTransaction(String name, JobContext job) {
+			template(name, job);
+		}
+
+		@JobHandler("aborted.wait")
+		void abortedWait(String name, JobContext job) {
+			this.service.abortAndWait(name, job);
+		}
+
+		@JobHandler("commit.retryable")
+		@Retryable(delay = 1)
+		@Transactional
+		void retryableCommit(String name, JobContext job) {
+			this.service.commit(name, job);
 		}
 
 		@JobHandler("template.event")

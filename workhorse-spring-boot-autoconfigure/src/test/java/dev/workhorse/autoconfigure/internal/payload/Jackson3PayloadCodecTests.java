@@ -65,6 +65,11 @@ class Jackson3PayloadCodecTests {
 	}
 
 	@Test
+	void typedNumberIsNoApproval() {
+		assertThatExceptionOfType(PayloadException.class).isThrownBy(() -> this.codec.readStrictly("2", Boolean.class));
+	}
+
+	@Test
 	void readsGenericTypes() {
 		assertThat(this.codec.read("[{\"number\":1,\"price\":2.5}]", new ParameterizedTypeReference<List<Line>>() {
 		}.getType())).isEqualTo(List.of(new Line(1, 2.5)));
