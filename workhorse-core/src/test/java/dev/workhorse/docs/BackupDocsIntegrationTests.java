@@ -79,6 +79,9 @@ class BackupDocsIntegrationTests {
 		restore(dump);
 		assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> start(this.restored.builder()))
 			.withMessageContainingAll("another secret", "replace the row in workhorse.key_secret");
+		// a declared store that could not start still takes requests
+		Queue unstarted = this.restored.builder().build().queue();
+		assertThatExceptionOfType(KeySecretException.class).isThrownBy(() -> enqueue(unstarted, "kept"));
 		restore(Map.of("key_secret", secret));
 		start(this.restored.builder());
 		assertThat(request.apply(this.restored)).isEqualTo(stored);

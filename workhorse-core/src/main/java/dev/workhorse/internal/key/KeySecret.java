@@ -58,13 +58,13 @@ public final class KeySecret {
 
 	/**
 	 * Check that this node has the secret of the other nodes and of the stored keys. An
-	 * unreachable database does not prevent the start: the node's secret is compared
-	 * again at its first key.
+	 * unreachable database does not prevent the start: the first key is checked in the
+	 * same way.
 	 * @throws KeySecretException if it has another
 	 */
 	public void check() {
 		try {
-			SecretTags.requireKnown(this.transaction, current().tag());
+			load();
 		}
 		catch (DataAccessException ex) {
 			DatabaseFailure.log(logger, "Could not check the key secret yet", ex);
@@ -148,6 +148,7 @@ public final class KeySecret {
 					+ ((stored.wraps()) ? REBIND : ""))
 				.formatted(this.transaction.jdbc().schema(), difference(stored)));
 		}
+		SecretTags.requireKnown(this.transaction, SecretTags.of(checkValue));
 		SecretCheck check = (bound) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
 				: SecretCheck.NONE;
 		Known loaded = new Known(scheme, SecretTags.of(checkValue), check, bound, stored.upgraded(), System.nanoTime());

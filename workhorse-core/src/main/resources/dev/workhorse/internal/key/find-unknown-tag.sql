@@ -23,5 +23,7 @@ from (
 cross join workhorse.key_secret
 where key_secret.id = 1
   and sample.secret_tag <> all (key_secret.known_tags)
+  -- a secret is not yet among the known ones while only transactions have used it
+  and sample.secret_tag <> :tag
   and coalesce(sample.held_until > workhorse.clock(), true)
 limit 1
