@@ -5,7 +5,8 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A handler caught the {@link SuspendExecution} of a step and continued.
+ * A handler caught the {@link SuspendExecution} of a step and continued. The job fails
+ * without a retry.
  */
 public class SwallowedSuspensionException extends WorkhorseException {
 

@@ -196,7 +196,8 @@ class DurableHandlerIntegrationTests {
 			return "swallowed";
 		});
 		for (String how : List.of("returns", "replaces")) {
-			UUID job = database.queue().enqueue("swallow", how, QUICK.maxAttempts(1));
+			UUID job = database.queue().enqueue("swallow", how, QUICK);
+			assertThat(this.nodes.await(job, JobState.FAILED).attempt()).isOne();
 			assertThat(lastError(job))
 				.returns(SwallowedSuspensionException.class.getName(), JobDetails.AttemptError::type)
 				.satisfies((error) -> assertThat(error.message()).contains("'nap'").contains("SuspendExecution"));

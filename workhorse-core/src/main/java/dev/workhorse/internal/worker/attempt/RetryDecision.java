@@ -13,6 +13,7 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.observation.Causes;
 import dev.workhorse.internal.observation.Repeats;
 import org.slf4j.Logger;
@@ -66,7 +67,10 @@ final class RetryDecision {
 	}
 
 	private static boolean isPermanent(Throwable error, Throwable decisive, Attempt attempt) {
-		return decisive instanceof PermanentFailureException || attempt.attempt() >= attempt.maxAttempts()
+		// after a swallowed wait, every attempt would repeat what should have come after
+		// it
+		return decisive instanceof PermanentFailureException || error instanceof SwallowedSuspensionException
+				|| attempt.attempt() >= attempt.maxAttempts()
 				|| attempt.definition()
 					.noRetryFor()
 					.stream()
