@@ -69,13 +69,7 @@ public final class Attempt extends StepContext {
 
 	private volatile @Nullable Throwable error;
 
-	/** The thread its handler is on; guarded by this object's monitor. */
-	private @Nullable Thread thread;
-
-	private boolean interrupted;
-
-	/** The attempts that share its thread; guarded by this object's monitor. */
-	private List<Attempt> batch = List.of();
+	private final AttemptThread thread = new AttemptThread();
 
 	public Attempt(ClaimedJob job, HandlerDefinition definition, DurableExecution durable,
 			Consumer<AttemptResult> recorder) {
@@ -161,11 +155,10 @@ public final class Attempt extends StepContext {
 	@Override
 	public void progress(@Nullable Object value) {
 		String json = write("progress", value);
-		int maxLength = HeapShare.CALL / batchSize();
+		int maxLength = HeapShare.CALL / this.thread.batchSize();
 		if (json.length() > maxLength) {
-			throw new InvalidRequestException("progress",
-					"at most %,d bytes in a batch of %,d jobs on this heap".formatted(maxLength, batchSize()),
-					"%,d bytes".formatted(json.length()));
+			throw new InvalidRequestException("progress", "at most %,d bytes in a batch of %,d jobs on this heap"
+				.formatted(maxLength, this.thread.batchSize()), "%,d bytes".formatted(json.length()));
 		}
 		this.unstoredProgress.set(json);
 	}
@@ -396,51 +389,17 @@ public final class Attempt extends StepContext {
 		return this.error;
 	}
 
-	synchronized void enterThread() {
-		this.thread = Thread.currentThread();
+	AttemptThread thread() {
+		return this.thread;
 	}
 
-	/**
-	 * Enter a thread that a cancellation interrupts only once the whole batch is
-	 * cancelled.
-	 */
-	synchronized void enterThread(List<Attempt> batch) {
-		this.batch = batch;
+	void enterBatch(List<Attempt> batch) {
 		shareMemoryWith(batch.size());
-		enterThread();
+		this.thread.enter(batch);
 	}
 
-	/**
-	 * The handler has left its thread, and no interrupt of it remains.
-	 */
-	synchronized void leaveThread() {
-		this.thread = null;
-		Thread.interrupted();
-	}
-
-	private synchronized int batchSize() {
-		return Math.max(1, this.batch.size());
-	}
-
-	synchronized boolean isOnThread() {
-		return this.thread != null;
-	}
-
-	/**
-	 * Interrupt its handler, unless that was done: each heartbeat asks for it again.
-	 */
-	synchronized void interruptOnce() {
-		if (this.thread != null && !this.interrupted
-				&& this.batch.stream().allMatch((other) -> other.isCancelled() || other.hasEnded())) {
-			this.interrupted = true;
-			this.thread.interrupt();
-		}
-	}
-
-	synchronized void interrupt() {
-		if (this.thread != null) {
-			this.thread.interrupt();
-		}
+	void leaveThread() {
+		this.thread.leave();
 	}
 
 	public Duration sinceClaim() {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.worker.attempt.HandlerThread.LogScope;
+import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,11 +108,11 @@ public final class AttemptRunner {
 	}
 
 	private AttemptResult call(Attempt attempt) {
-		LogScope logScope = HandlerThread.logWith(HandlerThread.logContext(attempt));
+		LogScope logScope = ThreadState.logWith(ThreadState.logContext(attempt));
 		AttemptStarted started = new AttemptStarted(attempt.jobId(), attempt.queue(), attempt.type(), attempt.attempt(),
 				attempt.job().origin().overdue().plus(attempt.sinceClaim()));
 		this.listeners.tell((listener) -> listener.onAttemptStart(started));
-		attempt.enterThread();
+		attempt.thread().enter(List.of());
 		Duration timeout = attempt.executionTimeout();
 		Future<?> timeoutTask = (timeout != null) ? after(timeout, attempt, () -> timeOut(attempt, timeout)) : null;
 		try {
@@ -129,7 +129,7 @@ public final class AttemptRunner {
 	}
 
 	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
-		return this.timer.schedule(() -> HandlerThread.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
+		return this.timer.schedule(() -> ThreadState.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	private void timeOut(Attempt attempt, Duration timeout) {
@@ -137,9 +137,9 @@ public final class AttemptRunner {
 			this.listeners.tell((listener) -> listener.onTimeout(attempt.jobId(), attempt.queue(), attempt.type()));
 			this.recorder.record(RetryDecision
 				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout));
-			attempt.interrupt();
+			attempt.thread().interrupt();
 			Future<?> unused = after(INTERRUPTED, attempt, () -> {
-				if (attempt.isOnThread()) {
+				if (attempt.thread().isEntered()) {
 					this.held.lingering().blocked(attempt);
 					logger.warn("The handler ignored its interrupt and keeps its slot in queue '{}' until "
 							+ "it returns: {}", attempt.queue(), attempt);

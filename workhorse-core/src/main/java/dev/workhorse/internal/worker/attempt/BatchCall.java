@@ -79,7 +79,7 @@ final class BatchCall {
 	private void handle() throws Exception {
 		this.attempts.forEach(Attempt::handlerCalled);
 		try {
-			HandlerThread.call(() -> {
+			ThreadState.call(() -> {
 				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
 				return true;
 			});

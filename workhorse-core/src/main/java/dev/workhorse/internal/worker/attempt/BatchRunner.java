@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.worker.attempt.HandlerThread.LogScope;
+import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +48,7 @@ public final class BatchRunner {
 	 * @return whether the handler was called
 	 */
 	public boolean run(List<Attempt> attempts, BatchBudget budget) {
-		LogScope logScope = HandlerThread.logWith(HandlerThread.batchLogContext(attempts.get(0)));
+		LogScope logScope = ThreadState.logWith(ThreadState.batchLogContext(attempts.get(0)));
 		try {
 			BatchResults results = new BatchResults(budget, this.recorder);
 			List<BatchItem> items = begin(attempts, budget, results);
@@ -108,7 +108,7 @@ public final class BatchRunner {
 		List<Attempt> attempts = call.attempts();
 		Attempt first = attempts.get(0);
 		this.listeners.tell((listener) -> listener.onBatch(first.queue(), first.type(), attempts.size()));
-		attempts.forEach((attempt) -> attempt.enterThread(attempts));
+		attempts.forEach((attempt) -> attempt.enterBatch(attempts));
 		Duration timeout = attempts.stream()
 			.map(Attempt::executionTimeout)
 			.filter(Objects::nonNull)
@@ -154,9 +154,9 @@ public final class BatchRunner {
 		this.listeners.tell((listener) -> listener.onTimeout(first.jobId(), first.queue(), first.type()));
 		TimeoutException error = new TimeoutException("The batch handler did not return within " + timeout);
 		timedOut.forEach((attempt) -> this.recorder.record(RetryDecision.after(error, attempt, timeout)));
-		first.interrupt();
+		first.thread().interrupt();
 		Future<?> unused = after(AttemptRunner.INTERRUPTED, first, () -> {
-			if (first.isOnThread()) {
+			if (first.thread().isEntered()) {
 				attempts.forEach(this.held.lingering()::blocked);
 				logger.warn(
 						"The batch handler of '{}' ignored its interrupt and keeps its slot in queue '{}' until it returns",
@@ -166,7 +166,7 @@ public final class BatchRunner {
 	}
 
 	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
-		return this.timer.schedule(() -> HandlerThread.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
+		return this.timer.schedule(() -> ThreadState.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 }

@@ -106,7 +106,7 @@ public final class HandlerRunner {
 		attempt.handlerCalled();
 		Object result;
 		try {
-			result = HandlerThread.call(() -> attempt.definition().handler().handle(payload, attempt));
+			result = ThreadState.call(() -> attempt.definition().handler().handle(payload, attempt));
 		}
 		catch (Throwable ex) {
 			Suspension suspension = attempt.suspension();

@@ -167,7 +167,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 			attempt.release();
 		}
 		if (interrupt) {
-			attempt.interruptOnce();
+			attempt.thread().interruptForCancellation();
 		}
 	}
 

@@ -21,11 +21,11 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  * Keeps the thread state of one handler call from reaching the next one. The starter adds
  * the security context and the other holders of Spring that the core does not know.
  */
-final class HandlerThread {
+final class ThreadState {
 
-	private static final Logger logger = LoggerFactory.getLogger(HandlerThread.class);
+	private static final Logger logger = LoggerFactory.getLogger(ThreadState.class);
 
-	private HandlerThread() {
+	private ThreadState() {
 	}
 
 	/**
