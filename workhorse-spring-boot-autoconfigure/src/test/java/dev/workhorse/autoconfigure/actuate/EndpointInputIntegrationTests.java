@@ -155,6 +155,9 @@ class EndpointInputIntegrationTests {
 				}
 			}
 		}
+		for (Route route : routes((each) -> each.isWrite() && each.path().contains("{id}"))) {
+			assertRefused(route, "", Map.of("id", UUID.randomUUID().toString()), "'id' contradicts the path");
+		}
 		assertThat(send("/jobs/" + job + "/other", "{\"part\":\"signals\",\"signal\":\"s\"}").statusCode())
 			.isEqualTo(400);
 	}

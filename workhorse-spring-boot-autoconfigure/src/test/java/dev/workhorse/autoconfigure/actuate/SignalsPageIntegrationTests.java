@@ -43,7 +43,13 @@ class SignalsPageIntegrationTests {
 		Browser browser = page.open("signals");
 		browser.awaitText("expense.approve");
 		page.inspect("signals");
+		answer(browser, "{\"amuont\": 1.10}");
+		browser.awaitText("send the members amount. The job keeps waiting.");
+		page.inspect("signal-refused");
+		awaitStep(job, "manager");
+		page.open("signals").awaitText("expense.approve");
 		answer(browser, "{\"amount\": 1.10}");
+		browser.awaitText("The signal was sent.");
 		awaitStep(job, "finance");
 		page.open("job/" + job).awaitText("review: ticket 4711");
 		page.inspect("signal-job");
@@ -75,7 +81,6 @@ class SignalsPageIntegrationTests {
 		browser.click("Answer…");
 		browser.fill("Payload (JSON)", payload);
 		page.confirm("Send the signal");
-		browser.awaitText("The signal was sent.");
 	}
 
 	private void awaitStep(UUID job, String step) {

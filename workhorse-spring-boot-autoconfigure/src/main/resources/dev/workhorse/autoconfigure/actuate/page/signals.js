@@ -8,9 +8,11 @@ import { link } from './route.js';
 /** @typedef {{ jobId: string, type: string, step: string, signal: string, since: string, until?: string }} Wait */
 /** @typedef {{ filter: Record<string, string> }} Route */
 
+const LOOK_EVERY_MS = 250;
+const MAX_LOOKS = 20;
+
 /** @type {Record<string, string>} */
 const OUTCOMES = {
-  accepted: 'The signal was sent.',
   replayed: 'This answer had already been sent.',
   conflict: 'Not sent: somebody has already given a different answer.',
   'not-waiting': 'Not sent: the job is no longer waiting for this answer.',
@@ -28,14 +30,39 @@ function requireJson({ target }) {
   }
 }
 
+/** @param {{ timeline: { kind: string, at: string, reason?: string }[] }} job */
+const lastDiscard = ({ timeline }) => timeline.filter(({ kind }) => kind === 'signal-discarded').pop();
+
+/**
+ * Waits briefly for the job to read an answer, because only its handler knows the type.
+ * @param {string} jobId
+ * @param {string} step
+ * @param {string | undefined} discardedBefore when the job last discarded an answer
+ */
+async function awaitReading(jobId, step, discardedBefore) {
+  for (let looks = 0; looks < MAX_LOOKS; looks++) {
+    const job = await get(`jobs/${jobId}`);
+    const discard = lastDiscard(job);
+    if (discard && discard.at !== discardedBefore) {
+      return `Refused: ${discard.reason}. The job keeps waiting.`;
+    }
+    if (job.steps.some((/** @type {{ name: string, state: string }} */ each) => each.name === step && each.state === 'done')) {
+      return 'The signal was sent.';
+    }
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  }
+  return 'The signal was sent. The job has not read it yet; its timeline will show if it is refused.';
+}
+
 /** @param {{ wait: Wait }} props */
 const Answer = ({ wait: { jobId, type, step, signal } }) => html`
   <${Act} label="Answer…" title=${`Send the signal ${signal}?`} confirm="Send the signal"
     text=${`The job ${type} continues with this payload. The first answer that it can read is final; until then, it keeps waiting.`}
     fields=${html`<label>Payload (JSON)<input name="payload" required autofocus autocomplete="off" onInput=${requireJson} /></label>`}
     run=${async (/** @type {Record<string, string>} */ form) => {
+      const before = lastDiscard(await get(`jobs/${jobId}`));
       const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...form });
-      return OUTCOMES[outcome];
+      return outcome === 'accepted' ? awaitReading(jobId, step, before?.at) : OUTCOMES[outcome];
     }} />`;
 
 /** @type {{ name: string, kind?: string, cell: (wait: Wait) => unknown }[]} */

@@ -81,6 +81,10 @@ final class RequestReader {
 	 * @return the warning for an action that ignores it
 	 */
 	private Optional<String> checkUnknown(String name) {
+		int variable = this.route.segments().indexOf("{" + name + "}");
+		if (variable >= 0 && !this.call.path().get(variable).equalsIgnoreCase(this.call.text(name))) {
+			throw refusal(name, "contradicts the path; leave it out");
+		}
 		boolean harmless = this.route.isLenient() || has(this.route.ignored(), name);
 		if (!this.route.isWrite()) {
 			if (harmless) {
