@@ -69,8 +69,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 				DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 		// a NaN written as the text "NaN" would slip through the check of the payload
 		copy.getFactory().disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS.mappedFeature());
-		// a generic application event tells Spring its type, which is no part of its
-		// content
+		// the ResolvableType of a generic application event is not payload
 		copy.configOverride(ResolvableType.class).setIsIgnoredType(true);
 		if (!copy.getDeserializationConfig().hasExplicitTimeZone()) {
 			copy.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);

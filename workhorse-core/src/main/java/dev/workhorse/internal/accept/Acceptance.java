@@ -42,7 +42,7 @@ public final class Acceptance {
 	}
 
 	/**
-	 * Accept a request, or answer it, as its key says.
+	 * Store a job, or return the job that holds its key.
 	 */
 	Decision accept(JobRequest request, Door door) {
 		return accept(List.of(request), door, (traced) -> {
@@ -123,7 +123,7 @@ public final class Acceptance {
 	}
 
 	/**
-	 * A way in, as listeners know it.
+	 * An entry point, as it is reported to listeners.
 	 *
 	 * @param outcome how it calls an outcome
 	 * @param listener told of each request after the commit

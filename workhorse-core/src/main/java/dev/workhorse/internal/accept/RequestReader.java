@@ -157,8 +157,8 @@ public final class RequestReader {
 	}
 
 	/**
-	 * Request a job for an occurrence of a recurring job, whose row rules out a second
-	 * one as a key would.
+	 * Build the request for an occurrence of a recurring job. It needs no key, because
+	 * the schedule's row prevents duplicates.
 	 * @param occurrence the occurrence as JSON text
 	 */
 	JobRequest read(JobDefinition job, String occurrence) {

@@ -177,7 +177,7 @@ public abstract class StepContext implements JobContext {
 		}
 	}
 
-	// A sleep is stored with its end: once the job runs again, it is over.
+	// A stored sleep has ended by the time the job resumes.
 	private boolean hasSlept(String name) {
 		Step known = this.record.reach(name, StepKind.SLEEP);
 		if (known != null) {

@@ -12,8 +12,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a value in canonical form. It is read first, as objects, so that their members
- * can be put in order.
+ * Writes a value in canonical form. It parses the whole value first, to sort the members
+ * of its objects.
  */
 final class CanonicalText {
 

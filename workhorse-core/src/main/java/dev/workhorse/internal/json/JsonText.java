@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 
 /**
- * Small pieces of JSON, as statements take them and rows have them.
+ * Converts small JSON values for SQL parameters and columns.
  */
 public final class JsonText {
 

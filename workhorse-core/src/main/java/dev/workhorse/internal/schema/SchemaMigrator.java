@@ -197,8 +197,8 @@ final class SchemaMigrator {
 	}
 
 	/**
-	 * Remove Liquibase's own lock. Whoever set it died with it, as nobody else holds the
-	 * advisory lock.
+	 * Release the Liquibase lock of a dead node. This is safe, because the caller holds
+	 * the advisory lock.
 	 */
 	static void releaseAbandonedLock(JdbcTemplate jdbc, String schema, String lockTable) {
 		String table = SchemaName.inSql(schema) + "." + lockTable;

@@ -1,5 +1,6 @@
 -- Ends jobs: replaces each run by an outcome, writes the history, and requests the follow-ups. Every job that fails, is
 -- cancelled or is superseded ends here. Deleting the run takes the lease from a handler that still runs.
+-- Statements that record only successes include just its core, store-outcome.part.sql.
 --
 -- Expects ending, with one row for each run, which the statement has locked:
 --   row_id or job_id  the run's ctid or the job's id, not both. A ctid misses a row that changed after the statement

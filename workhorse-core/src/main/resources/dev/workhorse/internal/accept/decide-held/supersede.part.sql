@@ -1,5 +1,5 @@
 -- Ends the jobs that give way to a newer one. A handler that still runs counts as lingering until it returns.
--- Expects request and judged.
+-- Expects request, the rows of the call, and judged from judge.part.sql, which has the fate of each holder.
 ending as (
   select judged.id as job_id, 'superseded' as state, judged.at, request.id as newer_id
   from judged

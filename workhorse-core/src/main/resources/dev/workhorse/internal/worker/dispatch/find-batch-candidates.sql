@@ -1,5 +1,5 @@
--- Lists the ready jobs of one type, in the order of claims. No index leads to a type, so it reads at most :looked ready
--- jobs. If it reaches that many, it also returns the last one, whatever its type.
+-- Reads the attempts, crashes and wait of the ready jobs of one type, in the order of claims. No index leads to a type,
+-- so it reads at most :looked ready jobs. A row with matches = false means that it reached this bound.
 -- Locks: none.
 -- Indexes: job_run_ready_idx, job_pk.
 select

@@ -56,7 +56,7 @@ final class WorkerPoolFactory {
 		// a node without workers only ever tells the others of new jobs
 		config.setMaximumPoolSize((properties.enabled()) ? size : 1);
 		config.setMinimumIdle((properties.enabled()) ? 1 : 0);
-		// not with the configuration: that would connect here
+		// passing the configuration to the constructor would connect at once
 		HikariDataSource pool = new WorkerDataSource();
 		config.copyStateTo(pool);
 		return pool;

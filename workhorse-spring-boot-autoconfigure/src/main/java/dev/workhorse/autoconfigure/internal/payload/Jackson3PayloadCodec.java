@@ -77,8 +77,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-			// a generic application event tells Spring its type, which is no part of its
-			// content
+			// the ResolvableType of a generic application event is not payload
 			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
 			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
 					adjustsToOwnZone(mapper.deserializationConfig()))
