@@ -1,11 +1,13 @@
 package dev.workhorse.internal.operations.recovery;
 
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 
@@ -27,6 +29,19 @@ public final class Dismissals {
 			RecoveryLock.acquire(session, jobId);
 			return dismissLocked(session.jdbc(), jobId, audit);
 		});
+	}
+
+	/**
+	 * Lock and dismiss those of the given jobs that are dead letters.
+	 * @return how many were dismissed now
+	 */
+	public int dismissSlice(Session session, List<UUID> jobIds, Audit audit) {
+		int dismissed = 0;
+		for (UUID jobId : jobIds) {
+			RecoveryLock.acquire(session, jobId);
+			dismissed += dismissLocked(session.jdbc(), jobId, audit) ? 1 : 0;
+		}
+		return dismissed;
 	}
 
 	public static boolean dismissLocked(SchemaJdbc jdbc, UUID jobId, Audit audit) {

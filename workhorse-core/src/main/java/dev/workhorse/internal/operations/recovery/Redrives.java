@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.recovery;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -22,6 +23,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.TimeOrderedIds;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
@@ -64,6 +66,35 @@ public final class Redrives {
 		return new OpenLetters(this.transaction).forEachRecoverable(filter,
 				(letter) -> (!letter.ancestorListed() && (dryRun || isRedriven(letter.id(), requestId, audit))) ? 1
 						: 0);
+	}
+
+	/**
+	 * Lock and redrive those of the given jobs that are open dead letters, in their
+	 * order.
+	 * @return the dead letters that were redriven now
+	 */
+	public List<UUID> redriveSlice(Session session, List<UUID> jobIds, String requestId, Audit audit) {
+		List<UUID> redriven = new ArrayList<>();
+		for (UUID jobId : jobIds) {
+			KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, new EnqueueKey(SCOPE, requestId + "/" + jobId));
+			MapSqlParameterSource values = AuditValues.of(audit)
+				.addValue("id", jobId)
+				.addValue("new_id", this.ids.next())
+				.addValue("request", digest.bytes(), Types.BINARY)
+				.addValue("once", true);
+			RecoveryLock.acquire(session, jobId);
+			try {
+				String queue = decide(session.jdbc(), jobId, values, true).queue();
+				if (queue != null) {
+					redriven.add(jobId);
+					this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0));
+				}
+			}
+			catch (NotADeadLetterException ex) {
+				// no longer open
+			}
+		}
+		return redriven;
 	}
 
 	private boolean isRedriven(UUID jobId, String requestId, Audit audit) {

@@ -22,6 +22,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
@@ -109,6 +110,34 @@ public final class Retries {
 		return state.isOpen() || state.repeated();
 	}
 
+	/**
+	 * Lock and retry those of the given jobs that are open dead letters, with their
+	 * relatives.
+	 */
+	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
+		List<UUID> retried = new ArrayList<>();
+		Set<UUID> repeated = new HashSet<>();
+		for (UUID jobId : jobIds) {
+			RecoveryLock.acquire(session, jobId);
+			State state = state(session.jdbc(), jobId, request);
+			if (state.isOpen()) {
+				retried.addAll(announce(retryGroup(session.jdbc(), jobId, request)).jobIds());
+			}
+			else if (state.repeated() && !retried.contains(jobId)) {
+				repeated.add(jobId);
+			}
+		}
+		return new Slice(retried, repeated);
+	}
+
+	/**
+	 * List the jobs that a retry of the given open dead letters would revive.
+	 */
+	public static List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
+		RetryGroups groups = new RetryGroups();
+		return jobIds.stream().flatMap((jobId) -> group(jdbc, jobId, groups).stream()).distinct().toList();
+	}
+
 	public Request request(String requestId, Audit audit) {
 		List<String> parts = List.of("retry", Bounds.key("requestId", requestId));
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit,
@@ -173,6 +202,15 @@ public final class Retries {
 			return AuditValues.of(this.audit).addValue("request", this.digest);
 		}
 
+	}
+
+	/**
+	 * The outcome of a retry of several jobs.
+	 *
+	 * @param retried the jobs that are live again, including relatives
+	 * @param repeated the given jobs that this request had retried before
+	 */
+	public record Slice(List<UUID> retried, Set<UUID> repeated) {
 	}
 
 	private record State(boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
