@@ -27,4 +27,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: .ci/run -Dworkhorse.test.full=true -Dpostgres.binaries.version=${{ matrix.postgres }}
+      - name: Draw a seed
+        run: echo "SEED=$SRANDOM" | tee -a "$GITHUB_ENV"
+      - run: >-
+          .ci/run -Dworkhorse.test.full=true -Dpostgres.binaries.version=${{ matrix.postgres }}
+          -Dworkhorse.racing.seed="$SEED" -Dworkhorse.model.seed="$SEED"

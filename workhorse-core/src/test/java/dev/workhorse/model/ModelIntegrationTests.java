@@ -28,7 +28,8 @@ class ModelIntegrationTests {
 
 	private static final int DEFAULT_STEPS = 15_000;
 
-	private static final int STEPS = Integer.getInteger("workhorse.model.steps", DEFAULT_STEPS);
+	/** Leaves a seed that was drawn at random enough steps to reach the rare outcomes. */
+	private static final int STEPS = Integer.getInteger("workhorse.model.steps", 4 * DEFAULT_STEPS);
 
 	/**
 	 * After this many steps, the run ends once it has reached every expected outcome.

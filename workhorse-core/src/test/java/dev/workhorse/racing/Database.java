@@ -1,0 +1,126 @@
+package dev.workhorse.racing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.TestDatabase;
+
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/**
+ * A PostgreSQL of the test's own, which shares its clock and lets it read the log.
+ */
+final class Database implements AutoCloseable {
+
+	private static final Pattern DEADLOCK = Pattern.compile("ERROR:  deadlock detected.*?HINT:", Pattern.DOTALL);
+
+	private final OwnPostgresServer server = PostgresServer.startOwn(Map.of("logging_collector", "on", "log_filename",
+			"server.log", "log_rotation_size", "0", "log_rotation_age", "0", "lc_messages", "C",
+			"track_activity_query_size", "400", "deadlock_timeout", "200ms", "fsync", "off"));
+
+	private final TestDatabase database = TestDatabase.createOn(this.server.server(), "racing", Database::migrate);
+
+	private final Map<String, DataSource> pools = new ConcurrentHashMap<>();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(pool("test", 2));
+
+	private long logPosition;
+
+	private static void migrate(DataSource dataSource) {
+		Workhorse.builder(dataSource).build().prepareSchema();
+		try {
+			new JdbcTemplate(dataSource).execute(
+					new ClassPathResource("history.sql", Database.class).getContentAsString(StandardCharsets.UTF_8));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	JdbcTemplate jdbc() {
+		return this.jdbc;
+	}
+
+	/**
+	 * The application's pool. Each caller gets sessions with the name of its thread, by
+	 * which a change is traced to its call.
+	 */
+	DataSource application() {
+		return new DelegatingDataSource(pool("nodes", 40)) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				String thread = Thread.currentThread().getName();
+				return (thread.startsWith(Caller.THREAD)) ? pool(thread, 2).getConnection() : super.getConnection();
+			}
+
+		};
+	}
+
+	private DataSource pool(String name, int size) {
+		return this.pools.computeIfAbsent(name, (key) -> this.database.newDataSource((config) -> {
+			config.addDataSourceProperty("ApplicationName", name);
+			config.setMaximumPoolSize(size);
+			config.setMinimumIdle(size / 2);
+		}));
+	}
+
+	void empty() {
+		this.jdbc.execute("truncate change, effect, " + this.jdbc.queryForObject("""
+				select string_agg('workhorse.' || tablename, ', ')
+				from pg_tables
+				where schemaname = 'workhorse' and tablename !~ 'key_secret|changelog|job_statistics|version'
+				""", String.class));
+	}
+
+	List<UUID> liveJobs() {
+		return this.jdbc.queryForList("select job_id from workhorse.job_run order by job_id", UUID.class);
+	}
+
+	long changes() {
+		return this.jdbc.queryForObject("select count(*) from change", Long.class);
+	}
+
+	String busySessions() {
+		return String.join("\n",
+				this.jdbc.queryForList(
+						"""
+								select concat_ws(' ', pid, application_name, state, 'blocked by', pg_blocking_pids(pid), left(query, 200))
+								from pg_stat_activity
+								where xact_start is not null and pid <> pg_backend_pid()
+								""",
+						String.class));
+	}
+
+	/** The deadlocks that the server has logged since the last call. */
+	List<String> deadlocks() {
+		byte[] log = this.jdbc.queryForObject("select pg_read_binary_file('log/server.log', ?, 100000000)",
+				byte[].class, this.logPosition);
+		this.logPosition += log.length;
+		return DEADLOCK.matcher(new String(log, StandardCharsets.UTF_8)).results().map(MatchResult::group).toList();
+	}
+
+	@Override
+	public void close() {
+		try (this.server) {
+			this.database.close();
+		}
+	}
+
+}

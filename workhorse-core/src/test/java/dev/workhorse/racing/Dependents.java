@@ -1,0 +1,154 @@
+package dev.workhorse.racing;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.runtime.WorkhorseBuilder;
+
+/**
+ * Jobs that wait for others, including the callbacks of groups. They wait again after
+ * recovery (R5).
+ */
+final class Dependents implements Feature {
+
+	private static final String AFTER = "A dependent runs after its prerequisites have succeeded";
+
+	private static final String WAITS = "A job waits while a prerequisite is live";
+
+	private static final String TOGETHER = "A job that is recovered with its prerequisite waits for it";
+
+	static List<UUID> prerequisites(Request request) {
+		return Stream
+			.of(request.after.stream(), request.afterEnd.stream(), request.members.stream().map((member) -> member.job))
+			.flatMap((jobs) -> jobs)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	@Override
+	public void configure(WorkhorseBuilder node, Round round) {
+		node.handler(Handlers
+			.handler(round, "leader",
+					(work, job) -> round.nodes()
+						.get(0)
+						.queue()
+						.enqueue("plain", round.work(new Random(work.number()), 0),
+								EnqueueOptions.withoutKey().queue(job.queue()).after(job.jobId())))
+			.inTransaction());
+	}
+
+	@Override
+	public List<Move> moves() {
+		return List.of(new Move("enqueue dependents", 6, Dependents::enqueue),
+				new Move("enqueue leaders", 1, (caller) -> {
+					List<Request> requests = caller.requests(caller.size());
+					requests.forEach((request) -> request.type = "leader");
+					caller.enqueue("enqueue leaders", requests, Request::toEnqueue);
+				}));
+	}
+
+	private static void enqueue(Caller caller) {
+		List<Request> requests = caller.requests(caller.size());
+		boolean sameQueue = caller.oneIn(2);
+		List<UUID> prerequisites = IntStream.rangeClosed(0, caller.random.nextInt(2))
+			.mapToObj((i) -> caller.recentJob((request) -> !sameQueue || request.queue.equals(requests.get(0).queue)))
+			.flatMap(Optional::stream)
+			.distinct()
+			.toList();
+		boolean anyEnd = caller.oneIn(2);
+		for (Request request : requests) {
+			request.after = (anyEnd) ? List.of() : prerequisites;
+			request.afterEnd = (anyEnd) ? prerequisites : List.of();
+		}
+		if (caller.oneIn(3)) {
+			DueTimes.delay(caller, requests);
+		}
+		caller.enqueue("enqueue dependents", requests, Request::toEnqueue);
+	}
+
+	@Override
+	public void check(History history, Verdict verdict) {
+		for (UUID job : history.jobs()) {
+			history.onlyRequest(job).filter(Request::isLinked).ifPresent((request) -> {
+				for (Run run : history.runs(job)) {
+					request.after.forEach((prerequisite) -> verdict.require(
+							standIns(history, prerequisite).anyMatch(
+									(each) -> history.next(each, 0, (change) -> change.is(Kind.SUCCEEDED)) < run.start),
+							AFTER, "", job, prerequisite));
+				}
+				for (Change release : releases(history, job)) {
+					prerequisites(request)
+						.forEach((prerequisite) -> checkRelease(history, verdict, release, prerequisite));
+				}
+			});
+		}
+	}
+
+	/** The jobs that may have taken over a job's work, and the job itself. */
+	private static Stream<UUID> standIns(History history, UUID job) {
+		Request.UsedKey key = history.requests(job).get(0).key;
+		Stream<UUID> sameKey = history.requests()
+			.stream()
+			.filter((request) -> key != null && key.equals(request.key) && request.created())
+			.map((request) -> request.job);
+		return Stream.concat(Stream.of(job), sameKey).flatMap((each) -> history.line(each).stream());
+	}
+
+	/**
+	 * The changes that let a job go on, after it was accepted and after each recovery.
+	 */
+	static List<Change> releases(History history, UUID job) {
+		List<Change> releases = new ArrayList<>();
+		Map<String, Change> lastByTransaction = new LinkedHashMap<>();
+		history.changes(job)
+			.stream()
+			.filter((change) -> change.isEnd() || change.is(Kind.WAITING, Kind.READY, Kind.SCHEDULED, Kind.RUNNING))
+			.forEach((change) -> lastByTransaction.put(change.transaction(), change));
+		boolean held = true;
+		for (Change change : lastByTransaction.values()) {
+			if (held && !change.isEnd() && !change.is(Kind.WAITING)) {
+				releases.add(change);
+			}
+			held = change.isEnd() || (held && change.is(Kind.WAITING));
+		}
+		return releases;
+	}
+
+	private static void checkRelease(History history, Verdict verdict, Change release, UUID prerequisite) {
+		verdict.require(history.nextEnd(prerequisite, 0) <= release.at(), WAITS, "", release.job(), prerequisite);
+		List<UUID> line = history.line(prerequisite);
+		if (line.stream().anyMatch((job) -> history.redrives(job).size() > 1)) {
+			return;
+		}
+		Call recoveredBy = history.last(release.job(), release.at() + 1, Change::isRecovery)
+			.map(Change::call)
+			.orElse(null);
+		for (UUID job : line) {
+			for (Change recovery : history.changes(job).stream().filter(Change::isRecovery).toList()) {
+				boolean waited = history.nextEnd(job, recovery.at()) <= release.at();
+				if (recovery.call().equals(recoveredBy)) {
+					verdict.require(waited, TOGETHER, "", release.job(), job);
+				}
+				else if (recovery.visibleAt() < release.transactionStart()) {
+					verdict.require(waited, WAITS, "", release.job(), job);
+				}
+			}
+		}
+	}
+
+	@Override
+	public List<String> expected() {
+		return List.of(AFTER, WAITS, TOGETHER);
+	}
+
+}

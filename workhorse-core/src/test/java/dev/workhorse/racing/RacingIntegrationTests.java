@@ -1,0 +1,96 @@
+package dev.workhorse.racing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.workhorse.racing.Feature.Move;
+import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+/**
+ * Runs rounds for {@code workhorse.racing.duration}. The first round has the seed
+ * {@code workhorse.racing.seed}, and each further one the next.
+ */
+class RacingIntegrationTests {
+
+	private static final long SEED = Long.getLong("workhorse.racing.seed", 1);
+
+	private static final Duration DURATION = Duration
+		.parse("PT" + System.getProperty("workhorse.racing.duration", TestSize.of(40, 600) + "s"));
+
+	/** Each expected situation must come up in this many rounds. */
+	private static final int MIN_SIGHTINGS = 2;
+
+	/**
+	 * A run goes on after its duration until it has seen enough, but not beyond this many
+	 * rounds. A slow machine thus takes longer, and does not fail.
+	 */
+	private static final int MAX_ROUNDS_TO_SEE_ENOUGH = 150;
+
+	private static final Logger logger = (Logger) LoggerFactory.getLogger(RacingIntegrationTests.class);
+
+	/** This would log each failure that a round causes on purpose. */
+	private static final Logger MUTED = (Logger) LoggerFactory.getLogger("dev.workhorse.internal");
+
+	private final Map<String, Integer> sightings = new TreeMap<>();
+
+	/** The first report of each broken rule. */
+	private final Map<String, String> violations = new LinkedHashMap<>();
+
+	@BeforeEach
+	void mute() {
+		MUTED.setLevel(Level.ERROR);
+	}
+
+	@AfterEach
+	void unmute() {
+		MUTED.setLevel(null);
+	}
+
+	@Test
+	void racingCallsKeepTheContract() throws InterruptedException {
+		int rounds = 0;
+		try (Database database = new Database()) {
+			Instant end = Instant.now().plus(DURATION);
+			while (Instant.now().isBefore(end)
+					|| (this.violations.isEmpty() && !missing().isEmpty() && rounds < MAX_ROUNDS_TO_SEE_ENOUGH)) {
+				note(new Round(database, SEED + rounds++).run());
+			}
+		}
+		logger.info("{} rounds from seed {}. Rounds by situation: {}", rounds, SEED, this.sightings);
+		if (!this.violations.isEmpty()) {
+			fail(String.join("\n\n", this.violations.values()));
+		}
+		assertThat(missing()).as("situations that came up in fewer than %d rounds", MIN_SIGHTINGS).isEmpty();
+	}
+
+	private void note(Verdict verdict) {
+		verdict.seen().forEach((situation) -> this.sightings.merge(situation, 1, Integer::sum));
+		verdict.reports().forEach((rule, report) -> {
+			logger.error(report);
+			this.violations.putIfAbsent(rule, report);
+		});
+	}
+
+	private List<String> missing() {
+		return Feature.all()
+			.stream()
+			.flatMap((feature) -> Stream.concat(feature.moves().stream().map(Move::name), feature.expected().stream()))
+			.filter((situation) -> this.sightings.getOrDefault(situation, 0) < MIN_SIGHTINGS)
+			.toList();
+	}
+
+}

@@ -1,0 +1,21 @@
+/**
+ * The racing test. In each {@code Round}, several {@code Caller} threads draw calls
+ * against two nodes with real workers. The {@code History} records the calls, the runs of
+ * handlers and, through triggers, every committed change of a job. Once all jobs have
+ * ended, each {@code Feature} checks its rules on that history.
+ * <p>
+ * To add a feature, write one class like {@code Pauses} and list it in
+ * {@code Feature.all()}.
+ * <p>
+ * A rule must hold for every interleaving. All times come from one machine's clock, and
+ * prove only this much:
+ * <ul>
+ * <li>A change is invisible to others before its {@code at}. It may stay so for long.
+ * <li>The changes of a call are visible after its {@code end}.
+ * <li>A transaction sees what was visible at its {@code transactionStart}.
+ * </ul>
+ */
+@NullMarked
+package dev.workhorse.racing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+-- Records every change of a job, in the transaction that makes it. Nothing reads these tables during a race, so they
+-- add no lock waits and no serialization failures.
+create table public.change (
+  id bigint generated always as identity,
+  job_id uuid not null,
+  kind text not null,
+  detail text,
+  at timestamptz not null default clock_timestamp(),
+  transaction_start timestamptz not null default transaction_timestamp(),
+  transaction text not null default pg_current_xact_id(),
+  session text not null default current_setting('application_name')
+);
+
+-- What transactional handlers write.
+create table public.effect (job_id uuid not null);
+
+create function public.note_job() returns trigger language plpgsql as $$
+begin
+  if tg_op = 'DELETE' then
+    insert into public.change (job_id, kind) values (old.id, 'purged');
+  elsif tg_op = 'UPDATE' then
+    insert into public.change (job_id, kind, detail) values (new.id, 'replaced', new.payload ->> 'number');
+  elsif new.redrive_of is not null then
+    insert into public.change (job_id, kind, detail) values (new.id, 'redrive', new.redrive_of);
+  end if;
+  return null;
+end
+$$;
+
+create function public.note_run() returns trigger language plpgsql as $$
+begin
+  if new.state is distinct from old.state then
+    insert into public.change (job_id, kind, detail)
+    values (new.job_id, new.state, case when new.state = 'running' and new.ahead then 'ahead' end);
+  end if;
+  if new.run_at <> old.run_at and new.state = old.state then
+    insert into public.change (job_id, kind) values (new.job_id, 'moved');
+  end if;
+  if new.cancel_request is not null and old.cancel_request is null then
+    insert into public.change (job_id, kind) values (new.job_id, 'asked_to_stop');
+  end if;
+  return null;
+end
+$$;
+
+create function public.note_outcome() returns trigger language plpgsql as $$
+begin
+  if tg_op = 'DELETE' then
+    insert into public.change (job_id, kind) values (old.job_id, 'retried');
+  elsif tg_op = 'INSERT' then
+    insert into public.change (job_id, kind, detail) values (new.job_id, new.state, new.error_type);
+  elsif new.dismissed and not old.dismissed then
+    insert into public.change (job_id, kind) values (new.job_id, 'dismissed');
+  end if;
+  return null;
+end
+$$;
+
+create trigger note after insert or delete or update of payload on workhorse.job
+for each row execute function public.note_job();
+
+create trigger note after insert or update on workhorse.job_run
+for each row execute function public.note_run();
+
+create trigger note after insert or update or delete on workhorse.job_outcome
+for each row execute function public.note_outcome();
