@@ -61,6 +61,10 @@ final class Caller {
 		return pick(this.round.nodes());
 	}
 
+	String queue() {
+		return (oneIn(2)) ? this.round.favouredQueue : pick(Round.QUEUES);
+	}
+
 	/** Either one, or enough to fill several slices. */
 	int size() {
 		return (oneIn(2)) ? 1 : 2 + this.random.nextInt(3 * Round.SLICE);
@@ -68,8 +72,8 @@ final class Caller {
 
 	/** Draw requests without keys that share a type, a queue, a tag and their luck. */
 	List<Request> requests(int count) {
-		String type = pick(Handlers.TYPES);
-		String queue = pick(Round.QUEUES);
+		String type = (oneIn(2)) ? this.round.favouredType : pick(Handlers.TYPES);
+		String queue = queue();
 		String tag = pick(TAGS);
 		int failingPercent = pick(List.of(0, 0, 30, 100));
 		List<Request> requests = new ArrayList<>();

@@ -1,18 +1,25 @@
 package dev.workhorse.racing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
@@ -26,6 +33,11 @@ final class Dependents implements Feature {
 	private static final String WAITS = "A job waits while a prerequisite is live";
 
 	private static final String TOGETHER = "A job that is recovered with its prerequisite waits for it";
+
+	private static final String FOLLOWS = "A dependent follows the job that took over from its prerequisite";
+
+	/** The dependents that are dead letters after the race, and must run once retried. */
+	private final Set<UUID> recoverable = new HashSet<>();
 
 	static List<UUID> prerequisites(Request request) {
 		return Stream
@@ -59,9 +71,10 @@ final class Dependents implements Feature {
 
 	private static void enqueue(Caller caller) {
 		List<Request> requests = caller.requests(caller.size());
-		boolean sameQueue = caller.oneIn(2);
+		Predicate<Request> preferred = caller.pick(List.<Predicate<Request>>of((request) -> true,
+				(request) -> request.queue.equals(requests.get(0).queue), (request) -> request.work.failures() > 0));
 		List<UUID> prerequisites = IntStream.rangeClosed(0, caller.random.nextInt(2))
-			.mapToObj((i) -> caller.recentJob((request) -> !sameQueue || request.queue.equals(requests.get(0).queue)))
+			.mapToObj((i) -> caller.recentJob(preferred))
 			.flatMap(Optional::stream)
 			.distinct()
 			.toList();
@@ -77,7 +90,41 @@ final class Dependents implements Feature {
 	}
 
 	@Override
+	public void finish(Caller caller) {
+		Jobs jobs = caller.node().jobs();
+		for (Request request : caller.round.history.requests()) {
+			if (!request.after.isEmpty() && isOpenLetter(jobs, request.job)
+					&& request.after.stream().allMatch((prerequisite) -> hasSucceeded(jobs, prerequisite))) {
+				this.recoverable.add(request.job);
+			}
+		}
+	}
+
+	private static boolean isOpenLetter(Jobs jobs, UUID id) {
+		return jobs.find(id)
+			.filter((job) -> job.state() == JobState.FAILED && !job.isDismissed() && job.redrivenAs().isEmpty())
+			.isPresent();
+	}
+
+	/** Whether a job has succeeded, or the only one that took over from it. */
+	private static boolean hasSucceeded(Jobs jobs, UUID id) {
+		JobDetails job = jobs.find(id).orElse(null);
+		if (job == null || job.state() != JobState.FAILED) {
+			return job != null && job.state() == JobState.SUCCEEDED;
+		}
+		List<UUID> successors = Stream.concat(job.redrivenAs().stream(), Stream.ofNullable(job.newerJob()))
+			.distinct()
+			.toList();
+		return successors.size() == 1 && hasSucceeded(jobs, successors.get(0));
+	}
+
+	@Override
 	public void check(History history, Verdict verdict) {
+		for (UUID job : this.recoverable) {
+			Change end = history.last(job, Time.NEVER, Change::isEnd).orElseThrow();
+			verdict.require(!"prerequisite-failed".equals(end.detail()), FOLLOWS, "",
+					Stream.concat(Stream.of(job), history.requests(job).get(0).after.stream()).toArray(UUID[]::new));
+		}
 		for (UUID job : history.jobs()) {
 			history.onlyRequest(job).filter(Request::isLinked).ifPresent((request) -> {
 				for (Run run : history.runs(job)) {
@@ -148,7 +195,7 @@ final class Dependents implements Feature {
 
 	@Override
 	public List<String> expected() {
-		return List.of(AFTER, WAITS, TOGETHER);
+		return List.of(AFTER, WAITS, TOGETHER, FOLLOWS);
 	}
 
 }

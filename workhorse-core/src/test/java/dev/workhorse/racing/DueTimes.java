@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 
 /**
  * Delays. No job runs before the time that its request named, even after recovery (R5).
@@ -19,7 +20,7 @@ final class DueTimes implements Feature {
 	private static final String RECOVERED = "A recovered job keeps its due time";
 
 	static void delay(Caller caller, List<Request> requests) {
-		Duration delay = Duration.ofMillis(20 + caller.random.nextInt(900));
+		Duration delay = (caller.oneIn(3)) ? Duration.ofHours(1) : Duration.ofMillis(20 + caller.random.nextInt(600));
 		Instant runAt = (caller.oneIn(2)) ? Instant.now().plus(delay).truncatedTo(ChronoUnit.MICROS) : null;
 		for (Request request : requests) {
 			request.runAt = runAt;
@@ -48,6 +49,15 @@ final class DueTimes implements Feature {
 		List<Request> requests = caller.requests(caller.size());
 		delay(caller, requests);
 		caller.enqueue("enqueue for later", requests, Request::toEnqueue);
+	}
+
+	@Override
+	public void unblock(Caller caller) {
+		caller.round.database.jdbc()
+			.queryForList(
+					"select job_id from workhorse.job_run where state = 'scheduled' and run_at > now() + '1 minute'",
+					UUID.class)
+			.forEach((job) -> caller.call("last runNow", job, (node) -> node.jobs().runNow(job, Caller.AUDIT)));
 	}
 
 	@Override

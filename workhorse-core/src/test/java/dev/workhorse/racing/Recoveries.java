@@ -13,6 +13,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.Retry;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 
 /**
  * Retrying, redriving and dismissing. An action on many dead letters reaches all of them,
@@ -62,7 +63,7 @@ final class Recoveries implements Feature {
 	private Move all(String name, int weight, BiFunction<Jobs, DeadLetterFilter, Long> action) {
 		return new Move(name, weight, (caller) -> {
 			DeadLetterFilter filter = (caller.oneIn(2)) ? DeadLetterFilter.all()
-					: DeadLetterFilter.all().inQueue(caller.pick(Round.QUEUES));
+					: DeadLetterFilter.all().inQueue(caller.queue());
 			List<DeadLetter> letters = letters(caller, filter);
 			this.listed.put(caller.call(name, filter, (node) -> action.apply(node.jobs(), filter)), letters);
 		});
@@ -70,7 +71,7 @@ final class Recoveries implements Feature {
 
 	private Move bulk(String name, BulkAction action) {
 		return new Move(name, 1, (caller) -> {
-			Selection all = new Selection(caller.pick(Round.QUEUES), null);
+			Selection all = new Selection(caller.queue(), null);
 			List<DeadLetter> letters = letters(caller, DeadLetterFilter.all().inQueue(all.queue()));
 			this.listed.put(all.apply(caller, name, action), letters);
 		});

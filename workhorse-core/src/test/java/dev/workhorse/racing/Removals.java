@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 
 /**
  * Cancelling and purging. An action on many jobs reaches all that are selected, and
@@ -42,7 +43,7 @@ final class Removals implements Feature {
 	}
 
 	private void purge(Caller caller) {
-		Selection all = new Selection(caller.pick(Round.QUEUES), null);
+		Selection all = new Selection(caller.queue(), null);
 		this.selections.put(caller.call("purge", all, (node) -> node.jobs().purge(all.queue(), Caller.AUDIT)),
 				all::includes);
 	}

@@ -56,6 +56,10 @@ final class Round {
 
 	final PlatformTransactionManager transactionManager;
 
+	final String favouredType;
+
+	final String favouredQueue;
+
 	private final Random random;
 
 	private final Verdict verdict;
@@ -74,6 +78,8 @@ final class Round {
 		this.transactionManager = new JdbcTransactionManager(this.application.getDataSource());
 		// The first draws of Random hardly differ for neighbouring seeds.
 		this.random = new Random(new SplittableRandom(seed).nextLong());
+		this.favouredType = Handlers.TYPES.get(this.random.nextInt(Handlers.TYPES.size()));
+		this.favouredQueue = QUEUES.get(this.random.nextInt(QUEUES.size()));
 		this.verdict = new Verdict(seed, this.history);
 	}
 

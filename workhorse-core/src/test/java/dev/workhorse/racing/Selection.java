@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record Selection(String queue, @Nullable String tag) {
 
 	static Selection draw(Caller caller) {
-		return new Selection(caller.pick(Round.QUEUES), (caller.oneIn(2)) ? caller.pick(Caller.TAGS) : null);
+		return new Selection(caller.queue(), (caller.oneIn(2)) ? caller.pick(Caller.TAGS) : null);
 	}
 
 	boolean includes(Request request) {
