@@ -64,3 +64,14 @@ for each row execute function public.note_run();
 
 create trigger note after insert or update or delete on workhorse.job_outcome
 for each row execute function public.note_outcome();
+
+-- Makes the slices of the link checker small, so that a few jobs cross their boundaries.
+do $$
+begin
+  execute regexp_replace(
+    pg_get_functiondef('workhorse.check_waiters'::regproc),
+    '\mbegin\n',
+    'begin max_links := least(max_links, 5);'
+  );
+end
+$$;
