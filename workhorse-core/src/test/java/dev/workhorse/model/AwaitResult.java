@@ -20,13 +20,15 @@ record AwaitResult(String job) implements Step {
 	@Override
 	public void run(World world) {
 		Job job = world.job(this.job);
+		Step.assume(Links.hasOneLine(job));
 		Violation.expect(expected(job), answer(world, job), "awaited result", job);
 		world.reached("await " + job.state);
 	}
 
 	private static Object expected(Job job) {
-		if (job.state == Job.State.SUPERSEDED) {
-			return (job.newer != null) ? expected(job.newer) : Job.State.CANCELLED;
+		Job target = Links.target(job);
+		if (target != job && (job.state == Job.State.SUPERSEDED || target.state != Job.State.REMOVED)) {
+			return expected(target);
 		}
 		if (job.isLive()) {
 			return Job.State.PENDING;

@@ -23,7 +23,7 @@ enum Decision {
 			case DEDUPE -> dedupe(holder, now);
 			case LATEST -> latest(holder);
 			case THROTTLE_SLOT -> (open && holder.isLive()) ? DROP : CREATE;
-			case DEBOUNCE_SLOT -> (open && holder.isNew()) ? REPLACE : CREATE;
+			case DEBOUNCE_SLOT -> debounceSlot(holder, open);
 		};
 	}
 
@@ -41,13 +41,23 @@ enum Decision {
 		if (request.mode().follows()) {
 			return latest(holder);
 		}
-		if (holder.isNew() && !holder.ranNow) {
+		if (holder.isNew() && !holder.ranNow && !holder.recovered) {
 			return (open) ? REPLACE : WINDOW_ELAPSED;
 		}
 		if (!open && holder.isLive() && (holder.forced || holder.recovered)) {
 			return overtake(holder);
 		}
 		return (open) ? NOT_PENDING : CREATE;
+	}
+
+	private static Decision debounceSlot(Job holder, boolean open) {
+		if (holder.request.mode() != Mode.DEBOUNCE_SLOT || !holder.isLive()) {
+			return CREATE;
+		}
+		if (holder.isNew() && !holder.recovered) {
+			return (open || holder.isBehind()) ? REPLACE : CREATE;
+		}
+		return (!open && (holder.forced || holder.recovered)) ? overtake(holder) : CREATE;
 	}
 
 	private static Decision dedupe(Job holder, long now) {

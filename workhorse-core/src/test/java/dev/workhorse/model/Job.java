@@ -100,13 +100,13 @@ final class Job {
 	/** Whether its links have yet to release it. */
 	boolean unreleased;
 
-	/** Whether it was released although a prerequisite had not succeeded. */
-	boolean sawFailure;
-
 	/** Whether it failed because a prerequisite had. */
 	boolean failedAtLink;
 
 	@Nullable String schedule;
+
+	/** The due time that its request or an operator gave it, if it failed before. */
+	long requestedAt;
 
 	/** The place from which the job first began. */
 	@Nullable Place firstPlace;

@@ -68,7 +68,11 @@ final class Keys {
 		boolean debounced = mode.debounces() || mode == Mode.DEBOUNCE_SLOT;
 		makeDue(job, mode, (debounced) ? job.keyExpiresAt : now + Time.minutes(request.options().delay()));
 		if (mode.hasKey()) {
-			Optional.ofNullable(holder(request)).ifPresent((earlier) -> earlier.newer = job);
+			Optional.ofNullable(holder(request))
+				.filter((earlier) -> earlier.request.mode().replaces())
+				.or(() -> Optional.ofNullable(this.released.get(request.identity()))
+					.filter((earlier) -> earlier.isLive() || Recovery.isDead(earlier)))
+				.ifPresent((earlier) -> earlier.newer = job);
 			job.request = request;
 			bind(job);
 		}
@@ -146,10 +150,12 @@ final class Keys {
 			this.holders.remove(job.request.identity());
 			if (job.isBehind()) {
 				bind(job.after);
+				job.after.newer = null;
 			}
 		}
 		else if (job.request != null && job.isBehind() && this.released.get(job.request.identity()) == job) {
 			release(job.after);
+			job.after.newer = null;
 		}
 	}
 
@@ -159,6 +165,13 @@ final class Keys {
 				&& (isHeldBy(dead) || this.released.get(dead.request.identity()) == dead)) {
 			bind(recovered);
 		}
+		else if (wasReleasedFrom(dead)) {
+			this.released.put(dead.request.identity(), recovered);
+		}
+	}
+
+	boolean wasReleasedFrom(Job job) {
+		return job.request != null && this.released.get(job.request.identity()) == job;
 	}
 
 	void release(Job job) {

@@ -42,6 +42,7 @@ final class Links {
 		boolean changed = !world.jobs(Job::isHeld).isEmpty();
 		while (changed) {
 			node.worker.poll();
+			world.schedules.checkOutdated(world);
 			List<Job> due = world.jobs((job) -> job.isHeld() && (job.options.deadlineTime() < world.now
 					|| job.prerequisites.stream().map(Links::target).noneMatch(Job::isLive)));
 			due.forEach((job) -> decide(world, job));
@@ -60,6 +61,7 @@ final class Links {
 		if (job.options.deadlineTime() < world.now || required.contains(Job.State.FAILED)
 				|| required.contains(Job.State.REMOVED)) {
 			job.firstPlace = job.place;
+			job.requestedAt = job.dueAt;
 			job.failedAtLink = job.options.deadlineTime() >= world.now;
 			world.finish(job, Job.State.FAILED);
 			world.reached("waiter failed");
@@ -70,7 +72,6 @@ final class Links {
 		}
 		else {
 			job.unreleased = false;
-			job.sawFailure = job.prerequisites.stream().anyMatch((each) -> target(each).state != Job.State.SUCCEEDED);
 			world.reached("waiter released");
 		}
 	}
@@ -79,7 +80,16 @@ final class Links {
 		dead.redrives.add(redrive);
 		redrive.prerequisites = dead.prerequisites;
 		redrive.needsSuccess = dead.needsSuccess;
-		redrive.unreleased = dead.unreleased || dead.sawFailure;
+		redrive.unreleased = dead.unreleased;
+	}
+
+	/** Waiters that have not begun wait again for a prerequisite that was recovered. */
+	static void holdAgain(World world, List<Job> recovered) {
+		world.jobs((job) -> job.state == Job.State.PENDING && job.attempts == 0 && !job.suspended && !job.holdsGroup
+				&& job.prerequisites.stream()
+					.map(Links::target)
+					.anyMatch((target) -> recovered.contains(target) || (recovered.contains(job) && target.isLive())))
+			.forEach((job) -> job.unreleased = true);
 	}
 
 	/** Whether a job failed because of one of these, and so is retried with them. */
@@ -95,7 +105,11 @@ final class Links {
 			.anyMatch((prerequisite) -> line(prerequisite).contains(job));
 	}
 
-	private static Job target(Job prerequisite) {
+	static boolean hasOneLine(Job job) {
+		return line(job).stream().allMatch((each) -> each.origin.redrives.size() <= 1 && each.redrives.size() <= 1);
+	}
+
+	static Job target(Job prerequisite) {
 		List<Job> line = line(prerequisite);
 		return line.get(line.size() - 1);
 	}
@@ -103,8 +117,7 @@ final class Links {
 	/** A job, followed by those that took over from it. */
 	private static List<Job> line(Job job) {
 		List<Job> line = new ArrayList<>(List.of(job));
-		// a replaced occurrence has no successor
-		if (job.state == Job.State.SUPERSEDED && job.newer != null) {
+		if (job.newer != null && (job.state == Job.State.SUPERSEDED || Recovery.isDead(job))) {
 			line.addAll(line(job.newer));
 		}
 		else if (!job.redrives.isEmpty()) {
@@ -127,9 +140,7 @@ final class Links {
 		public void run(World world) {
 			List<Job> prerequisites = this.after.stream().map(world::job).toList();
 			// which of several redrives a link follows depends on when it is checked
-			Step.assume(prerequisites.stream()
-				.flatMap((job) -> line(job).stream())
-				.allMatch((job) -> job.origin.redrives.size() <= 1 && job.redrives.size() <= 1));
+			Step.assume(prerequisites.stream().allMatch(Links::hasOneLine));
 			Step.assume(prerequisites.stream().noneMatch((job) -> job.state == Job.State.REMOVED));
 			List<UUID> ids = prerequisites.stream().map((job) -> job.id).toList();
 			EnqueueOptions.Schedulable options = this.request.options().applyWithDelayTo(EnqueueOptions.defaults());

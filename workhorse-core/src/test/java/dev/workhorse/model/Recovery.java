@@ -48,7 +48,7 @@ final class Recovery {
 	}
 
 	private static boolean hasSuccessor(World world, Job job) {
-		return job.redriven || job.superseded || isKeyTaken(world, job)
+		return job.redriven || job.superseded || job.newer != null || job.origin.newer != null || isKeyTaken(world, job)
 				|| (job.origin.parent != null && hasSuccessor(world, job.origin.parent));
 	}
 

@@ -18,17 +18,23 @@ final class Redrives {
 	private static void startOver(World world, Job dead, UUID id, int request) {
 		Recovery.checkRecovered(world, dead);
 		Job job = world.accept(dead + "r" + request, id).define(dead.program, dead.options.untimed(), dead.content);
+		if (dead.requestedAt > world.now) {
+			job.makeDue(dead.requestedAt, world.now);
+		}
 		job.schedule = dead.schedule;
 		job.recovered = true;
 		job.origin = dead.origin;
 		job.place = (job.isRecoveredOccurrence()) ? Place.ANY : job.place;
 		dead.redriven = true;
+		world.schedules.onRedrive(dead, job);
 		Links.onRedrive(dead, job);
-		if (dead.request != null && dead.request.mode().replaces()) {
+		Links.holdAgain(world, List.of(job));
+		if (dead.request != null && (dead.request.mode().replaces() || world.keys.wasReleasedFrom(dead))) {
 			job.request = dead.request;
 			world.keys.restore(dead, job);
 		}
 		world.reached((job.schedule != null) ? "occurrence redriven" : "redriven");
+		world.schedules.checkOutdated(world);
 		world.now++;
 	}
 

@@ -40,6 +40,8 @@ final class Retries {
 			world.reached("dependent retried");
 		}
 		jobs.forEach((job) -> revive(world, job, request));
+		Links.holdAgain(world, jobs);
+		world.schedules.checkOutdated(world);
 	}
 
 	private static void checkRefused(World world, Job dead) {
@@ -79,9 +81,11 @@ final class Retries {
 		job.retryRequests.add(request);
 		job.define(job.program, (job.options.deadlineTime() < world.now) ? job.options.untimed() : job.options,
 				job.content);
-		job.makeDue(world.now, world.now);
+		job.makeDue(Math.max(world.now, job.requestedAt), world.now);
+		job.requestedAt = 0;
 		boolean ordered = world.queues.get(job.options.queue()).ordered() && job.options.group() != null;
 		job.place = (ordered) ? job.firstPlace : job.firstPlace.or(job.acceptedAt).or(world.now);
+		job.place = (job.dueAt > world.now) ? job.place.or(job.dueAt) : job.place;
 		job.place = (job.isRecoveredOccurrence()) ? Place.ANY : job.place;
 		restartWait(world, job);
 		world.keys.restore(job, job);
@@ -161,9 +165,9 @@ final class Retries {
 			long count = send(world.api().jobs());
 			List<Job> jobs = world.store.read()
 				.stream()
-				.filter((row) -> row.state() == Job.State.PENDING)
+				.filter((row) -> row.state() == Job.State.PENDING || row.state() == Job.State.SUPERSEDED)
 				.map((row) -> world.jobs.get(row.id()))
-				.filter((job) -> !job.isLive())
+				.filter(Recovery::isDead)
 				.toList();
 			Violation.expect((long) jobs.size(), count, "number of retried jobs", jobs);
 			for (Job job : jobs) {

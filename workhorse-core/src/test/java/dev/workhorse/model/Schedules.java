@@ -17,6 +17,8 @@ final class Schedules {
 
 	private @Nullable PutSchedule definition;
 
+	private @Nullable Job last;
+
 	private long nextAt = Time.NEVER;
 
 	private boolean paused;
@@ -37,6 +39,24 @@ final class Schedules {
 
 	boolean wasRemovedSince(Job job) {
 		return job.schedule != null && this.definition == null;
+	}
+
+	/** A recovered occurrence gives way to a later one with other content. */
+	void checkOutdated(World world) {
+		for (Job old : world.jobs((job) -> job.isRecoveredOccurrence() && job.state == Job.State.PENDING)) {
+			if (world.stored(old).orElseThrow().state() == Job.State.SUPERSEDED) {
+				Violation.require(this.last.content != old.content || !this.last.program.type.equals(old.program.type),
+						"Only an outdated occurrence is superseded while it is held", old);
+				old.newer = this.last;
+				world.finish(old, Job.State.SUPERSEDED);
+			}
+		}
+	}
+
+	void onRedrive(Job dead, Job redrive) {
+		if (this.last == dead) {
+			this.last = redrive;
+		}
 	}
 
 	private void plan(long now) {
@@ -62,6 +82,7 @@ final class Schedules {
 		Job job = world.accept(name, made.get(0).id())
 			.define(this.definition.program(), this.definition.options(), this.definition.content());
 		job.schedule = NAME;
+		this.last = job;
 		job.place = job.place.or(this.nextAt);
 		for (Job old : live) {
 			if (!old.recovered || world.stored(old).orElseThrow().state() == Job.State.SUPERSEDED) {
@@ -71,6 +92,7 @@ final class Schedules {
 						&& Objects.equals(old.options.group(), job.options.group());
 				job.place = (old.isNew() && !old.recovered && sameLine) ? old.place
 						: job.place.or(old.place.earliest());
+				old.newer = job;
 				world.finish(old, Job.State.SUPERSEDED);
 				world.reached("occurrence replaced");
 			}

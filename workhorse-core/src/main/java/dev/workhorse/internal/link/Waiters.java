@@ -1,9 +1,7 @@
 package dev.workhorse.internal.link;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -24,15 +22,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class Waiters {
 
 	private static final SqlStatement HOLD_WAITERS = SqlStatement.load(Waiters.class, "hold-waiters.sql");
-
-	private static final SqlStatement COPY_LINKS = SqlStatement.load(Waiters.class, "copy-links.sql");
-
-	private static final SqlStatement FIND_UNRELEASED = SqlStatement.load(Waiters.class, "find-unreleased.sql");
-
-	private static final SqlStatement FIND_FAILED_DEPENDENTS = SqlStatement.load(Waiters.class,
-			"find-failed-dependents.sql");
-
-	private static final SqlStatement LOCK_DEPENDENTS = SqlStatement.load(Waiters.class, "lock-dependents.sql");
 
 	private final SchemaJdbc jdbc;
 
@@ -74,40 +63,13 @@ public final class Waiters {
 		};
 	}
 
-	public void holdRedriven(UUID deadLetter, UUID redrive) {
-		hold(jobs(COPY_LINKS, new MapSqlParameterSource("id", deadLetter).addValue("new_id", redrive)));
-	}
-
-	public void holdRetried(List<UUID> retried) {
-		hold(jobs(FIND_UNRELEASED, ids(retried)));
-	}
-
-	private void hold(List<UUID> waiters) {
+	/**
+	 * Hold waiters again until their stored links are checked.
+	 */
+	public void holdAgain(List<UUID> waiters) {
 		if (!waiters.isEmpty()) {
 			store(waiters, List.of());
 		}
-	}
-
-	public List<UUID> failedDependents(List<UUID> prerequisites) {
-		return jobs(FIND_FAILED_DEPENDENTS, ids(prerequisites));
-	}
-
-	/**
-	 * Lock the jobs that failed because of locked dead letters. A failure does not spread
-	 * past a locked job, so the list is complete once it stops growing.
-	 */
-	public List<UUID> lockFailedDependents(List<UUID> prerequisites) {
-		Set<UUID> locked = new HashSet<>();
-		List<UUID> dependents = failedDependents(prerequisites);
-		while (locked.addAll(dependents)) {
-			jobs(LOCK_DEPENDENTS, ids(dependents));
-			dependents = failedDependents(prerequisites);
-		}
-		return dependents;
-	}
-
-	private List<UUID> jobs(SqlStatement statement, MapSqlParameterSource values) {
-		return this.jdbc.query(statement, values, (row, index) -> row.getObject("job_id", UUID.class));
 	}
 
 	private static MapSqlParameterSource ids(List<UUID> ids) {

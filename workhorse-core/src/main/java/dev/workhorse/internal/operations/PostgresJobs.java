@@ -320,7 +320,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public Redrive redrive(UUID jobId, String requestId, Audit audit) {
-		return this.redrives.redrive(jobId, requestId, audit, false);
+		return this.redrives.redrive(jobId, requestId, audit);
 	}
 
 	@Override

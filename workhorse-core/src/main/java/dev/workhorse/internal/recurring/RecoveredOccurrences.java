@@ -33,9 +33,10 @@ public final class RecoveredOccurrences {
 
 	/**
 	 * Hold the occurrences among jobs that the current transaction has recovered.
+	 * @return whether there were any
 	 */
-	public static void hold(SchemaJdbc jdbc, List<UUID> jobIds) {
-		jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)));
+	public static boolean hold(SchemaJdbc jdbc, List<UUID> jobIds) {
+		return jdbc.update(HOLD_OCCURRENCES, new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))) > 0;
 	}
 
 	/**
@@ -43,9 +44,17 @@ public final class RecoveredOccurrences {
 	 * @return the queues of the released jobs
 	 */
 	public static List<String> release(SchemaJdbc jdbc) {
-		return jdbc.inTransaction(() -> jdbc.tryLock(RELEASE)
+		return jdbc.inTransaction(() -> releaseInTransaction(jdbc));
+	}
+
+	/**
+	 * Release them in the current transaction, so that no later job of an ordered key
+	 * overtakes an occurrence that it has just recovered.
+	 */
+	public static List<String> releaseInTransaction(SchemaJdbc jdbc) {
+		return jdbc.tryLock(RELEASE)
 				? jdbc.query(RELEASE_OCCURRENCES, new MapSqlParameterSource(), (row, index) -> row.getString("queue"))
-				: List.<String>of());
+				: List.of();
 	}
 
 	/**

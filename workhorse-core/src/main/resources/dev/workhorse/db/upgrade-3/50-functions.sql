@@ -71,7 +71,8 @@ begin
   elsif found then
     perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
       'type', 'prerequisite-failed', 'message', format(case cause.ended
-        when 'failed' then 'Prerequisite %s failed; retry it to retry this job too'
+        when 'failed'
+        then 'Prerequisite %s failed; retry it to retry this job too. If another job has taken over, retry this job'
         else 'Prerequisite %s was removed; enqueue both jobs again'
       end, cause.job_id)
     ), moment);
@@ -177,6 +178,227 @@ end_history as (
       key_hash = case when ending = 'failed' then key_hash end
   where id = of_waiter;
 end
+$$;
+
+create or replace function ${schema}.stands_for(of_job uuid) returns uuid[]
+language plpgsql stable strict
+set enable_seqscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+begin
+  return array(
+    with recursive line (id) as (
+      select of_job
+      union
+      select earlier.id
+      from line
+      cross join lateral (
+        select job.redrive_of as id from ${schema}.job where job.id = line.id and job.redrive_of is not null
+        union all
+        select job.id
+        from ${schema}.job
+        where job.newer_id = line.id
+          and job.parent_id is null
+          and (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = job.id)
+        offset 0
+      ) as earlier
+    )
+    select line.id from line
+  );
+end
+$$;
+
+create or replace function ${schema}.links_to(of_job uuid) returns table (waiter_id uuid, kind text)
+language sql stable
+as $$
+  select link.waiter_id, link.kind
+  from unnest(case
+    when (select redrive_of is not null from ${schema}.job where id = of_job)
+      or (select true from ${schema}.job where newer_id = of_job limit 1)
+    then ${schema}.stands_for(of_job)
+    else array[of_job]
+  end) as linked (id)
+  cross join lateral (select waiter_id, kind from ${schema}.job_link where job_id = linked.id offset 0) as link
+  where (select job_id from ${schema}.job_waiter order by job_id limit 1) is not null
+$$;
+
+create or replace function ${schema}.needed_by_waiters(jobs uuid[]) returns setof uuid
+language plpgsql volatile strict
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+begin
+  return query
+  select given.id
+  from unnest(jobs) as given (id)
+  where (
+    select true
+    from ${schema}.links_to(given.id) as link
+    where (select true from ${schema}.job_run where job_id = link.waiter_id)
+      or (select state = 'failed' from ${schema}.job_outcome where job_id = link.waiter_id)
+    limit 1
+  );
+end
+$$;
+
+create or replace function ${schema}.child_obstacle(of_job uuid, named_job uuid, with_dismissed boolean) returns text
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  outcome record;
+begin
+  select error, dismissed, (select true from ${schema}.checkpoint where job_id = of_job limit 1) as has_steps
+  into outcome
+  from ${schema}.job_outcome
+  where job_id = of_job and concat(state) = 'failed';
+  with_dismissed := with_dismissed or (of_job = named_job and outcome.dismissed);
+  if outcome.dismissed and not with_dismissed then
+    return 'child-dismissed';
+  elsif outcome.has_steps is null then
+    return null;
+  end if;
+  if exists (
+    select
+    from ${schema}.fatal_children(outcome.error) as fatal (name)
+    join ${schema}.checkpoint on checkpoint.job_id = of_job and checkpoint.name = fatal.name
+    where (select true from ${schema}.job where id = checkpoint.child_id) is null
+      or (select state = 'cancelled' from ${schema}.job_outcome where job_id = checkpoint.child_id)
+      or (select true from ${schema}.job_event where job_id = checkpoint.child_id and kind = 'redriven' limit 1)
+  ) then
+    return 'child-lost';
+  end if;
+  return (
+    select child.obstacle
+    from (
+      select case
+        when ${schema}.blocks_parent(job.id) and ${schema}.successor(job.id) is null
+        then ${schema}.child_obstacle(job.id, named_job, with_dismissed)
+      end as obstacle
+      from ${schema}.job
+      where job.parent_id = of_job
+        and (select dismissed or ${schema}.failed_at_child(error) from ${schema}.job_outcome where job_id = job.id)
+      offset 0
+    ) as child
+    where child.obstacle is not null
+    limit 1
+  );
+end
+$$;
+
+create or replace function ${schema}.recovered_key_mode(key_mode text) returns text
+language sql immutable
+as $$
+  select case when key_mode like 'released-de%' then replace(key_mode, 'released-', '') else key_mode end
+$$;
+
+create or replace function ${schema}.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  root uuid := of_job;
+begin
+  if (select parent_id is not null or abandoned from ${schema}.job where id = of_job) then
+    if ${schema}.is_abandoned(of_job) then
+      return 'parent-cancelled';
+    end if;
+    root := (select line.id from ${schema}.lineage(of_job) as line order by line.distance desc limit 1);
+  end if;
+  return (
+    select case
+      when schedule.type <> job.type or schedule.payload <> job.payload then 'schedule-changed'
+      when not in_bulk then null
+      when job.occurrence is not null and schedule.name is null then 'possibly-outdated'
+      when job.key_mode is null or job.key_hash is not null then null
+      when job.key_mode in ('dedupe', 'debounce', 'debounce-slot')
+        or (select true from ${schema}.job_event where job_id = job.id and kind = 'key-released' limit 1)
+      then 'possibly-outdated'
+    end
+    from ${schema}.job
+    left join ${schema}.recurring_job as schedule on schedule.name = job.occurrence ->> 'name'
+    where job.id = root
+      and (select state = 'failed' from ${schema}.job_outcome where job_id = root)
+  );
+end
+$$;
+
+create or replace function ${schema}.stand_in(of_job uuid) returns uuid
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  takers uuid[];
+begin
+  loop
+    takers := array(
+      select taker.id from ${schema}.taken_over_by(of_job) as taker group by taker.id order by max(taker.turn) desc
+    );
+    exit when cardinality(takers) <> 1;
+    of_job := takers[1];
+  end loop;
+  if cardinality(takers) = 0 then
+    return of_job;
+  end if;
+  return (
+    select last.id
+    from unnest(takers) with ordinality as taker (id, ord)
+    cross join lateral (select ${schema}.stand_in(taker.id) as id offset 0) as last
+    order by (select state = 'succeeded' from ${schema}.job_outcome where job_id = last.id) is true desc, taker.ord
+    limit 1
+  );
+end
+$$;
+
+create or replace function ${schema}.successor(of_job uuid) returns uuid
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  member uuid := of_job;
+  came_from uuid;
+  seen record;
+begin
+  while member is not null loop
+    select
+      job.parent_id, job.redrive_of,
+      (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = member) as failed,
+      coalesce(job.newer_id, (
+        select taker.id
+        from ${schema}.taken_over_by(member) as taker
+        where not taker.redrive or came_from is null
+        order by taker.turn desc
+        limit 1
+      )) as taker_id
+    into seen
+    from ${schema}.job
+    where job.id = member;
+    if seen.failed and nullif(seen.taker_id, came_from) is not null then
+      return seen.taker_id;
+    end if;
+    came_from := case when seen.failed and seen.redrive_of is not null then member end;
+    member := case when came_from is null then seen.parent_id else seen.redrive_of end;
+  end loop;
+  return null;
+end
+$$;
+
+create or replace function ${schema}.taken_over_by(of_job uuid) returns table (id uuid, redrive boolean, turn bigint)
+language sql stable
+as $$
+  select taker.*
+  from (
+    select job.newer_id, false, 9223372036854775807
+    from ${schema}.job
+    where job.id = of_job and job.newer_id is not null and job.parent_id is null
+    union all
+    select cast(job_event.details ->> 'as' as uuid), job_event.kind = 'redriven', job_event.id
+    from ${schema}.job_event
+    where job_event.job_id = of_job and job_event.kind in ('redriven', 'superseded')
+  ) as taker
+  where (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = of_job)
 $$;
 
 create or replace function ${schema}.wait_was_caught(of_job uuid, error jsonb, step text, failed_at timestamptz) returns boolean

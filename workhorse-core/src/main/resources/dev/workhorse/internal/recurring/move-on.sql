@@ -3,7 +3,7 @@
 -- A new job supersedes the last one if that has not begun or waits for a retry. If the last one was due, the new job
 -- inherits its position in the queue. unsuccessful_since keeps the first occurrence that did not succeed until a later
 -- one does; occurrences that may overlap count only once they have ended.
--- Locks: the caller has locked the recurring jobs and the runs to supersede, with take-due.sql.
+-- Locks: the caller has locked the recurring jobs and the jobs to supersede, with take-due.sql.
 -- Indexes: recurring_job_pk, job_outcome_pk, job_run_pk, job_pk.
 with moved as materialized (
   select given.*, workhorse.clock() as at
@@ -26,6 +26,13 @@ ending as (
   from superseded
 ),
 \ir ../state/end.part.sql,
+taken_over as (
+  update workhorse.job
+  set newer_id = superseded.newer_id
+  from superseded
+  where job.id = superseded.job_id
+    and job.id = any (array(select job_id from superseded))
+),
 inherited as (
   update workhorse.job_run
   set run_at = least(job_run.run_at, superseded.run_at),

@@ -5,7 +5,7 @@
 -- type, one that does not catch up stays due until it is late.
 -- Unless occurrences may overlap, running tells whether an earlier one runs or its handler lingers. waiting_id names a
 -- last job that has not begun or waits for a retry, which the new job will supersede and whose previous time it takes.
--- Locks: the recurring jobs, then the runs of such last jobs, so that no claim begins them, and of recovered
+-- Locks: the recurring jobs, then such last jobs and their runs, so that no claim begins them, and runs of recovered
 -- occurrences. Skips locked ones; a last job that is locked counts as running.
 -- Indexes: recurring_job_next_idx, job_run_pk, job_run_schedule_idx, job_pk.
 with moment as materialized (
@@ -68,6 +68,7 @@ waiting as materialized (
     where job_run.job_id = due.last_job_id
       and job_run.state in ('scheduled', 'ready')
       and not job_run.suspended
+      and (select true from workhorse.job where job.id = due.last_job_id for no key update skip locked)
     for update skip locked
   ) as run
   where not due.overlap

@@ -22,7 +22,13 @@ from taken
 left join lateral (
   select
     case when state = 'superseded' then 'cancelled' else state end as state,
-    case when state = 'superseded' then (select newer_id from workhorse.job where id = taken.job_id) end as newer_id,
+    case when state in ('failed', 'superseded') then (
+      -- A dead letter answers for itself once the job that took over is removed.
+      select target.id
+      from (select workhorse.stand_in(taken.job_id) as id offset 0) as target
+      where target.id <> taken.job_id
+        and (state = 'superseded' or (select true from workhorse.job where job.id = target.id))
+    ) end as newer_id,
     result, error_type, coalesce(error ->> 'message', error ->> 'reason') as error_message
   from workhorse.job_outcome
   where job_id = taken.job_id

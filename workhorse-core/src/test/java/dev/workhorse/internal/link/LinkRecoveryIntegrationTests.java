@@ -1,15 +1,26 @@
 package dev.workhorse.internal.link;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.NotADeadLetterException;
+import dev.workhorse.operations.Retry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 
@@ -65,6 +76,88 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 		this.jobs.redrive(redriven, "redrive", AUDIT);
 		runLater();
 		assertThat(this.ran).containsExactly("slow", "retried", "redriven", "join[retried, redriven, slow]");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void recoveredDependentKeepsItsDueTime(Recovery recovery) {
+		UUID charge = enqueueBroken("charge");
+		enqueue("reminder", LATER.after(charge));
+		runDue();
+		this.broken.clear();
+		assertThat(recovery.all(this.jobs)).isEqualTo(2);
+		runDue();
+		assertThat(this.ran).containsExactly("charge");
+		runLater();
+		assertThat(this.ran).containsExactly("charge", "reminder");
+	}
+
+	@Test
+	void retryLeavesADependentThatWasRedriven() {
+		UUID first = enqueueBroken("first");
+		UUID dependent = enqueue("dependent", NOW.after(first));
+		runDue();
+		this.broken.clear();
+		this.jobs.redrive(dependent, "redrive", AUDIT);
+		assertThat(this.jobs.retry(first, "retry", AUDIT).jobIds()).containsExactly(first);
+		runDue();
+		assertThat(this.ran).containsExactly("first", "dependent");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "RETRY, true", "RETRY, false", "REDRIVE, true", "REDRIVE, false" })
+	void recoveredCallbackWaitsForARecoveredMember(Recovery recovery, boolean callbackFirst) {
+		this.broken.addAll(List.of("member", "done[FAILED]"));
+		UUID callback = group(NOW.priority(9), request("member", NOW)).jobId();
+		UUID member = this.workflows.prerequisites(callback).findFirst().orElseThrow().jobId();
+		runDue();
+		this.broken.clear();
+		recovery.one(this.jobs, (callbackFirst) ? callback : member);
+		recovery.one(this.jobs, (callbackFirst) ? member : callback);
+		runDue();
+		assertThat(this.ran).containsExactly("member", "done[member]");
+	}
+
+	@Test
+	void dependentsAndCallersFollowTheRequestThatTookOverFromADeadLetter() {
+		InvokeOptions latest = InvokeOptions.latest("k");
+		this.broken.addAll(List.of("old", "newer", "newest"));
+		UUID old = this.node.conductor().invoke("work", "old", latest);
+		UUID join = this.queue.enqueue("join", "join", NOW.after(old));
+		runDue();
+		this.node.conductor().invoke("work", "newer", latest);
+		runDue();
+		UUID newest = this.node.conductor().invoke("work", "newest", latest);
+		runDue();
+		this.broken.clear();
+		assertThatExceptionOfType(NotADeadLetterException.class).isThrownBy(() -> this.jobs.retry(old, "a", AUDIT))
+			.returns(newest, NotADeadLetterException::newerJob);
+		assertThat(this.jobs.retry(newest, "b", AUDIT).jobIds()).containsExactly(newest, join);
+		runDue();
+		assertThat(this.ran).containsExactly("newest", "join[newest]");
+		assertThat(this.workflows.await(old, String.class, Duration.ofSeconds(30))).isEqualTo("newest");
+	}
+
+	@Test
+	void retryHoldsNoJobWhileItWaitsForADependent() {
+		UUID first = enqueueBroken("first");
+		UUID middle = enqueue("middle", NOW.after(first));
+		UUID last = enqueue("last", NOW.after(middle));
+		runDue();
+		UUID redrive = this.jobs.redrive(middle, "redrive", AUDIT).jobId();
+		runDue();
+		this.broken.clear();
+		CompletableFuture<Retry> other = database.transaction().execute((status) -> {
+			this.jobs.retry(redrive, "a", AUDIT);
+			CompletableFuture<Retry> waiting = CompletableFuture.supplyAsync(() -> this.jobs.retry(first, "b", AUDIT));
+			database.awaitLockWaiters(1);
+			assertThat(this.jobs.retry(first, "c", AUDIT).jobIds()).containsExactly(first);
+			return waiting;
+		});
+		assertThatException().isThrownBy(other::join).withCauseInstanceOf(NotADeadLetterException.class);
+		runDue();
+		assertThat(this.ran).containsExactly("first", "middle", "last");
+		assertThat(state(last)).isEqualTo(JobState.SUCCEEDED);
 	}
 
 	@Test

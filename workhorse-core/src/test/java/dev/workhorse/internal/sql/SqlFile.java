@@ -91,8 +91,9 @@ record SqlFile(Path path, List<String> loads) {
 				Statement statement = connection.createStatement()) {
 			statement.execute("set plan_cache_mode = force_generic_plan");
 			statement.execute("prepare planned as " + text);
-			ResultSet lines = statement.executeQuery("explain execute planned ("
-					+ String.join(", ", Collections.nCopies(parameter.get(), "null")) + ")");
+			String arguments = String.join(", ", Collections.nCopies(parameter.get(), "null"));
+			ResultSet lines = statement
+				.executeQuery("explain execute planned" + (arguments.isEmpty() ? "" : " (" + arguments + ")"));
 			StringBuilder plan = new StringBuilder();
 			while (lines.next()) {
 				plan.append(lines.getString(1)).append('\n');

@@ -16,6 +16,7 @@ import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
@@ -38,11 +39,19 @@ final class BulkChanges {
 
 	private final List<UUID> cancelled = new ArrayList<>();
 
+	private final Set<UUID> retried = new HashSet<>();
+
 	private boolean recall;
 
 	BulkChanges(Retries.Request request) {
 		this.request = request;
 		this.audit = request.audit();
+	}
+
+	void retry(Retries retries, Session session, List<UUID> jobIds) {
+		Retries.Slice slice = retries.retrySlice(session, jobIds, this.request);
+		this.retried.addAll(slice.retried());
+		this.retried.addAll(slice.repeated());
 	}
 
 	boolean apply(SchemaJdbc jdbc, PreparedAction action, UUID jobId, long rank) {
@@ -52,8 +61,8 @@ final class BulkChanges {
 			case RUN_NOW -> madeReady(DueTimes.runNow(jdbc, jobId, this.audit));
 			case RESCHEDULE ->
 				DueTimes.reschedule(jdbc, jobId, Objects.requireNonNull(action.runAt()), rank, this.audit);
-			case RETRY -> Retries.retryLocked(jdbc, jobId, this.request, this.readyQueues::add);
-			case DISMISS -> Dismissals.dismissLocked(jdbc, jobId, this.audit);
+			case RETRY -> this.retried.contains(jobId);
+			case DISMISS -> Dismissals.dismissLocked(jdbc, List.of(jobId), this.audit) > 0;
 		};
 	}
 

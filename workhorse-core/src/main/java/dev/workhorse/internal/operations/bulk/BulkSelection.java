@@ -8,7 +8,6 @@ import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.operations.recovery.Retries;
-import dev.workhorse.internal.operations.recovery.RetryGroups;
 import dev.workhorse.internal.search.JobScanner;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -77,11 +76,11 @@ public final class BulkSelection {
 	private int countRetriedRelatives(PreparedAction action) {
 		List<UUID> selected = this.transaction.query(FIND_BULK_FAMILIES, action.values(),
 				(row, index) -> row.getObject("job_id", UUID.class));
-		RetryGroups groups = new RetryGroups();
 		Set<UUID> relatives = new HashSet<>();
 		for (UUID jobId : selected) {
 			if (!relatives.contains(jobId)) {
-				relatives.addAll(this.transaction.execute((session) -> Retries.group(session.jdbc(), jobId, groups)));
+				relatives
+					.addAll(this.transaction.execute((session) -> Retries.relatives(session.jdbc(), List.of(jobId))));
 			}
 		}
 		selected.forEach(relatives::remove);

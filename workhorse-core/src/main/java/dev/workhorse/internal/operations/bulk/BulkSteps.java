@@ -17,6 +17,7 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -76,7 +77,7 @@ public final class BulkSteps {
 				return Optional.of(action);
 			}
 			List<Selected> jobs = lockNext(session, action, maxJobs);
-			return (jobs.isEmpty()) ? Optional.empty() : Optional.of(apply(session.jdbc(), action, jobs, changes));
+			return (jobs.isEmpty()) ? Optional.empty() : Optional.of(apply(session, action, jobs, changes));
 		});
 		this.transaction.afterCommit(() -> changes.announce(this.wakeUps));
 		return progress;
@@ -110,12 +111,15 @@ public final class BulkSteps {
 		}
 	}
 
-	private static PreparedAction apply(SchemaJdbc jdbc, PreparedAction action, List<Selected> jobs,
-			BulkChanges changes) {
+	private PreparedAction apply(Session session, PreparedAction action, List<Selected> jobs, BulkChanges changes) {
+		SchemaJdbc jdbc = session.jdbc();
 		MapSqlParameterSource values = action.values()
 			.addValue("ids", SqlArrays.of("uuid", jobs, Selected::id))
 			.addValue("replacements", SqlArrays.of("integer", jobs, Selected::replacements));
 		Set<UUID> eligible = Set.copyOf(jdbc.query(CHECK_BULK_JOBS, values, BulkSteps::id));
+		if (action.kind() == BulkAction.Kind.RETRY) {
+			changes.retry(this.retries, session, jobs.stream().map(Selected::id).filter(eligible::contains).toList());
+		}
 		long handled = action.applied() + action.skipped();
 		int applied = 0;
 		for (Selected job : jobs) {

@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
@@ -16,7 +17,8 @@ import dev.workhorse.operations.DeadLetterFilter;
  */
 public final class Dismissals {
 
-	private static final SqlStatement DISMISS_JOB = SqlStatement.load(Dismissals.class, "dismiss-job.sql");
+	private static final SqlStatement DISMISS_JOBS = SqlStatement.load(Dismissals.class, "dismiss-jobs.sql")
+		.plannedAnew();
 
 	private final CallerTransaction transaction;
 
@@ -25,10 +27,8 @@ public final class Dismissals {
 	}
 
 	public boolean dismiss(UUID jobId, Audit audit) {
-		return this.transaction.write("dismiss a dead letter", (session) -> {
-			RecoveryLock.acquire(session, jobId);
-			return dismissLocked(session.jdbc(), jobId, audit);
-		});
+		return this.transaction.write("dismiss a dead letter",
+				(session) -> dismissSlice(session, List.of(jobId), audit)) > 0;
 	}
 
 	/**
@@ -36,16 +36,11 @@ public final class Dismissals {
 	 * @return how many were dismissed now
 	 */
 	public int dismissSlice(Session session, List<UUID> jobIds, Audit audit) {
-		int dismissed = 0;
-		for (UUID jobId : jobIds) {
-			RecoveryLock.acquire(session, jobId);
-			dismissed += dismissLocked(session.jdbc(), jobId, audit) ? 1 : 0;
-		}
-		return dismissed;
+		return RecoveryLock.run(session, jobIds, (lock) -> dismissLocked(session.jdbc(), jobIds, audit));
 	}
 
-	public static boolean dismissLocked(SchemaJdbc jdbc, UUID jobId, Audit audit) {
-		return jdbc.update(DISMISS_JOB, AuditValues.of(audit).addValue("id", jobId)) > 0;
+	public static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {
+		return jdbc.update(DISMISS_JOBS, AuditValues.of(audit).addValue("ids", SqlArrays.uuid(jobIds)));
 	}
 
 	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {

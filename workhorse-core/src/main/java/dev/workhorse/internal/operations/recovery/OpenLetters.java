@@ -28,6 +28,8 @@ final class OpenLetters {
 	/** Large, because every page sorts all matching dead letters. */
 	private static final int PAGE_SIZE = 50_000;
 
+	private static final int SLICE_SIZE = 1_000;
+
 	private final CallerTransaction transaction;
 
 	private final int pageSize;
@@ -47,17 +49,17 @@ final class OpenLetters {
 	 * @return the total number of affected jobs
 	 */
 	long forEach(DeadLetterFilter filter, ToLongFunction<OpenLetter> action) {
-		return forEach(filter, false, action);
+		return forEach(filter, false, (slice) -> slice.stream().mapToLong(action).sum());
 	}
 
 	/**
-	 * Apply an action only to the dead letters that are safe to run again in bulk.
+	 * Apply an action to slices of the dead letters that are safe to run again in bulk.
 	 */
-	long forEachRecoverable(DeadLetterFilter filter, ToLongFunction<OpenLetter> action) {
+	long forEachRecoverable(DeadLetterFilter filter, ToLongFunction<List<OpenLetter>> action) {
 		return forEach(filter, true, action);
 	}
 
-	private long forEach(DeadLetterFilter filter, boolean recoverableOnly, ToLongFunction<OpenLetter> action) {
+	private long forEach(DeadLetterFilter filter, boolean recoverableOnly, ToLongFunction<List<OpenLetter>> action) {
 		Instant startedAt = this.transaction.execute((session) -> session.jdbc().now());
 		MapSqlParameterSource values = DeadLetters
 			.filtered(new MapSqlParameterSource("max_rows", this.pageSize), filter)
@@ -69,8 +71,8 @@ final class OpenLetters {
 		long affected = 0;
 		while (true) {
 			List<OpenLetter> page = this.transaction.query(LIST_OPEN_LETTERS, values, OpenLetter::read);
-			for (OpenLetter letter : page) {
-				affected += action.applyAsLong(letter);
+			for (int from = 0; from < page.size(); from += SLICE_SIZE) {
+				affected += action.applyAsLong(page.subList(from, Math.min(page.size(), from + SLICE_SIZE)));
 			}
 			if (page.size() < this.pageSize) {
 				return affected;

@@ -2,21 +2,17 @@ package dev.workhorse.internal.operations.recovery;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
-import dev.workhorse.internal.link.Waiters;
-import dev.workhorse.internal.recurring.RecoveredOccurrences;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -35,158 +31,134 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Retries dead letters in place. A dead letter and the relatives that failed with it form
- * a group, which is retried in one transaction.
+ * a group, which is retried in one transaction. The number of statements does not depend
+ * on the number of jobs.
  */
 public final class Retries {
 
-	private static final SqlStatement FIND_RETRY_STATE = SqlStatement.load(Retries.class, "find-retry-state.sql");
+	private static final SqlStatement FIND_RETRY_STATES = SqlStatement.load(Retries.class, "find-retry-states.sql");
 
-	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql");
+	private static final SqlStatement FIND_RETRY_GROUP = SqlStatement.load(Retries.class, "find-retry-group.sql");
+
+	private static final SqlStatement RESTART_WAITS = SqlStatement.load(Retries.class, "restart-waits.sql")
+		.plannedAnew();
 
 	private static final SqlStatement RESUME_PARENTS = SqlStatement.load(Retries.class, "resume-parents.sql")
 		.plannedAnew();
 
-	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql");
+	private static final SqlStatement RETRY_JOBS = SqlStatement.load(Retries.class, "retry-jobs.sql").plannedAnew();
+
+	private static final UUID NO_JOB = new UUID(0, 0);
 
 	private final CallerTransaction transaction;
 
 	private final KeyHasher hasher;
 
-	private final WakeUps wakeUps;
+	private final RecoveredJobs recovered;
 
 	private final OpenLetters openLetters;
 
 	public Retries(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
 		this.transaction = transaction;
 		this.hasher = hasher;
-		this.wakeUps = wakeUps;
+		this.recovered = new RecoveredJobs(transaction, wakeUps);
 		this.openLetters = new OpenLetters(transaction);
 	}
 
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
 		Request request = request(requestId, audit);
-		return announce(this.transaction.write("retry a job", (session) -> {
-			RecoveryLock.acquire(session, jobId);
-			State state = state(session.jdbc(), jobId, request);
+		List<UUID> named = List.of(jobId);
+		return this.transaction.write("retry a job", (session) -> RecoveryLock.run(session, named, (lock) -> {
+			State state = states(session.jdbc(), named, request, false).get(0);
 			if (state.repeated()) {
-				return Retried.NONE;
+				return new Retried(List.of());
 			}
-			state.requireDeadLetter(jobId);
-			return retryGroup(session.jdbc(), jobId, request);
+			state.requireDeadLetter();
+			List<UUID> group = lockGroup(session.jdbc(), lock, named, (state.dismissed()) ? jobId : NO_JOB);
+			revive(session, group, request);
+			return new Retried(group);
 		}));
 	}
 
 	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
 		Request request = request(requestId, audit);
-		// Only groups of several jobs are remembered: no other job comes up twice.
+		// A relative can come up in several slices.
 		Set<UUID> covered = new HashSet<>();
-		return this.openLetters.forEachRecoverable(filter, (letter) -> {
-			if (covered.contains(letter.id())) {
-				return 0;
-			}
-			List<UUID> group = (dryRun) ? groupIfOpen(letter.id(), request)
-					: retryIfOpen(letter.id(), request).jobIds();
-			long added = group.stream().filter((member) -> !covered.contains(member)).count();
-			if (group.size() > 1) {
-				covered.addAll(group);
-			}
-			return added;
+		return this.openLetters.forEachRecoverable(filter, (slice) -> {
+			List<UUID> jobIds = slice.stream()
+				.map(OpenLetters.OpenLetter::id)
+				.filter((id) -> !covered.contains(id))
+				.toList();
+			List<UUID> group = (dryRun) ? groupOfOpen(jobIds, request)
+					: this.transaction.write("retry a job", (session) -> retrySlice(session, jobIds, request))
+						.retried();
+			return group.stream().filter(covered::add).count();
 		});
 	}
 
 	/**
-	 * Retry a dead letter that the caller has locked.
-	 * @param jdbc the transaction
-	 * @param jobId the job
-	 * @param request the request
-	 * @param readyQueues takes the queues to wake after the commit
-	 * @return whether this request has retried the job, now or together with a relative
-	 */
-	public static boolean retryLocked(SchemaJdbc jdbc, UUID jobId, Request request, Consumer<String> readyQueues) {
-		State state = state(jdbc, jobId, request);
-		if (state.isOpen()) {
-			retryGroup(jdbc, jobId, request).queues().forEach(readyQueues);
-		}
-		return state.isOpen() || state.repeated();
-	}
-
-	/**
-	 * Lock and retry those of the given jobs that are open dead letters, with their
-	 * relatives.
+	 * Lock and retry those of the given jobs that are open dead letters, in their order,
+	 * with their relatives.
 	 */
 	public Slice retrySlice(Session session, List<UUID> jobIds, Request request) {
-		List<UUID> retried = new ArrayList<>();
-		Set<UUID> repeated = new HashSet<>();
-		for (UUID jobId : jobIds) {
-			RecoveryLock.acquire(session, jobId);
-			State state = state(session.jdbc(), jobId, request);
-			if (state.isOpen()) {
-				retried.addAll(announce(retryGroup(session.jdbc(), jobId, request)).jobIds());
+		return RecoveryLock.run(session, jobIds, (lock) -> {
+			List<State> states = states(session.jdbc(), jobIds, request, true);
+			List<UUID> open = open(states);
+			Set<UUID> inOrder = new LinkedHashSet<>(open);
+			if (!open.isEmpty()) {
+				inOrder.addAll(lockGroup(session.jdbc(), lock, open, NO_JOB));
+				revive(session, List.copyOf(inOrder), request);
 			}
-			else if (state.repeated() && !retried.contains(jobId)) {
-				repeated.add(jobId);
-			}
-		}
-		return new Slice(retried, repeated);
+			return new Slice(List.copyOf(inOrder),
+					states.stream().filter(State::repeated).map(State::id).collect(Collectors.toSet()));
+		});
 	}
 
 	/**
 	 * List the jobs that a retry of the given open dead letters would revive.
 	 */
 	public static List<UUID> relatives(SchemaJdbc jdbc, List<UUID> jobIds) {
-		RetryGroups groups = new RetryGroups();
-		return jobIds.stream().flatMap((jobId) -> group(jdbc, jobId, groups).stream()).distinct().toList();
+		return group(jdbc, jobIds, NO_JOB);
 	}
 
 	public Request request(String requestId, Audit audit) {
 		List<String> parts = List.of("retry", Bounds.key("requestId", requestId));
-		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit,
-				new RetryGroups());
+		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
 
-	private List<UUID> groupIfOpen(UUID jobId, Request request) {
-		return this.transaction.execute((session) -> state(session.jdbc(), jobId, request).isOpen()
-				? group(session.jdbc(), jobId, request.groups()) : List.<UUID>of());
+	private List<UUID> groupOfOpen(List<UUID> jobIds, Request request) {
+		return this.transaction
+			.execute((session) -> relatives(session.jdbc(), open(states(session.jdbc(), jobIds, request, true))));
 	}
 
-	private Retry retryIfOpen(UUID jobId, Request request) {
-		return announce(this.transaction.write("retry a job", (session) -> {
-			RecoveryLock.acquire(session, jobId);
-			return state(session.jdbc(), jobId, request).isOpen() ? retryGroup(session.jdbc(), jobId, request)
-					: Retried.NONE;
-		}));
+	private static List<UUID> open(List<State> states) {
+		return states.stream().filter(State::isOpen).map(State::id).toList();
 	}
 
-	private static State state(SchemaJdbc jdbc, UUID jobId, Request request) {
-		return jdbc.queryOne(FIND_RETRY_STATE, request.values().addValue("id", jobId), State::read);
+	private static List<State> states(SchemaJdbc jdbc, List<UUID> jobIds, Request request, boolean inBulk) {
+		return jdbc.query(FIND_RETRY_STATES, request.values(jobIds).addValue("in_bulk", inBulk), State::read);
 	}
 
-	public static List<UUID> group(SchemaJdbc jdbc, UUID jobId, RetryGroups groups) {
-		List<UUID> family = groups.find(jdbc, jobId);
-		return Stream.concat(family.stream(), new Waiters(jdbc).failedDependents(family).stream()).toList();
+	private static List<UUID> group(SchemaJdbc jdbc, List<UUID> jobIds, UUID namedId) {
+		return jdbc.query(FIND_RETRY_GROUP, JobIds.of(jobIds).addValue("named_id", namedId), JobIds::read);
 	}
 
-	private static Retried retryGroup(SchemaJdbc jdbc, UUID jobId, Request request) {
-		Waiters waiters = new Waiters(jdbc);
-		List<UUID> group = new ArrayList<>(request.groups().find(jdbc, jobId));
-		group.addAll(waiters.lockFailedDependents(group));
-		MapSqlParameterSource values = request.values().addValue("ids", SqlArrays.uuid(group));
+	// A failure does not spread past a locked job, so the group is complete once it stops
+	// growing.
+	private static List<UUID> lockGroup(SchemaJdbc jdbc, RecoveryLock lock, List<UUID> jobIds, UUID namedId) {
+		List<UUID> group = group(jdbc, jobIds, namedId);
+		while (lock.add(group)) {
+			group = group(jdbc, jobIds, namedId);
+		}
+		return group;
+	}
+
+	private void revive(Session session, List<UUID> group, Request request) {
+		SchemaJdbc jdbc = session.jdbc();
+		MapSqlParameterSource values = request.values(group);
 		jdbc.update(RESTART_WAITS, values);
 		jdbc.update(RESUME_PARENTS, values);
-		List<String> queues = jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue"));
-		RecoveredOccurrences.hold(jdbc, group);
-		waiters.holdRetried(group);
-		return new Retried(List.copyOf(group), Set.copyOf(queues));
-	}
-
-	private Retry announce(Retried retried) {
-		if (!retried.queues().isEmpty()) {
-			this.transaction.afterCommit(() -> {
-				retried.queues().forEach((queue) -> this.wakeUps.accepted(queue, 0));
-				this.wakeUps.scheduled(Duration.ZERO);
-			});
-		}
-		return retried;
+		this.recovered.admit(session, group, jdbc.query(RETRY_JOBS, values, (row, index) -> row.getString("queue")));
 	}
 
 	/**
@@ -194,12 +166,11 @@ public final class Retries {
 	 *
 	 * @param digest the hash of its id
 	 * @param audit the actor and the reason
-	 * @param groups finds the jobs that it retries together
 	 */
-	public record Request(String digest, Audit audit, RetryGroups groups) {
+	public record Request(String digest, Audit audit) {
 
-		MapSqlParameterSource values() {
-			return AuditValues.of(this.audit).addValue("request", this.digest);
+		MapSqlParameterSource values(List<UUID> jobIds) {
+			return AuditValues.of(this.audit).addValue("request", this.digest).addValue("ids", SqlArrays.uuid(jobIds));
 		}
 
 	}
@@ -213,35 +184,33 @@ public final class Retries {
 	public record Slice(List<UUID> retried, Set<UUID> repeated) {
 	}
 
-	private record State(boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
+	private record State(UUID id, boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
 			@Nullable RecoveryObstacle obstacle) {
 
 		static State read(ResultSet row, int index) throws SQLException {
-			return new State(row.getBoolean("dead"), row.getBoolean("dismissed"), row.getBoolean("repeated"),
-					row.getObject("successor_id", UUID.class), Obstacles.read(row));
+			return new State(JobIds.read(row, index), row.getBoolean("dead"), row.getBoolean("dismissed"),
+					row.getBoolean("repeated"), row.getObject("successor_id", UUID.class), Obstacles.read(row));
 		}
 
 		boolean isOpen() {
 			return this.dead && !this.dismissed && !this.repeated && this.successor == null && this.obstacle == null;
 		}
 
-		void requireDeadLetter(UUID jobId) {
+		void requireDeadLetter() {
 			if (this.successor != null) {
-				throw new NotADeadLetterException(jobId, this.successor);
+				throw new NotADeadLetterException(this.id, this.successor);
 			}
 			if (!this.dead) {
-				throw new NotADeadLetterException(jobId);
+				throw new NotADeadLetterException(this.id);
 			}
 			if (this.obstacle != null) {
-				throw new NotADeadLetterException(this.obstacle, jobId);
+				throw new NotADeadLetterException(this.obstacle, this.id);
 			}
 		}
 
 	}
 
-	private record Retried(List<UUID> jobIds, Set<String> queues) implements Retry {
-
-		static final Retried NONE = new Retried(List.of(), Set.of());
+	private record Retried(List<UUID> jobIds) implements Retry {
 
 		@Override
 		public boolean isRepeat() {

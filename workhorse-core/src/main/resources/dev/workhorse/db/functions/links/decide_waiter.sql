@@ -36,7 +36,8 @@ begin
   elsif found then
     perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
       'type', 'prerequisite-failed', 'message', format(case cause.ended
-        when 'failed' then 'Prerequisite %s failed; retry it to retry this job too'
+        when 'failed'
+        then 'Prerequisite %s failed; retry it to retry this job too. If another job has taken over, retry this job'
         else 'Prerequisite %s was removed; enqueue both jobs again'
       end, cause.job_id)
     ), moment);

@@ -10,10 +10,16 @@ as $$
 declare
   outcome record;
 begin
-  select error, dismissed into outcome from workhorse.job_outcome where job_id = of_job and concat(state) = 'failed';
+  select error, dismissed, (select true from workhorse.checkpoint where job_id = of_job limit 1) as has_steps
+  into outcome
+  from workhorse.job_outcome
+  where job_id = of_job and concat(state) = 'failed';
   with_dismissed := with_dismissed or (of_job = named_job and outcome.dismissed);
   if outcome.dismissed and not with_dismissed then
     return 'child-dismissed';
+  elsif outcome.has_steps is null then
+    -- Starting a child is a step.
+    return null;
   end if;
   if exists (
     select

@@ -2,30 +2,35 @@
 -- schedule-changed: its recurring job now has another type or payload. possibly-outdated, only in bulk: newer content
 -- may have run, because its recurring job was removed or an earlier release erased its key. The last two are judged by
 -- the root of its ancestors, if that has failed.
--- Locks nothing. Indexes: job_pk, job_outcome_pk, recurring_job_pk.
+-- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk, recurring_job_pk.
 -- A function because single and bulk recovery must refuse the same jobs.
 create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off
 as $$
 declare
-  root uuid := (select line.id from workhorse.lineage(of_job) as line order by line.distance desc limit 1);
+  root uuid := of_job;
 begin
-  if workhorse.is_abandoned(of_job) then
-    return 'parent-cancelled';
+  if (select parent_id is not null or abandoned from workhorse.job where id = of_job) then
+    if workhorse.is_abandoned(of_job) then
+      return 'parent-cancelled';
+    end if;
+    root := (select line.id from workhorse.lineage(of_job) as line order by line.distance desc limit 1);
   end if;
   return (
     select case
       when schedule.type <> job.type or schedule.payload <> job.payload then 'schedule-changed'
       when not in_bulk then null
       when job.occurrence is not null and schedule.name is null then 'possibly-outdated'
-      when job.key_mode in ('dedupe', 'debounce', 'debounce-slot') and job.key_hash is null then 'possibly-outdated'
+      when job.key_mode is null or job.key_hash is not null then null
+      when job.key_mode in ('dedupe', 'debounce', 'debounce-slot')
+        or (select true from workhorse.job_event where job_id = job.id and kind = 'key-released' limit 1)
+      then 'possibly-outdated'
     end
     from workhorse.job
-    join workhorse.job_outcome on job_outcome.job_id = job.id
     left join workhorse.recurring_job as schedule on schedule.name = job.occurrence ->> 'name'
     where job.id = root
-      and concat(job_outcome.state) = 'failed'
+      and (select state = 'failed' from workhorse.job_outcome where job_id = root)
   );
 end
 $$;

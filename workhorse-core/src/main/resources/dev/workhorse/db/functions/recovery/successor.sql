@@ -1,41 +1,36 @@
--- Returns the job that took over the work of a failed or superseded job, or of such an ancestor: a newer request or a
--- redrive. Returns null if there is none.
+-- Returns the job that took over from a job or from a failed ancestor, or null. A dead letter that has one is no
+-- longer recovered. A redrive also gives way to a request that took the key of its dead letter.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk.
--- A function because it is recursive, and recovery, retention and the lists of dead letters share it.
+-- A function because it loops over ancestors, and recovery, retention and the lists of dead letters share it.
 create function workhorse.successor(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off
 as $$
 declare
   member uuid := of_job;
-  failed boolean;
-  newer uuid;
-  redriven uuid;
-  parent uuid;
+  -- Set while member is the dead letter of this redrive.
+  came_from uuid;
+  seen record;
 begin
   while member is not null loop
     select
-      job.newer_id, job.redrive_of, job.parent_id,
-      (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = member)
-    into newer, redriven, parent, failed
+      job.parent_id, job.redrive_of,
+      (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = member) as failed,
+      coalesce(job.newer_id, (
+        select taker.id
+        from workhorse.taken_over_by(member) as taker
+        where not taker.redrive or came_from is null
+        order by taker.turn desc
+        limit 1
+      )) as taker_id
+    into seen
     from workhorse.job
     where job.id = member;
-    if failed then
-      newer := coalesce(newer, (
-        select cast(details ->> 'as' as uuid)
-        from workhorse.job_event
-        where job_id = member and kind in ('redriven', 'superseded')
-        order by id desc
-        limit 1
-      ));
-      if newer is null and redriven is not null then
-        newer := workhorse.successor(workhorse.served_parent(parent, redriven));
-      end if;
-      if newer is not null then
-        return newer;
-      end if;
+    if seen.failed and nullif(seen.taker_id, came_from) is not null then
+      return seen.taker_id;
     end if;
-    member := parent;
+    came_from := case when seen.failed and seen.redrive_of is not null then member end;
+    member := case when came_from is null then seen.parent_id else seen.redrive_of end;
   end loop;
   return null;
 end

@@ -27,7 +27,7 @@ locked as materialized (
   select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at,
     job.retry_fence,
     -- An operator made this debounced job run, so the next request follows it even without follow-up.
-    job.key_mode = 'debounce' and job.key_expires_at <= workhorse.clock() and (
+    job.key_mode in ('debounce', 'debounce-slot') and job.key_expires_at <= workhorse.clock() and (
       job.retry_fence is not null
       or job.redrive_of is not null
       or (select true from workhorse.job_event where job_id = job.id and kind = 'run-now' limit 1) is not null
@@ -88,6 +88,7 @@ judged as materialized (
         case
           when request.key_mode = 'dedupe' or request.follow_up or locked.key_expires_at > seen.at then 'replaced'
           when request.key_mode = 'debounce' then 'window_elapsed_pending'
+          when run.stage = 'behind' then 'replaced'
           else 'free'
         end
       when request.key_mode = 'debounce' and not request.follow_up and locked.key_expires_at > seen.at

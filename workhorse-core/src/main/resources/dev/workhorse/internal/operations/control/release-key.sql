@@ -1,8 +1,8 @@
 -- Frees the key of a job, found by :id or by :key_hash, and records the actor and the reason. Returns no row if no key
 -- is held.
--- A dedupe or debounce key of a live or failed job is only expired, and its hash stays, so that the next request is
--- recorded as newer. On a live job its mode also gets the prefix released-, so that no request replaces, follows or
--- supersedes the job. A retry or a redrive removes the prefix.
+-- The key of a live or failed job is only expired, and its hash stays, so that the next request is recorded as newer.
+-- Its mode gets the prefix released-, so that no request replaces, follows or supersedes the job. A failed job with a
+-- dedupe or debounce key needs no prefix.
 -- Locks: the job.
 -- Indexes: job_pk, job_key_hash_uq, job_outcome_pk, job_run_pk.
 with moment as materialized (
@@ -12,8 +12,12 @@ released as (
   update workhorse.job
   set (key_hash, key_mode) = (
         select
-          case when holder.passes_on and coalesce(holder.outcome, 'failed') = 'failed' then job.key_hash end,
-          case when holder.passes_on and holder.outcome is null then 'released-' || job.key_mode else job.key_mode end
+          case when coalesce(holder.outcome, 'failed') = 'failed' then job.key_hash end,
+          case
+            when holder.outcome is null or (holder.outcome = 'failed' and not holder.passes_on)
+            then 'released-' || job.key_mode
+            else job.key_mode
+          end
         from (
           select
             job.key_mode in ('dedupe', 'debounce', 'debounce-slot') as passes_on,

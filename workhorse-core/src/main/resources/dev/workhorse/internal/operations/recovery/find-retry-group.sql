@@ -1,47 +1,86 @@
--- Lists the dead letters that are retried together with a job: the ancestors that failed because of it and can
--- continue, and the failed descendants that any of them needs. A dismissed descendant is included only if it is the
--- given job, or if it lies below the given job and that is dismissed too. blocked_parent is the first ancestor that
--- needs the group but cannot continue, if any.
+-- Lists the given dead letters and those that are retried together with them:
+-- - the ancestors that failed because of them and can continue;
+-- - the failed descendants that any of these needs;
+-- - the dependents that failed because of any of these, at any depth, unless another job has taken over their work.
+-- It leaves out dismissed jobs, except :named_id and the descendants that it needs. That is the dismissed job which an
+-- operator has named, or else the nil UUID.
+-- Each job is visited once, however many of its relatives are given. "(... in ...) is true" keeps a lookup hashed.
 -- Locks: none.
--- Indexes: job_pk, job_child_uq, job_outcome_pk.
-with recursive top as (
-  select line.id, case when parent.blocked then job.parent_id end as blocked_parent
-  from (select line.id from workhorse.lineage(:id) as line order by line.distance offset 0) as line
-  cross join lateral (select job.parent_id from workhorse.job where job.id = line.id limit 1) as job
-  cross join lateral (
-    -- null if no parent needs this job
-    select case
-      when job.parent_id = any (cast(:blocked_parents as uuid[])) then true
-      when workhorse.blocks_parent(line.id)
-      then workhorse.is_abandoned(job.parent_id) or workhorse.child_obstacle(job.parent_id, :id, false) is not null
-    end as blocked
-    offset 0
-  ) as parent
-  where parent.blocked is not false
-  limit 1
+-- Indexes: job_pk, job_child_uq, job_outcome_pk, job_link_job_idx.
+with recursive line as (
+  select job.*
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (select id, parent_id from workhorse.job where job.id = given.id limit 1) as job
+  union
+  select parent.*
+  from line
+  cross join lateral (select id, parent_id from workhorse.job where job.id = line.parent_id limit 1) as parent
 ),
-member as (
-  select top.id, top.id = :id as named from top
-  union all
-  select child.id, member.named or child.id = :id
-  from member
+-- The jobs whose parents need them and can continue.
+needed as materialized (
+  select child.id
+  from (select parent_id, array_agg(id) as ids from line where parent_id is not null group by parent_id) as siblings
   -- The error names every failed child, so it is read once for all of them.
   cross join lateral (
-    select error - 'fatalChildren' as error from workhorse.job_outcome where job_id = member.id offset 0
+    select error - 'fatalChildren' as error
+    from workhorse.job_outcome
+    where job_id = siblings.parent_id
+      and case when concat(state) = 'failed' then
+        not workhorse.is_abandoned(job_id) and workhorse.child_obstacle(job_id, :named_id, false) is null
+      end
+    offset 0
+  ) as parent
+  cross join unnest(siblings.ids) as child (id)
+  where workhorse.blocks_parent(child.id, parent.error)
+),
+climbed (id) as (
+  select unnest(cast(:ids as uuid[]))
+  union
+  select (select job.parent_id from workhorse.job where job.id = climbed.id)
+  from climbed
+  where (climbed.id in (select needed.id from needed)) is true
+),
+family as (
+  select climbed.id, climbed.id = :named_id as named
+  from climbed
+  where (climbed.id in (select needed.id from needed)) is not true
+  union
+  select child.id, family.named or child.id = :named_id
+  from family
+  cross join lateral (
+    select error - 'fatalChildren' as error
+    from workhorse.job_outcome
+    where job_id = family.id
+      and (select true from workhorse.job where job.parent_id = family.id limit 1)
+    offset 0
   ) as parent
   cross join lateral (
     select job.id
     from workhorse.job
-    where job.parent_id = member.id
+    where job.parent_id = family.id
       and case when workhorse.blocks_parent(job.id, parent.error) then
         workhorse.successor(job.id) is null
         and (
-          job.id = :id
+          family.named
+          or job.id = :named_id
           or not (select dismissed from workhorse.job_outcome where job_id = job.id)
-          or (member.named and (select dismissed from workhorse.job_outcome where job_id = :id))
         )
       end
     offset 0
   ) as child
+),
+member (id) as (
+  select family.id from family
+  union
+  select link.waiter_id
+  from member
+  cross join lateral workhorse.links_to(member.id) as link
+  where case when link.kind = 'after' then (
+    select error_type = 'prerequisite-failed' and not dismissed and workhorse.successor(job_id) is null
+    from workhorse.job_outcome
+    where job_id = link.waiter_id
+  ) end
 )
-select member.id, top.blocked_parent from member cross join top order by member.id
+select member.id
+from member
+order by (member.id in (select family.id from family)) desc, member.id

@@ -4,7 +4,7 @@
 -- anyway.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
 with parent as materialized (
-  select job_run.job_id, job_run.state, job_run.fence
+  select job_run.job_id, job_run.state
   from workhorse.job_run
   where job_run.job_id = any (array(
       select job.parent_id from workhorse.job where job.id = any (cast(:ids as uuid[]))
@@ -16,25 +16,26 @@ restarted as (
   delete from workhorse.job_wait
   where job_wait.ctid = any (array(
     select wait.ctid
-    from parent
-    cross join unnest(cast(:ids as uuid[])) as given (id)
-    cross join lateral (select job.child_name from workhorse.job where job.id = given.id limit 1) as child
+    from unnest(cast(:ids as uuid[])) as given (id)
+    cross join lateral (select parent_id, child_name from workhorse.job where job.id = given.id limit 1) as child
     cross join lateral (
       select job_wait.ctid
       from workhorse.job_wait
-      where job_wait.job_id = parent.job_id
+      where job_wait.job_id = child.parent_id
         and job_wait.name = child.child_name
         and job_wait.child_id = given.id
         and job_wait.ended_at is null
-        and job_wait.fence <> parent.fence
+        and job_wait.fence <> (select fence from workhorse.job_run where job_id = child.parent_id)
       limit 1
     ) as wait
+    where (child.parent_id in (select parent.job_id from parent)) is true
   ))
 )
 update workhorse.job_run
 set run_at = least(job_run.run_at, workhorse.clock())
 from parent
 where job_run.job_id = parent.job_id
+  and job_run.job_id = any (array(select parent.job_id from parent))
   and parent.state = 'scheduled'
   and job_run.attempt > 0
   and workhorse.failed_at_child((

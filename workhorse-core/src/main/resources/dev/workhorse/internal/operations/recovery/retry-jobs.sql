@@ -1,5 +1,5 @@
 -- Makes dead letters live again under their own ids, with no attempts used, and sets aside a deadline that has passed.
--- Returns the queue of each.
+-- A job keeps a due time that lies ahead. Returns the queue of each.
 -- Locks: the caller has locked the jobs and their ancestors.
 -- Indexes: job_outcome_pk, job_pk, job_wait_pk.
 with moment as materialized (
@@ -18,7 +18,7 @@ revived as (
   set retry_fence = 100000 + greatest(
         job.retry_fence, cast(extract(epoch from greatest(moment.at, dead.finished_at)) * 1000000 as bigint)
       ),
-      key_mode = replace(job.key_mode, 'released-', ''),
+      key_mode = workhorse.recovered_key_mode(job.key_mode),
       -- A dedupe key expires only by a release, which a retry undoes.
       key_expires_at = case when job.key_mode not in ('dedupe', 'released-dedupe') then job.key_expires_at end,
       -- Repeats of an idempotency key are still compared with the deadline of the request.
@@ -30,10 +30,13 @@ revived as (
   from dead
   cross join moment
   where job.id = dead.job_id
+    and job.id = any (cast(:ids as uuid[]))
   returning
     job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, job.place_id, dead.error_type,
     -- A job with a concurrency key returns to its position before the later jobs of that key.
-    least(moment.at, case when job.concurrency_key is not null then workhorse.first_due_at(job) end) as due_at
+    case
+      when job.concurrency_key is not null or workhorse.first_due_at(job) > moment.at then workhorse.first_due_at(job)
+    end as due_at
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)
@@ -42,11 +45,19 @@ event as (
   from revived
   cross join moment
 ),
+-- Each job reads the clock when its run is inserted, so the jobs join their queues in the given order.
 new_run as (
   select
-    revived.id, revived.queue, revived.type, revived.priority, revived.concurrency_key, revived.place_id, moment.at,
-    greatest(revived.due_at, sleep.until) as run_at, revived.retry_fence as fence
-  from revived
+    revived.id, revived.queue, revived.type, revived.priority, revived.concurrency_key, revived.place_id,
+    workhorse.clock() as at, greatest(revived.due_at, sleep.until) as run_at, revived.retry_fence as fence
+  from (
+    select revived.*
+    from unnest(cast(:ids as uuid[])) with ordinality as given (id, ord)
+    -- A full join is never a nested loop.
+    full join revived using (id)
+    order by given.ord
+    offset 0
+  ) as revived
   cross join moment
   -- A job whose deadline cut a sleep short sleeps for the rest of it.
   left join lateral (
@@ -57,7 +68,7 @@ new_run as (
     order by job_wait.fence desc
     limit 1
   ) as sleep on true
+  where revived.id is not null
 )
 \ir ../../state/insert-run.part.sql
-order by given.id
 returning job_run.queue

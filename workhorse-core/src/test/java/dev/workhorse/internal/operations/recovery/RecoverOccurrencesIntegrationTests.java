@@ -7,12 +7,14 @@ import java.util.Objects;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.internal.recurring.Dispatchers;
 import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -81,6 +83,37 @@ class RecoverOccurrencesIntegrationTests extends AbstractRecoveryTests {
 		Recovery.RETRY.all(this.jobs);
 		repairAndRun();
 		assertThat(this.effects).containsExactly("begin 1", "begin 2", "begin 3");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void occurrenceOfAnIdleScheduleIsReadyAtOnce(Recovery recovery) {
+		UUID recovered = recovery.one(this.jobs, failThreeTimes(HOURLY).get(0));
+		assertThat(job(recovered).state()).isEqualTo(JobState.READY);
+	}
+
+	@Test
+	void recoveredOccurrenceNeverRunsAfterOneWithANewerPayload() {
+		UUID old = failThreeTimes(HOURLY).get(0);
+		this.failure = new RetryLaterException("Busy", Duration.ofMinutes(70));
+		Recovery.RETRY.one(this.jobs, old);
+		runDue();
+		this.down = false;
+		this.node.recurringJobs().put("report", "report", "2", HOURLY);
+		pass(60, 25, 25);
+		assertThat(this.effects).containsExactly("begin 4", "end 4");
+		assertThat(this.node.workflows().await(old, String.class, Duration.ofSeconds(30))).isEqualTo("end 4");
+	}
+
+	@Test
+	void dependentFollowsTheOccurrenceThatReplacedItsPrerequisite() {
+		this.node.recurringJobs().put("report", "work", "report", HOURLY);
+		database.clock().advance(Duration.ofHours(1));
+		new Dispatchers(database).run();
+		UUID first = database.jdbc().queryForObject("select id from workhorse.job", UUID.class);
+		this.node.queue().enqueue("work", "mail", EnqueueOptions.defaults().after(first));
+		pass(60);
+		assertThat(this.effects).containsExactly("report", "mail");
 	}
 
 	private List<UUID> failThreeTimes(Recurrence recurrence) {

@@ -22,7 +22,10 @@ import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.dao.ConcurrencyFailureException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -236,6 +239,49 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		recovery.all(this.jobs);
 		repairAndRun();
 		assertThat(this.effects).containsExactly("1", "2", "3", "4");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "RETRY, false", "RETRY, true", "REDRIVE, false", "REDRIVE, true" })
+	void requestThatIsSentAgainAfterAReleaseTakesOver(Recovery recovery, boolean failedAgain) {
+		EnqueueOptions key = EnqueueOptions.idempotencyKey("charge");
+		UUID old = this.node.queue().enqueue("call", "charge", key);
+		runDue();
+		UUID last = (failedAgain) ? recovery.one(this.jobs, old) : old;
+		runDue();
+		assertThat(this.jobs.releaseKeyOf(old, ADA)).isTrue();
+		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		UUID again = this.node.queue().enqueue("call", "charge", key);
+		repairAndRun();
+		assertReplaced(recovery, last, again);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void slotRequestSupersedesARecoveredJob(Recovery recovery) {
+		InvokeOptions options = InvokeOptions.debounce(Duration.ofHours(1));
+		UUID old = invoke("old", options);
+		advanceAndRun(Duration.ofHours(1));
+		recovery.one(this.jobs, old);
+		invoke("new", options);
+		database.clock().advance(Duration.ofHours(1));
+		repairAndRun();
+		assertThat(this.effects).containsExactly("new");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void olderSnapshotCannotRecoverAJobThatWasRedriven(Recovery recovery) {
+		UUID dead = enqueueAndRun("call");
+		assertThatExceptionOfType(ConcurrencyFailureException.class)
+			.isThrownBy(() -> database.transaction().executeWithoutResult((status) -> {
+				database.jdbc().execute("set transaction isolation level repeatable read");
+				job(dead);
+				CompletableFuture.runAsync(() -> this.jobs.redrive(dead, "other", ADA)).join();
+				recovery.all(this.jobs);
+			}));
+		repairAndRun();
+		assertThat(this.effects).containsExactly("call");
 	}
 
 	private UUID invoke(String payload, InvokeOptions options) {

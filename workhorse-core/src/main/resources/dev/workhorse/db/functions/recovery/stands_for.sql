@@ -1,5 +1,5 @@
--- Returns a job and all earlier jobs whose work it has taken over, by superseding or redriving them. It goes the
--- opposite way to stand_in.
+-- Returns a job and all earlier jobs whose work it has taken over, at any distance. It goes the opposite way to
+-- stand_in.
 -- Locks nothing. Indexes: job_pk, job_newer_idx, job_outcome_pk.
 -- A function because several statements need this recursion, with its own planner settings.
 create function workhorse.stands_for(of_job uuid) returns uuid[]
@@ -21,7 +21,8 @@ begin
         select job.id
         from workhorse.job
         where job.newer_id = line.id
-          and (select state = 'superseded' from workhorse.job_outcome where job_id = job.id)
+          and job.parent_id is null
+          and (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = job.id)
         offset 0
       ) as earlier
     )

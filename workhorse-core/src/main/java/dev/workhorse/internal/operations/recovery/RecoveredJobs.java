@@ -1,0 +1,54 @@
+package dev.workhorse.internal.operations.recovery;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.link.Waiters;
+import dev.workhorse.internal.recurring.RecoveredOccurrences;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * Completes a retry or a redrive: makes the jobs wait for what their requests said, and
+ * wakes the workers.
+ */
+final class RecoveredJobs {
+
+	private static final SqlStatement FIND_WAITERS_TO_HOLD = SqlStatement.load(RecoveredJobs.class,
+			"find-waiters-to-hold.sql");
+
+	private final CallerTransaction transaction;
+
+	private final WakeUps wakeUps;
+
+	RecoveredJobs(CallerTransaction transaction, WakeUps wakeUps) {
+		this.transaction = transaction;
+		this.wakeUps = wakeUps;
+	}
+
+	/**
+	 * Hold jobs that the session has just made live, and the waiters that need them.
+	 * @param queues the queues of the jobs
+	 */
+	void admit(Session session, List<UUID> jobIds, Collection<String> queues) {
+		SchemaJdbc jdbc = session.jdbc();
+		Set<String> toWake = new HashSet<>(queues);
+		new Waiters(jdbc).holdAgain(jdbc.query(FIND_WAITERS_TO_HOLD, JobIds.of(jobIds), JobIds::read));
+		// A caller's transaction may be long, and would keep all schedules from firing.
+		if (RecoveredOccurrences.hold(jdbc, jobIds) && session.isOwn()) {
+			toWake.addAll(RecoveredOccurrences.releaseInTransaction(jdbc));
+		}
+		this.transaction.afterCommit(() -> {
+			toWake.forEach((queue) -> this.wakeUps.accepted(queue, 0));
+			this.wakeUps.scheduled(Duration.ZERO);
+		});
+	}
+
+}

@@ -1,0 +1,20 @@
+-- Returns the jobs that took over directly from a failed or superseded job: a newer request of its key, the next
+-- occurrence of its schedule, or its redrives, of which there can be several. A later one has a higher turn.
+-- Locks nothing. Indexes: job_outcome_pk, job_pk, job_event_pk.
+-- A function because it is the one text of this rule. successor and stand_in build on it, and stands_for reverses it.
+create function workhorse.taken_over_by(of_job uuid) returns table (id uuid, redrive boolean, turn bigint)
+language sql stable
+as $$
+  select taker.*
+  from (
+    -- The newer_id of a child is the successor of its removed parent, which does other work.
+    select job.newer_id, false, 9223372036854775807
+    from workhorse.job
+    where job.id = of_job and job.newer_id is not null and job.parent_id is null
+    union all
+    select cast(job_event.details ->> 'as' as uuid), job_event.kind = 'redriven', job_event.id
+    from workhorse.job_event
+    where job_event.job_id = of_job and job_event.kind in ('redriven', 'superseded')
+  ) as taker
+  where (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = of_job)
+$$;

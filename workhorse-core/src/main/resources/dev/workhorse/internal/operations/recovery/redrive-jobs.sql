@@ -1,0 +1,101 @@
+-- Runs dead letters again as new jobs without a deadline, and links each pair. A new job keeps a due time that lies
+-- ahead, and replaces the old one as the last job of its schedule. Returns one row for each given job, in their order.
+-- Creates nothing if the request has already done so, or if another job has taken over the key or the work of a failed
+-- ancestor. With :in_bulk it also skips a dead letter that was redriven or dismissed. For a superseded job it only
+-- returns the one that has taken over.
+-- Locks: the caller has locked the jobs and their ancestors. Waits for their recurring jobs, in name order, and for an
+-- open transaction with the same request.
+-- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+letter as materialized (
+  select
+    given.*, held.id as held_id, held.redrive_of as held_for, dead.successor_id,
+    dead.obstacle, held.id is null and dead.successor_id is null and dead.obstacle is null and dead.open as wanted
+  from unnest(cast(:ids as uuid[]), cast(:new_ids as uuid[]), cast(:requests as bytea[]))
+    with ordinality as given (id, new_id, request, ord)
+  left join lateral (
+    select job.id, job.redrive_of from workhorse.job where job.redrive_request = given.request limit 1
+  ) as held on true
+  left join lateral (
+    select
+      workhorse.stand_in(case
+        when :in_bulk or (select true from workhorse.taken_over_by(job.id) where redrive limit 1) is null
+        then workhorse.successor(job.id)
+        -- By its id, an operator may redrive a dead letter again.
+        else coalesce(job.newer_id, workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of)))
+      end) as successor_id,
+      workhorse.recovery_obstacle(job.id, :in_bulk) as obstacle,
+      outcome.state = 'failed' and not (:in_bulk and outcome.dismissed) as open
+    from workhorse.job
+    cross join lateral (select state, dismissed from workhorse.job_outcome where job_id = job.id limit 1) as outcome
+    where job.id = given.id
+      and outcome.state in ('failed', 'superseded')
+    limit 1
+  ) as dead on true
+),
+new_job as (
+  select
+    letter.new_id as id, dead.queue, dead.type, dead.payload, dead.priority, dead.concurrency_key, dead.tags,
+    dead.options - array['deadline', 'passedDeadline', 'delay', 'minAttempts'] as options, moment.at as created_at,
+    case when dead.first_due_at > moment.at then dead.first_due_at end as run_at, dead.id as redrive_of,
+    letter.request as redrive_request, dead.trace_context, dead.event, dead.occurrence
+  from letter
+  cross join moment
+  cross join lateral (
+    select job.*, workhorse.first_due_at(job) from workhorse.job where job.id = letter.id limit 1
+  ) as dead
+  where letter.wanted
+),
+accepted as (
+  \ir ../../state/insert-job.part.sql
+  on conflict (redrive_request) where redrive_request is not null do nothing
+  returning id, queue, type, priority, concurrency_key, run_at, created_at as at, redrive_of, occurrence
+),
+new_run as (
+  select
+    accepted.*,
+    -- With a fence a debounced job no longer counts as pending, so the next request of its key supersedes it.
+    (select case when key_mode like '%debounce%' then 1 else 0 end from workhorse.job where id = accepted.redrive_of)
+      as fence
+  from accepted
+),
+run as (
+  \ir ../../state/insert-run.part.sql
+),
+handled as (
+  select accepted.redrive_of as id from accepted
+),
+\ir touch-letters.part.sql,
+schedule as materialized (
+  select locked.name, occurrence.id
+  from (
+    select id, redrive_of, occurrence ->> 'name' as name from accepted where occurrence is not null order by name
+  ) as occurrence
+  cross join lateral (
+    select recurring_job.name
+    from workhorse.recurring_job
+    where recurring_job.name = occurrence.name
+      and recurring_job.last_job_id = occurrence.redrive_of
+    for no key update
+  ) as locked
+),
+recurring as (
+  update workhorse.recurring_job
+  set last_job_id = schedule.id
+  from schedule
+  where recurring_job.name = schedule.name
+),
+event as (
+  insert into workhorse.job_event (job_id, at, kind, details)
+  select accepted.redrive_of, accepted.at, 'redriven', cast(:details as jsonb) || jsonb_build_object('as', accepted.id)
+  from accepted
+)
+select
+  letter.id, coalesce(created.id, letter.held_id) as job_id, created.queue,
+  coalesce(letter.held_for, letter.id) as redrive_of, letter.wanted, letter.successor_id, letter.obstacle
+from letter
+-- A full join is never a nested loop.
+full join accepted as created on created.id = letter.new_id
+order by letter.ord
