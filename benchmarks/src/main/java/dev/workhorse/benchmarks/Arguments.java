@@ -53,6 +53,15 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report, against);
 	}
 
+	/**
+	 * Return the sentence that tells how a table was measured.
+	 */
+	String method(String machine) {
+		String scaled = (this.scale != 1) ? " --scale " + this.scale : "";
+		return "%s; `--rounds %d --warm-up %d --millis %d%s`.%n".formatted(machine, this.rounds, this.warmUp,
+				this.each.toMillis(), scaled);
+	}
+
 	int jobs(int number) {
 		return (int) Math.max(100, number * this.scale);
 	}

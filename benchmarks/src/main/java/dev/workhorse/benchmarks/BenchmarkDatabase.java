@@ -1,8 +1,11 @@
 package dev.workhorse.benchmarks;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -99,6 +102,15 @@ final class BenchmarkDatabase implements AutoCloseable {
 
 	void fill(String schema, int jobs, String state) {
 		this.jdbc.update(FILL.replace("workhorse.", schema + "."), state, jobs, state);
+	}
+
+	/**
+	 * Start to measure the processor time of this server, and of no other.
+	 */
+	Supplier<Duration> serverTimeFromNow() {
+		Long session = this.jdbc.queryForObject("select pg_backend_pid()", Long.class);
+		return ProcessorTime.ofServerFromNow(
+				ProcessHandle.of(Objects.requireNonNull(session)).flatMap(ProcessHandle::parent).orElseThrow());
 	}
 
 	JdbcTemplate jdbc() {

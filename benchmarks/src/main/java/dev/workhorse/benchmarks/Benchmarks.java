@@ -8,12 +8,12 @@ import java.util.List;
  */
 public final class Benchmarks {
 
-	private static final List<Workload> WORKLOADS = List.of(new EnqueueWorkload(), new SingleRequestWorkload(),
-			new EventsWorkload(), DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(),
-			new WorkflowsWorkload(), new GroupWorkload(), new LatencyWorkload(), new RecurringWorkload(),
-			new BacklogWorkload(), new OldTransactionWorkload(), new LimitsWorkload(), new ViewsWorkload(),
-			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(),
-			new FlowWorkload());
+	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
+			new EnqueueWorkload(), new SingleRequestWorkload(), new EventsWorkload(), DrainWorkload.noOp(),
+			DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(), new GroupWorkload(),
+			new LatencyWorkload(), new RecurringWorkload(), new BacklogWorkload(), new OldTransactionWorkload(),
+			new LimitsWorkload(), new ViewsWorkload(), new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(),
+			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}
@@ -52,8 +52,8 @@ public final class Benchmarks {
 					Section section = workload.run(database, arguments);
 					database.closePools();
 					System.out.println(section.markdown());
-					report.write(workload.name(),
-							new Section(section.markdown() + "\n\n" + database.facts() + ".\n", section.chart()));
+					report.write(workload.name(), new Section(
+							section.markdown().strip() + "\n\n" + arguments.method(database.facts()), section.chart()));
 				}
 			}
 		}

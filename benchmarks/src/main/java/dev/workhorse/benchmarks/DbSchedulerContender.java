@@ -56,6 +56,8 @@ final class DbSchedulerContender implements Contender {
 
 	private final BenchmarkDatabase database;
 
+	private final Duration poll;
+
 	private final SchedulerClient client;
 
 	private volatile LongConsumer handler = (number) -> {
@@ -77,6 +79,11 @@ final class DbSchedulerContender implements Contender {
 	private @Nullable Scheduler scheduler;
 
 	DbSchedulerContender(BenchmarkDatabase database) {
+		this(database, POLL);
+	}
+
+	DbSchedulerContender(BenchmarkDatabase database, Duration poll) {
+		this.poll = poll;
 		this.database = database;
 		database.jdbc().execute(TABLE);
 		this.client = SchedulerClient.Builder.create(database.pool(WORKERS), List.of(this.task, this.recurring))
@@ -92,7 +99,7 @@ final class DbSchedulerContender implements Contender {
 	@Override
 	public String settings() {
 		return "`pollUsingLockAndFetch(%.0f, %.0f)`, %d threads, a pool of %d, poll interval %d ms, immediate execution"
-			.formatted(LOWER, UPPER, WORKERS, WORKERS + 4, POLL.toMillis());
+			.formatted(LOWER, UPPER, WORKERS, WORKERS + 4, this.poll.toMillis());
 	}
 
 	private TaskInstance<Payload> instance(String key, Payload payload) {
@@ -136,7 +143,7 @@ final class DbSchedulerContender implements Contender {
 		Scheduler started = Scheduler.create(opened, this.task, this.recurring)
 			.threads(WORKERS)
 			.pollUsingLockAndFetch(LOWER, UPPER)
-			.pollingInterval(POLL)
+			.pollingInterval(this.poll)
 			.enableImmediateExecution()
 			.serializer(new JacksonSerializer())
 			.addSchedulerListener(new AbstractSchedulerListener() {

@@ -61,7 +61,7 @@ final class DrainNodes {
 			statement.execute("select pg_advisory_unlock(" + DrainNode.LOCK + ")");
 			long start = System.nanoTime();
 			Duration before = ProcessorTime.ofNodes();
-			Supplier<Duration> server = ProcessorTime.ofServerFromNow();
+			Supplier<Duration> server = this.database.serverTimeFromNow();
 			Map<String, Integer> waits = new TreeMap<>();
 			RowCallbackHandler count = (row) -> waits.merge(row.getString("event"), row.getInt("sessions"),
 					Integer::sum);

@@ -83,21 +83,19 @@ final class EnqueueWorkload implements Workload {
 				  fingerprint bytea not null, created_at timestamptz not null default now()
 				)
 				""");
-		try (Contender dbScheduler = new DbSchedulerContender(database);
-				Contender jobRunr = new JobRunrContender(database)) {
+		try (Contender jobRunr = new JobRunrContender(database)) {
 			Comparison comparison = new Comparison(database, arguments,
-					() -> reset(database, workhorse.queue(), dbScheduler, jobRunr));
+					() -> reset(database, workhorse.queue(), jobRunr));
 			for (int threads : new int[] { 1, 8, CONNECTIONS, MANY_THREADS }) {
 				comparison.add(INSERT, threads, () -> insert(pool))
-					.add(dbScheduler.name(), threads, () -> newKey(dbScheduler))
 					.add(jobRunr.name(), threads, () -> newKey(jobRunr))
 					.add("new key", threads, () -> enqueue(workhorse.queue(), "new-" + number()), INSERT,
-							dbScheduler.name(), jobRunr.name());
+							jobRunr.name());
 			}
 			inTransaction(comparison, pool, workhorse.queue());
-			repeated(comparison, pool, workhorse.queue(), dbScheduler);
+			repeated(comparison, pool, workhorse.queue());
 			merged(comparison, database, workhorse);
-			batches(comparison, workhorse.queue(), dbScheduler);
+			batches(comparison, workhorse.queue());
 			comparison.run();
 			database.jdbc().execute("drop table bare");
 			return new Section(comparison.table(), comparison.chart("Requests decided in a second"));
@@ -120,15 +118,10 @@ final class EnqueueWorkload implements Workload {
 		return Objects.requireNonNull(transaction.execute((status) -> Math.min(first.getAsInt(), second.getAsInt())));
 	}
 
-	private void repeated(Comparison comparison, HikariDataSource pool, Queue queue, Contender dbScheduler) {
+	private void repeated(Comparison comparison, HikariDataSource pool, Queue queue) {
 		for (int threads : new int[] { 1, 8, CONNECTIONS }) {
 			comparison.add(SELECT, threads, () -> select(pool))
-				.add("db-scheduler, instance that exists", threads, () -> {
-					dbScheduler.enqueue("held", Payload.small(0));
-					return 1;
-				})
-				.add("replay of one key", threads, () -> enqueue(queue, "held"), SELECT,
-						"db-scheduler, instance that exists")
+				.add("replay of one key", threads, () -> enqueue(queue, "held"), SELECT)
 				.add("conflict with one key", threads, () -> conflict(queue), SELECT);
 		}
 		comparison.add("`select 1`, all at once", CONNECTIONS, allAtOnce((key) -> select(pool)))
@@ -146,31 +139,22 @@ final class EnqueueWorkload implements Workload {
 					() -> begin(database, conductor));
 	}
 
-	private void batches(Comparison comparison, Queue queue, Contender dbScheduler) {
+	private void batches(Comparison comparison, Queue queue) {
 		comparison.add("batches of 1,000 without keys", 1, () -> batch(queue, false))
-			.add("db-scheduler, batches of 1,000 without a check", 1, () -> {
-				long first = this.numbers.getAndAdd(BATCH);
-				dbScheduler.enqueueAll(LongStream.range(first, first + BATCH).mapToObj(Payload::small).toList());
-				return BATCH;
-			})
-			.add("batches of 1,000 new keys", 1, () -> batch(queue, true), "batches of 1,000 without keys",
-					"db-scheduler, batches of 1,000 without a check");
+			.add("batches of 1,000 new keys", 1, () -> batch(queue, true), "batches of 1,000 without keys");
 	}
 
 	private long number() {
 		return this.numbers.incrementAndGet();
 	}
 
-	private void reset(BenchmarkDatabase database, Queue queue, Contender... peers) {
+	private void reset(BenchmarkDatabase database, Queue queue, Contender peer) {
 		database.jdbc().execute("truncate bare");
 		database.truncate();
-		for (Contender peer : peers) {
-			peer.truncate();
-		}
+		peer.truncate();
 		database.checkpoint();
 		enqueue(queue, "held");
 		throttle(queue);
-		peers[0].enqueue("held", Payload.small(0));
 	}
 
 	private int insert(DataSource pool) {

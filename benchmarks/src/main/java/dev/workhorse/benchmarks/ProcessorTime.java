@@ -24,28 +24,20 @@ final class ProcessorTime {
 	}
 
 	/**
-	 * The processes of PostgreSQL.
+	 * Start to measure the processes of one server. A session that ends meanwhile is left
+	 * out, so that its earlier time is not subtracted.
 	 */
-	static Duration ofServer() {
-		return ofServer(ProcessHandle.allProcesses());
+	static Supplier<Duration> ofServerFromNow(ProcessHandle postmaster) {
+		Map<ProcessHandle, Duration> before = postmaster.children()
+			.collect(Collectors.toMap(Function.identity(), ProcessorTime::of));
+		return () -> postmaster.children()
+			.map((process) -> of(process).minus(before.getOrDefault(process, Duration.ZERO)))
+			.filter((spent) -> !spent.isNegative())
+			.reduce(Duration.ZERO, Duration::plus);
 	}
 
-	/**
-	 * Start to measure the server. A session that ends meanwhile is left out, so that its
-	 * earlier time is not subtracted.
-	 */
-	static Supplier<Duration> ofServerFromNow() {
-		Map<ProcessHandle, Duration> before = ProcessHandle.allProcesses()
-			.collect(Collectors.toMap(Function.identity(), (process) -> ofServer(Stream.of(process))));
-		return () -> before.entrySet()
-			.stream()
-			.filter((process) -> process.getKey().isAlive())
-			.map((process) -> process.getValue().negated())
-			.reduce(ofServer(), Duration::plus);
-	}
-
-	private static Duration ofServer(Stream<ProcessHandle> processes) {
-		return of(processes, (command) -> command.contains("postgres"));
+	private static Duration of(ProcessHandle process) {
+		return process.info().totalCpuDuration().orElse(Duration.ZERO);
 	}
 
 	private static Duration of(Stream<ProcessHandle> processes, Predicate<String> command) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the working tree and another commit in turns, each in its own JVM and database on
- * one server, and prints their rates.
+ * one server, and writes their rates into the report.
  */
 final class VersionComparison {
 
@@ -30,15 +30,19 @@ final class VersionComparison {
 				Version other = new Version(otherPath, server.emptyDatabase(), arguments.jobs(JOBS));
 				Version own = new Version(ownPath, server.emptyDatabase(), arguments.jobs(JOBS))) {
 			server.warmLog();
-			System.out.printf("| case | %s, a second | working tree, a second | ratio |%n|---|---|---|---|%n", commit);
+			StringBuilder table = new StringBuilder(
+					"| case | `%s`, a second | working tree, a second | ratio |%n|---|---|---|---|%n"
+						.formatted(commit));
 			for (String name : (arguments.only().isEmpty()) ? VersionNode.CASES : arguments.only()) {
-				compare(name, other, own, arguments);
+				table.append(compare(name, other, own, arguments));
 			}
-			System.out.println(server.facts());
+			System.out.println(table);
+			new Report(arguments.report()).write("against",
+					new Section(table + "\n" + arguments.method(server.facts()), null));
 		}
 	}
 
-	private static void compare(String name, Version other, Version own, Arguments arguments) throws IOException {
+	private static String compare(String name, Version other, Version own, Arguments arguments) throws IOException {
 		Figures before = new Figures();
 		Figures after = new Figures();
 		for (int round = -arguments.warmUp(); round < arguments.rounds(); round++) {
@@ -49,7 +53,7 @@ final class VersionComparison {
 				}
 			}
 		}
-		System.out.printf("| %s | %s | %s | %s |%n", name, before.spread(), after.spread(),
+		return "| %s | %s | %s | %s |%n".formatted(name, before.spread(), after.spread(),
 				after.against(before).ratio());
 	}
 

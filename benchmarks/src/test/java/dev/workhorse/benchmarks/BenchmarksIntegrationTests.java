@@ -16,10 +16,11 @@ class BenchmarksIntegrationTests {
 	@Test
 	void writesItsReport(@TempDir Path directory) throws Exception {
 		Path report = directory.resolve("performance.md");
-		Benchmarks.run(Arguments.parse("--only", "enqueue,single,events,old-transaction,idle", "--warm-up", "1",
-				"--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
+		Benchmarks.run(Arguments.parse("--only", "requests,steady,enqueue,single,events,old-transaction,idle",
+				"--warm-up", "1", "--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
-			.contains("<!-- benchmark: enqueue -->", "| new key | 16 |", "of db-scheduler", "of JobRunr",
+			.contains("<!-- benchmark: enqueue -->", "| new key | 16 |", "of db-scheduler",
+					"| repeat of a key that another node accepted | 16 |", "| 200 | Workhorse |", "of JobRunr",
 					"| replacement by debounce |", "<!-- benchmark: events -->",
 					"of a row and an event, Spring Modulith", "<!-- benchmark: old-transaction -->",
 					"1,000 jobs, all of them", "<!-- benchmark: idle -->");
