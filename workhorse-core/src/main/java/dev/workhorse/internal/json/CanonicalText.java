@@ -2,27 +2,32 @@ package dev.workhorse.internal.json;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 import com.fasterxml.jackson.core.JsonToken;
-import org.jspecify.annotations.Nullable;
+import dev.workhorse.internal.json.ChainedText.Piece;
 
 /**
- * Writes a value in canonical form. It parses the whole value first, to sort the members
- * of its objects.
+ * Writes a value in canonical form while it reads it. It builds no tree: each member of
+ * an object is a run of pieces of the text, and the runs are sorted when the object ends.
  */
 final class CanonicalText {
 
 	private static final HexFormat HEX = HexFormat.of();
 
-	private final StringBuilder text;
+	private static final Comparator<Member> BY_NAME = (one, other) -> one.name().compareTo(other.name());
 
-	private CanonicalText(int length) {
-		this.text = new StringBuilder(length);
+	private final CheckedTokens tokens;
+
+	private final ChainedText text;
+
+	private CanonicalText(CheckedTokens tokens, int length) {
+		this.tokens = tokens;
+		this.text = new ChainedText(length);
 	}
 
 	/**
@@ -31,65 +36,90 @@ final class CanonicalText {
 	 * @param length about how long the form is
 	 */
 	static String of(CheckedTokens tokens, int length) throws IOException {
-		CanonicalText canonical = new CanonicalText(length);
-		canonical.write(read(tokens, tokens.next()));
-		return canonical.text.toString();
+		CanonicalText canonical = new CanonicalText(tokens, length);
+		canonical.write(tokens.next());
+		return canonical.text.join();
 	}
 
-	private static @Nullable Object read(CheckedTokens tokens, JsonToken token) throws IOException {
-		return switch (token) {
-			case START_OBJECT -> readObject(tokens);
-			case START_ARRAY -> readArray(tokens);
-			case VALUE_STRING -> tokens.text();
-			case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new BigDecimal(tokens.text());
-			case VALUE_NULL -> null;
-			default -> token == JsonToken.VALUE_TRUE;
-		};
-	}
-
-	private static Map<String, @Nullable Object> readObject(CheckedTokens tokens) throws IOException {
-		// the last of duplicate members counts, as in jsonb
-		Map<String, @Nullable Object> members = new TreeMap<>();
-		while (tokens.next() == JsonToken.FIELD_NAME) {
-			members.put(tokens.text(), read(tokens, tokens.next()));
+	private void write(JsonToken token) throws IOException {
+		switch (token) {
+			case START_OBJECT -> writeObject();
+			case START_ARRAY -> writeArray();
+			case VALUE_STRING -> quote(this.tokens.characters());
+			case VALUE_NUMBER_INT -> writeInteger(this.tokens.characters());
+			case VALUE_NUMBER_FLOAT -> this.text.append(spell(new BigDecimal(this.tokens.text())));
+			default -> this.text.append(token.asString());
 		}
-		return members;
 	}
 
-	private static List<@Nullable Object> readArray(CheckedTokens tokens) throws IOException {
-		List<@Nullable Object> elements = new ArrayList<>();
-		for (JsonToken token = tokens.next(); token != JsonToken.END_ARRAY; token = tokens.next()) {
-			elements.add(read(tokens, token));
+	private void writeObject() throws IOException {
+		Piece before = this.text.current();
+		List<Member> members = new ArrayList<>();
+		while (this.tokens.next() == JsonToken.FIELD_NAME) {
+			String name = this.tokens.text();
+			Piece first = this.text.cut();
+			this.text.append(',');
+			quote(this.tokens.characters());
+			this.text.append(':');
+			write(this.tokens.next());
+			members.add(new Member(name, first, this.text.current()));
 		}
-		return elements;
+		if (members.isEmpty()) {
+			this.text.append("{}");
+			return;
+		}
+		Piece after = this.text.cut();
+		this.text.append('}');
+		chainByName(before, members).continueWith(after);
+		this.text.replaceCharacterAfter(before, '{');
 	}
 
-	private void write(@Nullable Object value) {
-		if (value instanceof Map<?, ?> members) {
-			String before = "{";
-			for (Map.Entry<?, ?> member : members.entrySet()) {
-				this.text.append(before);
-				quote((String) member.getKey());
-				this.text.append(':');
-				write(member.getValue());
-				before = ",";
+	/**
+	 * Chain members in the order of their names. The last of duplicates counts, as in
+	 * {@code jsonb}.
+	 * @return the last piece of the chain
+	 */
+	private static Piece chainByName(Piece before, List<Member> members) {
+		members.sort(BY_NAME);
+		Piece last = before;
+		for (int i = 0; i < members.size(); i++) {
+			Member member = members.get(i);
+			if (i + 1 == members.size() || !member.name().equals(members.get(i + 1).name())) {
+				last.continueWith(member.first());
+				last = member.last();
 			}
-			this.text.append((members.isEmpty()) ? "{}" : "}");
 		}
-		else if (value instanceof List<?> elements) {
-			String before = "[";
-			for (Object element : elements) {
-				this.text.append(before);
-				write(element);
-				before = ",";
+		return last;
+	}
+
+	private void writeArray() throws IOException {
+		this.text.append('[');
+		JsonToken token = this.tokens.next();
+		while (token != JsonToken.END_ARRAY) {
+			write(token);
+			token = this.tokens.next();
+			if (token != JsonToken.END_ARRAY) {
+				this.text.append(',');
 			}
-			this.text.append((elements.isEmpty()) ? "[]" : "]");
 		}
-		else if (value instanceof String string) {
-			quote(string);
+		this.text.append(']');
+	}
+
+	/**
+	 * Write an integer as {@link #spell} does, without parsing it.
+	 */
+	private void writeInteger(CharBuffer digits) {
+		int end = digits.limit();
+		while (end > digits.position() && digits.get(end - 1) == '0') {
+			end--;
 		}
-		else {
-			this.text.append((value instanceof BigDecimal number) ? spell(number) : value);
+		if (end == digits.position() || digits.get(end - 1) == '-') {
+			this.text.append('0');
+			return;
+		}
+		this.text.append(digits.array(), digits.position(), end);
+		if (end < digits.limit()) {
+			this.text.append("e" + (digits.limit() - end));
 		}
 	}
 
@@ -104,18 +134,25 @@ final class CanonicalText {
 	/**
 	 * Write a string with the fewest escapes: quote, backslash and control characters.
 	 */
-	private void quote(String value) {
+	private void quote(CharBuffer value) {
+		char[] characters = value.array();
+		int written = value.position();
+		int end = value.limit();
 		this.text.append('"');
-		int written = 0;
-		for (int i = 0; i < value.length(); i++) {
-			char character = value.charAt(i);
+		for (int i = written; i < end; i++) {
+			char character = characters[i];
 			if (character < ' ' || character == '"' || character == '\\') {
-				String escape = (character < ' ') ? "\\u" + HEX.toHexDigits(character) : "\\" + character;
-				this.text.append(value, written, i).append(escape);
+				this.text.append(characters, written, i);
+				this.text.append((character < ' ') ? "\\u" + HEX.toHexDigits(character) : "\\" + character);
 				written = i + 1;
 			}
 		}
-		this.text.append(value.substring(written)).append('"');
+		this.text.append(characters, written, end);
+		this.text.append('"');
+	}
+
+	private record Member(String name, Piece first, Piece last) {
+
 	}
 
 }

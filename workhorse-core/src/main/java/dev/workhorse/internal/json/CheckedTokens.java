@@ -2,6 +2,7 @@ package dev.workhorse.internal.json;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.CharBuffer;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -55,7 +56,8 @@ final class CheckedTokens implements AutoCloseable {
 		this.bytes = BoundedJson.utf8Length(json);
 		checkSize();
 		this.parser = FACTORY.createParser(json);
-		this.unpairedSurrogate = Bounds.unpairedSurrogate(json) >= 0;
+		boolean ascii = this.bytes == json.length();
+		this.unpairedSurrogate = !ascii && Bounds.unpairedSurrogate(json) >= 0;
 		this.suspicious = this.unpairedSurrogate || json.contains("\\u");
 	}
 
@@ -94,6 +96,14 @@ final class CheckedTokens implements AutoCloseable {
 	 */
 	String text() throws IOException {
 		return this.parser.getText();
+	}
+
+	/**
+	 * The characters of {@link #text()} without a copy, valid until the next token.
+	 */
+	CharBuffer characters() throws IOException {
+		return CharBuffer.wrap(this.parser.getTextCharacters(), this.parser.getTextOffset(),
+				this.parser.getTextLength());
 	}
 
 	private void checkSize() {

@@ -1,12 +1,16 @@
 package dev.workhorse.internal.json;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Random;
 
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +43,33 @@ class CanonicalFormTests {
 	@Property(tries = 500)
 	void numbersAreKeptToTheLastDigit(@ForAll("numbers") BigDecimal number, @ForAll Random random) {
 		assertThat(new BigDecimal(canonical(JsonSamples.spell(number, random)))).isEqualByComparingTo(number);
+	}
+
+	@Property(tries = 1_000)
+	void formIsThatOfTheReleases(@ForAll("values") Object one, @ForAll("values") Object other, @ForAll Random random)
+			throws IOException {
+		String first = JsonSamples.spell(one, random);
+		String second = JsonSamples.spell(other, random);
+		assertFormOfTheReleases(first);
+		assertFormOfTheReleases("{\"b\":%s,\"a\":%s,\"b\":[%s,{}],\"a\":%s}".formatted(first, second, second, first));
+	}
+
+	@Property(tries = 500)
+	void integersHaveTheFormOfTheReleases(@ForAll BigInteger number, @ForAll @IntRange(max = 30) int zeros)
+			throws IOException {
+		assertFormOfTheReleases("[-0,0,%s,%s]".formatted(number, number.multiply(BigInteger.TEN.pow(zeros))));
+	}
+
+	@Example
+	void textsLongerThanTheParsersBuffersHaveTheFormOfTheReleases() throws IOException {
+		String text = "é\\n\\\"x".repeat(20_000);
+		assertFormOfTheReleases("{\"z%s\":\"%s\",\"a\":[%s0]}".formatted(text, text, "1234500,".repeat(20_000)));
+	}
+
+	private void assertFormOfTheReleases(String json) throws IOException {
+		try (CheckedTokens tokens = new CheckedTokens("payload", json, Integer.MAX_VALUE)) {
+			assertThat(canonical(json)).isEqualTo(ReleasedCanonicalText.of(tokens, json.length()));
+		}
 	}
 
 	@Provide

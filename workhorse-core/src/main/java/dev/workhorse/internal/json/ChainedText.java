@@ -1,0 +1,105 @@
+package dev.workhorse.internal.json;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A text that is written once and cut into pieces, which can then be chained in another
+ * order. No character moves before the end, so deep nesting costs nothing extra.
+ */
+final class ChainedText {
+
+	private final Piece first = new Piece(0);
+
+	private Piece current = this.first;
+
+	private char[] characters;
+
+	private int length;
+
+	ChainedText(int capacity) {
+		this.characters = new char[capacity];
+	}
+
+	void append(char character) {
+		reserve(1);
+		this.characters[this.length++] = character;
+	}
+
+	void append(char[] source, int start, int end) {
+		reserve(end - start);
+		System.arraycopy(source, start, this.characters, this.length, end - start);
+		this.length += end - start;
+	}
+
+	void append(String source) {
+		reserve(source.length());
+		source.getChars(0, source.length(), this.characters, this.length);
+		this.length += source.length();
+	}
+
+	private void reserve(int count) {
+		if (this.length + count > this.characters.length) {
+			this.characters = Arrays.copyOf(this.characters, this.length + this.length / 2 + count);
+		}
+	}
+
+	/**
+	 * Return the piece that is being written.
+	 */
+	Piece current() {
+		return this.current;
+	}
+
+	/**
+	 * End the current piece. The caller must chain the next one.
+	 * @return the next piece
+	 */
+	Piece cut() {
+		this.current.end = this.length;
+		this.current = new Piece(this.length);
+		return this.current;
+	}
+
+	void replaceCharacterAfter(Piece piece, char character) {
+		this.characters[Objects.requireNonNull(piece.next).start] = character;
+	}
+
+	/**
+	 * Return the text in the order of the chain.
+	 */
+	String join() {
+		this.current.end = this.length;
+		char[] joined = new char[this.length];
+		int filled = 0;
+		for (Piece piece = this.first; piece != null; piece = piece.next) {
+			System.arraycopy(this.characters, piece.start, joined, filled, piece.end - piece.start);
+			filled += piece.end - piece.start;
+		}
+		return new String(joined, 0, filled);
+	}
+
+	/**
+	 * A range of the text.
+	 */
+	static final class Piece {
+
+		private final int start;
+
+		private int end;
+
+		private @Nullable Piece next;
+
+		private Piece(int start) {
+			this.start = start;
+		}
+
+		void continueWith(Piece piece) {
+			this.next = piece;
+		}
+
+	}
+
+}
