@@ -16,10 +16,21 @@ final class RecentKeys {
 
 	private static final int CAPACITY = 8_192;
 
+	/** A lookup that finds a holder saves about as much as three that find none cost. */
+	private static final int SAVED_BY_LOOKUP = 3;
+
+	private static final int MAX_CREDIT = 12;
+
 	private final AtomicReferenceArray<Seen> keys = new AtomicReferenceArray<>(CAPACITY);
 
 	/** Whether the last held key that this process had not seen had a waiting job. */
 	private volatile boolean unseenWasWaiting = true;
+
+	/**
+	 * What looking first would lately have saved on keys that this process had not seen.
+	 * It is high while senders repeat what other nodes accepted. Updates may be lost.
+	 */
+	private volatile int lookupCredit;
 
 	void note(JobRequest request, Decision decision) {
 		RequestKey key = request.key();
@@ -31,17 +42,37 @@ final class RecentKeys {
 		if (unseen && (replaced || decision.supersededId() != null)) {
 			this.unseenWasWaiting = replaced;
 		}
+		if (unseen && key.isCompared()) {
+			noteUnseen(decision.outcome() != RequestOutcome.ACCEPTED);
+		}
 		this.keys.lazySet(index(key), new Seen(key.digest(), replaced || unseen));
 	}
 
+	private void noteUnseen(boolean held) {
+		int credit = this.lookupCredit;
+		int changed = (held) ? Math.min(MAX_CREDIT, credit + SAVED_BY_LOOKUP) : Math.max(0, credit - 1);
+		if (changed != credit) {
+			this.lookupCredit = changed;
+		}
+	}
+
+	/**
+	 * Whether to look for the holder first: this process has seen the key, or the keys
+	 * that it had not seen were mostly held.
+	 */
 	boolean isLikelyHeld(JobRequest request) {
+		RequestKey key = request.key();
+		return isSeen(request) || (key != null && key.isCompared() && this.lookupCredit > MAX_CREDIT / 2);
+	}
+
+	private boolean isSeen(JobRequest request) {
 		return request.key() != null && find(request.key()) != null;
 	}
 
 	boolean areLikelyHeld(List<JobRequest> requests) {
 		// where all of them are held, some may have been forgotten
 		return requests.stream().noneMatch((request) -> request.key() == null)
-				&& requests.stream().filter(this::isLikelyHeld).count() > requests.size() / 2;
+				&& requests.stream().filter(this::isSeen).count() > requests.size() / 2;
 	}
 
 	/**
