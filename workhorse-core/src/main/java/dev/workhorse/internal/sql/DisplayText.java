@@ -31,7 +31,7 @@ public final class DisplayText {
 	public static SqlTypeValue array(List<? extends @Nullable String> texts) {
 		return (statement, index, sqlType, typeName) -> {
 			Charset charset = charset(statement);
-			Object[] fitted = texts.stream().map((text) -> fit(text, charset)).toArray();
+			Object[] fitted = texts.stream().map((text) -> fit(text, charset)).toArray(String[]::new);
 			statement.setArray(index, statement.getConnection().createArrayOf("text", fitted));
 		};
 	}

@@ -39,6 +39,8 @@ public final class SqlArrays {
 		@Nullable Object[] typed = switch (type) {
 			case "bytea" -> Arrays.copyOf(values, values.length, byte[][].class);
 			case "text" -> Arrays.copyOf(values, values.length, String[].class);
+			case "bigint" -> Arrays.copyOf(values, values.length, Long[].class);
+			case "boolean" -> Arrays.copyOf(values, values.length, Boolean[].class);
 			default -> values;
 		};
 		return new SqlArrayValue(type, typed);

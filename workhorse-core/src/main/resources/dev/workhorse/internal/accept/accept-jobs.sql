@@ -12,21 +12,20 @@ moment as materialized (
   select clock.at as began_at, coalesce(cast(:batch_at as timestamptz), clock.at) as at
   from (select workhorse.clock() as at from bound) as clock
 ),
-request as materialized (
-  select *
-  from unnest(
-    cast(:id as uuid[]), cast(:queue as text[]), cast(:type as text[]), cast(:payload as text[]),
-    cast(:priority as bigint[]), cast(:concurrency_key as text[]), cast(:run_at as timestamptz[]),
-    cast(:tags as text[]), cast(:options as text[]), cast(:trace_context as text[]),
-    cast(:key_hash as bytea[]), cast(:key_mode as text[]), cast(:key_scope as text[]), cast(:secret_tag as bytea[]),
-    cast(:key_preview as text[]), cast(:key_length as bigint[]), cast(:key_fingerprint as bytea[]),
-    cast(:key_window_ms as bigint[]), cast(:hold_ms as bigint[]), cast(:slot_ms as bigint[]),
-    cast(:occurrence as text[]), cast(:follow_up as boolean[])
-  ) as given (
-    id, queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context,
-    key_hash, key_mode, key_scope, secret_tag, key_preview, key_length, key_fingerprint,
-    key_window_ms, hold_ms, slot_ms, occurrence, follow_up
-  )
+-- In a select list, unnest does not store its rows first.
+request as (
+  select
+    unnest(cast(:id as uuid[])) as id, unnest(cast(:queue as text[])) as queue, unnest(cast(:type as text[])) as type,
+    unnest(cast(:payload as text[])) as payload, unnest(cast(:priority as bigint[])) as priority,
+    unnest(cast(:concurrency_key as text[])) as concurrency_key, unnest(cast(:run_at as timestamptz[])) as run_at,
+    unnest(cast(:tags as text[])) as tags, unnest(cast(:options as text[])) as options,
+    unnest(cast(:trace_context as text[])) as trace_context, unnest(cast(:occurrence as text[])) as occurrence,
+    unnest(cast(:key_hash as bytea[])) as key_hash, unnest(cast(:key_mode as text[])) as key_mode,
+    unnest(cast(:key_scope as text[])) as key_scope, unnest(cast(:secret_tag as bytea[])) as secret_tag,
+    unnest(cast(:key_preview as text[])) as key_preview, unnest(cast(:key_length as bigint[])) as key_length,
+    unnest(cast(:key_fingerprint as bytea[])) as key_fingerprint,
+    unnest(cast(:key_window_ms as bigint[])) as key_window_ms, unnest(cast(:hold_ms as bigint[])) as hold_ms,
+    unnest(cast(:slot_ms as bigint[])) as slot_ms, unnest(cast(:follow_up as boolean[])) as follow_up
 ),
 new_job as (
   select request.*, moment.at as created_at
