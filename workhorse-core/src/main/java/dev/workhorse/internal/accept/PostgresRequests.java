@@ -170,7 +170,9 @@ final class PostgresRequests {
 	}
 
 	private List<Answer> decideSlice(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
+		boolean batch = batchAcceptedAt != null || requests.size() > 1;
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session)
+			.addValue("wait_ms", (batch) ? BATCH_WAIT_MILLIS : 0)
 			.addValue("batch_at", Objects.toString(batchAcceptedAt, null), Types.VARCHAR)
 			.addValue("succeeded_ms", this.retention.succeeded().toMillis())
 			.addValue("failed_ms", this.retention.failed().toMillis())

@@ -25,7 +25,7 @@ holder as materialized (
   ) as locked
 ),
 replacing as (
-  select request.*, holder.*, holder.at as placed_at
+  select request.*, holder.*, holder.at as placed_at, holder.at as opens_at
   from holder
   cross join request
   where holder.key_mode = 'dedupe' or holder.key_expires_at > holder.at

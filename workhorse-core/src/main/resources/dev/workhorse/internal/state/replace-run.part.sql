@@ -5,6 +5,7 @@
 --                   max_delay_ms, preserve
 --   of the job      job_id, created_at, key_expires_at
 --   at, placed_at   the time under the lock, and the time that all requests of the batch share
+--   opens_at        when a debounce window that is reset begins
 -- The statement continues with further conditions and returning.
 update workhorse.job_run
 set queue = replacing.queue,
@@ -38,8 +39,8 @@ set queue = replacing.queue,
             )
             when replacing.key_mode = 'debounce-slot' then replacing.key_expires_at
             when replacing.preserve or replacing.key_expires_at <= replacing.at then job_run.run_at
-            else greatest(replacing.at, least(
-              replacing.at + replacing.key_window_ms * interval '1 millisecond',
+            else greatest(replacing.opens_at, least(
+              replacing.opens_at + replacing.key_window_ms * interval '1 millisecond',
               replacing.created_at + replacing.max_delay_ms * interval '1 millisecond'
             ))
           end as at

@@ -8,10 +8,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
@@ -33,6 +35,8 @@ class OrderedQueueIntegrationTests {
 	private static final int JOBS = 4_000;
 
 	private static final int KEYS = 100;
+
+	private static final List<String> LISTED = List.of("a", "b", "c", "d", "e", "f");
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -188,6 +192,74 @@ class OrderedQueueIntegrationTests {
 			.handler(HandlerDefinition.of("place", String.class, (payload, job) -> ran.add(String.valueOf(payload)))));
 		Polling.await("all have run").until(() -> ran.size() == 3);
 		assertThat(ran).containsExactly("first", "second", "delayed");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void debouncedBatchKeepsItsOrderWhenKeysWereUsedBefore(boolean earlierJobsEnded) {
+		String queue = database.unique("debounced");
+		for (String name : List.of("a", "c", "d", "f")) {
+			database.queue().enqueue("listed", "earlier", debounced(queue, name));
+		}
+		if (earlierJobsEnded) {
+			endJobsOf(queue);
+		}
+		database.queue()
+			.enqueueAll(
+					LISTED.stream().map((name) -> new EnqueueRequest("listed", name, debounced(queue, name))).toList());
+		assertThat(orderOf(queue)).isEqualTo(LISTED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void delayedInvokesKeepTheirOrderWhenKeysWereUsedBefore(boolean earlierJobsEnded) {
+		String queue = database.unique("invoked");
+		for (String name : List.of("a", "c", "d", "f")) {
+			database.conductor().invoke("listed", "earlier", latest(queue, name));
+		}
+		if (earlierJobsEnded) {
+			endJobsOf(queue);
+		}
+		database.conductor()
+			.invokeAll(LISTED.stream().map((name) -> new InvokeRequest("listed", name, latest(queue, name))).toList());
+		assertThat(orderOf(queue)).isEqualTo(LISTED);
+	}
+
+	/**
+	 * Run the jobs as if their delay were over. They still have their keys afterwards.
+	 */
+	private void endJobsOf(String queue) {
+		database.jdbc()
+			.update("update workhorse.job set key_expires_at = created_at where queue = ? and key_mode = 'debounce'",
+					queue);
+		database.jdbc().update("update workhorse.job_run set run_at = workhorse.clock() where queue = ?", queue);
+		Workhorse node = this.nodes.start((builder) -> builder.workOn(queue, 4)
+			.handler(HandlerDefinition.of("listed", String.class, (payload, job) -> null)));
+		Polling.await("the earlier jobs have ended").until(() -> orderOf(queue).isEmpty());
+		node.stop(Duration.ZERO);
+	}
+
+	private static EnqueueOptions debounced(String queue, String name) {
+		return EnqueueOptions.debounce(Debounce.reset(queue + name, Duration.ofHours(1)))
+			.queue(queue)
+			.concurrencyKey("one");
+	}
+
+	private static InvokeOptions latest(String queue, String name) {
+		return InvokeOptions.latest(name).queue(queue).concurrencyKey("one").delay(Duration.ofHours(1));
+	}
+
+	/**
+	 * The payloads in the order of {@code job_run_order_idx}, which claims follow.
+	 */
+	private static List<String> orderOf(String queue) {
+		return database.jdbc().queryForList("""
+				select job.payload #>> '{}'
+				from workhorse.job_run as run
+				join workhorse.job on job.id = run.job_id
+				where run.queue = ?
+				order by greatest(run.run_at, run.placed_at), coalesce(run.place_id, run.job_id)
+				""", String.class, queue);
 	}
 
 	private static EnqueueOptions.Schedulable ofKey(String key) {

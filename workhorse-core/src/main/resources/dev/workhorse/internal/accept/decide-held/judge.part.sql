@@ -81,6 +81,15 @@ judged as materialized (
   select
     locked.*, seen.at, run.stage, run.attempt, run.run_at, run.fence, run.worker, run.queue, run.type,
     run.concurrency_key, (select moment.placed_at from moment),
+    -- The debounce windows of a batch open together, which keeps the order of its list. After a wait they open now.
+    coalesce(
+      (
+        select moment.placed_at from moment
+        where request.key_mode = 'debounce'
+          and seen.at < moment.placed_at + cast(:wait_ms as bigint) * interval '1 millisecond'
+      ),
+      seen.at
+    ) as opens_at,
     case
       when not locked.replaceable then
         case when request.key_mode = 'throttle-slot' or locked.key_expires_at <= seen.at then 'free' end

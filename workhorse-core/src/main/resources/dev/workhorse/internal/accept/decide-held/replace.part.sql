@@ -3,7 +3,7 @@
 replacing as (
   select
     request.*, cast(cast(request.options as jsonb) ->> 'delay' as bigint) as delay_ms, judged.id as job_id,
-    judged.created_at, judged.key_expires_at, judged.at, judged.placed_at, judged.stage,
+    judged.created_at, judged.key_expires_at, judged.at, judged.placed_at, judged.opens_at, judged.stage,
     judged.stage in ('started', 'retried')
       and (judged.queue, judged.concurrency_key) is not distinct from (request.queue, request.concurrency_key)
       as keeps_position

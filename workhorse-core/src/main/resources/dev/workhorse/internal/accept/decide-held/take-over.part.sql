@@ -19,12 +19,12 @@ freed as (
   where job.id = judged.id
     and judged.decision = 'free'
   returning
-    judged.ord, request.id as request_id, judged.at, judged.placed_at,
+    judged.ord, request.id as request_id, judged.at, judged.placed_at, judged.opens_at,
     case when judged.fate = 'followed' then judged.id end as followed_id
 ),
 new_job as (
   select
-    request.*, freed.at as created_at,
+    request.*, freed.opens_at as created_at,
     case when request.key_mode not in ('debounce', 'debounce-slot') then greatest(
       request.run_at,
       freed.placed_at
