@@ -48,7 +48,8 @@ final class RequestsWorkload implements Workload {
 				peer.enqueueAll(payloads(first));
 			}
 			database.settle();
-			Comparison comparison = new Comparison(database, arguments, database::checkpoint);
+			Comparison comparison = new Comparison(database, arguments, () -> {
+			});
 			newKeys(comparison, queue, peer);
 			repeats(comparison, queue, peer, foreign);
 			batches(comparison, queue, peer);
