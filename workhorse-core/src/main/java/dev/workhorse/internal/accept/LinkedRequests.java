@@ -13,8 +13,10 @@ import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobField;
 import dev.workhorse.internal.accept.Acceptance.Door;
+import dev.workhorse.internal.key.Rounds;
 import dev.workhorse.internal.link.Link;
 import dev.workhorse.internal.link.Waiters;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -71,13 +73,37 @@ final class LinkedRequests {
 		try {
 			return write(requests, (session, traced) -> {
 				Decision repeat = this.decider.findRepeat(session, traced.get(0));
-				return (repeat != null) ? List.of(repeat)
-						: session.allOrNothing(() -> decideGroup(session, traced, memberOptions));
+				return (repeat != null) ? List.of(repeat) : decideUnlessRepeated(session, traced, memberOptions);
 			}).get(0);
 		}
 		catch (EnqueueIdempotencyConflictException ex) {
 			throw withIndexOfMember(ex);
 		}
+	}
+
+	private List<Decision> decideUnlessRepeated(Session session, List<JobRequest> requests,
+			List<EnqueueOptions> memberOptions) {
+		try {
+			return session.allOrNothing(() -> decideInRounds(session, requests, memberOptions));
+		}
+		catch (EnqueueIdempotencyConflictException ex) {
+			// The same group may have committed meanwhile, and the options of members do not count for its key.
+			Decision repeat = this.decider.findRepeat(session, requests.get(0));
+			if (repeat == null) {
+				throw ex;
+			}
+			return List.of(repeat);
+		}
+	}
+
+	private List<Decision> decideInRounds(Session session, List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
+		for (int round = 0; round < Rounds.MAX; round++) {
+			List<Decision> decisions = decideGroup(session, requests, memberOptions);
+			if (!decisions.isEmpty()) {
+				return decisions;
+			}
+		}
+		throw Rounds.exhausted("A key of the group", "request");
 	}
 
 	private List<Decision> decideGroup(Session session, List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
@@ -94,14 +120,21 @@ final class LinkedRequests {
 			links.putIfAbsent(member.jobId(),
 					new Link(callback.jobId(), links.size() + 1, member.jobId(), LinkKind.MEMBER, isNew(member)));
 		}
-		new Waiters(session.jdbc()).accept(List.of(callback.jobId()), links.values().stream());
+		try {
+hold(session, List.of(callback.jobId()), links.values().stream());
+}
+catch (InvalidRequestException ex) {
+			// An existing job that was to be a member has just been removed, which freed its key.
+			session.undo();
+			return List.of();
+		}
 		return Stream.concat(Stream.of(held(callback)), members.stream()).toList();
 	}
 
 	private List<Decision> write(List<JobRequest> requests,
 			BiFunction<Session, List<JobRequest>, List<Decision>> decide) {
 		List<Decision> decisions = this.acceptance.accept(requests, this.door,
-				(traced) -> this.transaction.write("enqueue", (session) -> decide.apply(session, traced)));
+				(traced) -> this.transaction.request("enqueue", (session) -> decide.apply(session, traced)));
 		if (decisions.stream().anyMatch(LinkedRequests::isNew)) {
 			this.acceptance.announceLinks();
 		}
@@ -119,10 +152,17 @@ final class LinkedRequests {
 			}
 		}
 		if (!waiters.isEmpty()) {
-			new Waiters(session.jdbc()).accept(List.copyOf(waiters.keySet()),
+			hold(session, List.copyOf(waiters.keySet()),
 					waiters.entrySet().stream().flatMap((waiter) -> links(waiter.getKey(), waiter.getValue())));
 		}
 		return linked;
+	}
+
+	private static void hold(Session session, List<UUID> waiters, Stream<Link> links) {
+		session.keepingJobs(() -> {
+			new Waiters(session.jdbc()).accept(waiters, links);
+			return waiters;
+		});
 	}
 
 	private static Stream<Link> links(UUID waiter, GivenOptions given) {

@@ -169,8 +169,15 @@ public final class CallerTransaction {
 	 * @param operation what the call does, for messages, such as "cancel a job"
 	 */
 	public <T> T write(String operation, Function<Session, T> call) {
+		return request(operation, (session) -> session.lockingAnyRow(operation, () -> call.apply(session)));
+	}
+
+	/**
+	 * Run a call that writes, and locks only what it passes to {@link Session#hold}.
+	 */
+	public <T> T request(String operation, Function<Session, T> call) {
 		requireWritable(operation);
-		T result = execute((session) -> session.lockingAnyRow(operation, () -> call.apply(session)));
+		T result = execute(call);
 		if (this.store.afterWrite() != null) {
 			afterCommit(this.store.afterWrite());
 		}

@@ -37,6 +37,9 @@ public final class Session {
 	/** Stands for the locks of a call that cannot name them beforehand. */
 	private static final List<Object> ANY_ROW = List.of(new Object());
 
+	/** Stands for the locks that keep prerequisites from being removed. */
+	private static final List<Object> KEPT_JOBS = List.of(new Object());
+
 	private static final String LOCK_NOT_AVAILABLE = "55P03";
 
 	private static final SqlStatement SET_LOCK_TIMEOUT = SqlStatement.load(Session.class, "set-lock-timeout.sql");
@@ -139,6 +142,19 @@ public final class Session {
 		if (suspended().allMatch((transaction) -> transaction.locks.isEmpty())) {
 			return work.get();
 		}
+		return whileSuspended(operation, work);
+	}
+
+	/**
+	 * Run work that keeps jobs from being removed. That conflicts only with calls that
+	 * may lock any row.
+	 */
+	public <T> T keepingJobs(Supplier<T> work) {
+		hold(KEPT_JOBS);
+		return (isAnyRowHeldBySuspended()) ? whileSuspended("enqueue", work) : work.get();
+	}
+
+	private <T> T whileSuspended(String operation, Supplier<T> work) {
 		try {
 			return withLockTimeout(MAX_WAIT_WHILE_SUSPENDED, work);
 		}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -21,6 +23,9 @@ import dev.workhorse.testsupport.Race;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -171,6 +176,53 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		runDue();
 		assertThat(this.ran).containsExactly("member", "member", "done[member]");
 		assertThat(this.workflows.progress(group)).isEqualTo(new GroupCounts(1, 0, 1, 0, 0, 0));
+	}
+
+	@Test
+	void groupThatLosesTheRaceForItsKeyIsReplayedEvenIfOptionsOfMembersDiffer() {
+		CompletableFuture<EnqueueResult> loser = database.transaction().execute((status) -> {
+			group(key("k"), request("member", key("m").deadline(START.plusSeconds(60))));
+			CompletableFuture<EnqueueResult> call = CompletableFuture
+				.supplyAsync(() -> group(key("k"), request("member", key("m").deadline(START.plusSeconds(61)))));
+			database.awaitLockWaiters(1);
+			return call;
+		});
+		assertThat(loser.join().outcome()).isEqualTo(EnqueueOutcome.REPLAYED);
+	}
+
+	@Test
+	void keyedMemberThatIsRemovedDuringTheCallIsAcceptedAgain() {
+		UUID member = enqueue("member", key("m"));
+		CompletableFuture<EnqueueResult> group = database.transaction().execute((status) -> {
+			database.jdbc().queryForList("select from workhorse.job where id = ? for update", member);
+			CompletableFuture<EnqueueResult> call = CompletableFuture
+				.supplyAsync(() -> group(NOW, request("member", key("m"))));
+			database.awaitLockWaiters(1);
+			this.jobs.purge("default", AUDIT);
+			return call;
+		});
+		assertThat(group.join().outcome()).isEqualTo(EnqueueOutcome.ACCEPTED);
+		runDue();
+		assertThat(this.ran).containsExactly("member", "done[member]");
+	}
+
+	@Test
+	void suspendedTransactionWithADependentDoesNotShortenTheWaitForAnotherThreadsKey() {
+		UUID first = enqueue("first", NOW);
+		TransactionTemplate inner = new TransactionTemplate(database.transaction().getTransactionManager());
+		inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		UUID[] held = new UUID[1];
+		CompletableFuture<UUID> repeat = database.transaction().execute((other) -> {
+			held[0] = enqueue("keyed", key("k"));
+			CompletableFuture<UUID> call = CompletableFuture.supplyAsync(() -> database.transaction().execute((outer) -> {
+				enqueue("second", NOW.after(first));
+				return inner.execute((status) -> enqueue("keyed", key("k")));
+			}));
+			database.awaitLockWaiters(1);
+			assertThat(call).failsWithin(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300)).withThrowableOfType(TimeoutException.class);
+			return call;
+		});
+		assertThat(repeat.join()).isEqualTo(held[0]);
 	}
 
 	private static void elsewhere(Runnable action) {
