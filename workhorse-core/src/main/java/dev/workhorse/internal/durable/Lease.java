@@ -5,9 +5,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.UUID;
 
-import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
-import dev.workhorse.internal.sql.SqlStatement;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -19,18 +17,10 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public record Lease(UUID jobId, long fence) {
 
-	private static final SqlStatement HOLD_LEASE = SqlStatement.load(Lease.class, "hold-lease.sql");
+
 
 	public static Lease of(ResultSet row, int index) throws SQLException {
 		return new Lease(row.getObject("job_id", UUID.class), row.getLong("fence"));
-	}
-
-	/**
-	 * Keep the lease from getting lost until the current transaction ends.
-	 * @return whether it was not lost before
-	 */
-	public boolean hold(SchemaJdbc jdbc) {
-		return !jdbc.query(HOLD_LEASE, values(), Lease::of).isEmpty();
 	}
 
 	public MapSqlParameterSource values() {

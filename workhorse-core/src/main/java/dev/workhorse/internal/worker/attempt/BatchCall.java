@@ -95,12 +95,12 @@ final class BatchCall {
 				handle();
 				this.attempts.forEach(Attempt::leaveThread);
 				if (this.items.stream().anyMatch(BatchItem::hasFailed)) {
-					throw new BatchRollback(List.of());
+					throw new AttemptsRollback(List.of());
 				}
 				return this.items.stream().map((item) -> item.result(duration())).toList();
 			});
 		}
-		catch (BatchRollback rollback) {
+		catch (AttemptsRollback rollback) {
 			// Counts if the lease is back after the rollback, because the handler itself
 			// ended the job. Otherwise that batch would be repeated forever.
 			for (BatchItem item : this.items) {

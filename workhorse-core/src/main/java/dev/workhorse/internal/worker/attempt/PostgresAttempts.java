@@ -156,43 +156,20 @@ public final class PostgresAttempts {
 	}
 
 	/**
-	 * Record a result within the current transaction, and wait for whoever has locked the
-	 * attempt's row.
-	 * @throws IllegalStateException if the attempt has lost its lease
+	 * Record results within the transaction of their handler.
+	 * @throws AttemptsRollback if an attempt has lost its lease, or the transaction must
+	 * give way
 	 */
-	AttemptResult recordWithin(AttemptResult result) {
-		Lease lease = result.attempt().lease();
-		// nearly always nobody has, which saves a round trip
-		String ending = (isPlain(result)) ? end(List.of(result)).get(lease) : null;
-		if (ending == null && lease.hold(this.jdbc)) {
-			ending = recordSteps(List.of(result)).get(lease);
+	List<AttemptResult> recordWithin(List<AttemptResult> batch) throws InterruptedException {
+		// A single run is nearly always free, and one statement takes all of it or nothing.
+		Map<Lease, String> endings = (batch.size() == 1 && isPlain(batch.get(0))) ? end(batch) : new HashMap<>();
+		if (endings.isEmpty()) {
+			new RunLocks(this.jdbc).lock(leases(batch));
+			endings.putAll(recordSteps(batch));
 		}
-		if (ending == null) {
-			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
-					+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
-		}
-		return result.recordedAs(ending);
-	}
-
-	/**
-	 * Record the successes of a batch within the transaction of its handler.
-	 * @throws BatchRollback if an attempt has lost its lease
-	 */
-	List<AttemptResult> recordAllWithin(List<AttemptResult> batch) {
-		Set<Lease> recorded = new HashSet<>(recordSteps(batch).keySet());
-		List<AttemptResult> wereLocked = new ArrayList<>();
-		for (AttemptResult result : batch) {
-			Lease lease = result.attempt().lease();
-			if (!recorded.contains(lease) && lease.hold(this.jdbc)) {
-				wereLocked.add(result);
-			}
-		}
-		recorded.addAll(recordSteps(wereLocked).keySet());
-		List<Lease> lost = leases(batch).stream().filter((lease) -> !recorded.contains(lease)).toList();
-		if (!lost.isEmpty()) {
-			throw new BatchRollback(lost);
-		}
-		return batch;
+		return batch.stream()
+			.map((result) -> result.recordedAs(Objects.requireNonNull(endings.get(result.attempt().lease()))))
+			.toList();
 	}
 
 	private Map<Lease, String> recordSteps(List<AttemptResult> batch) {

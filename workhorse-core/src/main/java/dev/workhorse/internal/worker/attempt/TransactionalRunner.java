@@ -41,7 +41,7 @@ public final class TransactionalRunner {
 
 	/**
 	 * Run a handler and commit its result.
-	 * @return the result, which is recorded
+	 * @return the result, which is recorded unless the job is to be released
 	 */
 	AttemptResult run(Attempt attempt, Callable<AttemptResult> handler) throws Exception {
 		TransactionStatus status = this.transactionManager.getTransaction(definition(attempt));
@@ -54,7 +54,7 @@ public final class TransactionalRunner {
 			if (!attempt.beginCommit()) {
 				throw new IllegalStateException("The attempt had ended before its handler returned");
 			}
-			AttemptResult recorded = this.attempts.recordWithin(result);
+			AttemptResult recorded = this.attempts.recordWithin(List.of(result)).get(0);
 			this.transactionManager.commit(status);
 			this.held.recorded(recorded);
 			return recorded;
@@ -63,8 +63,19 @@ public final class TransactionalRunner {
 			rollBack(status, ex);
 			// may be committed all the same, which the recorder finds out
 			attempt.reopen();
+			if (ex instanceof AttemptsRollback rollback) {
+				return releaseUnlessLost(attempt, rollback);
+			}
 			throw ex;
 		}
+	}
+
+	private static AttemptResult releaseUnlessLost(Attempt attempt, AttemptsRollback rollback) {
+		if (!rollback.lost().isEmpty()) {
+			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
+					+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
+		}
+		return AttemptResult.released(attempt);
 	}
 
 	/**
@@ -79,10 +90,10 @@ public final class TransactionalRunner {
 			});
 			for (Attempt attempt : batch) {
 				if (!attempt.beginCommit()) {
-					throw new BatchRollback(List.of());
+					throw new AttemptsRollback(List.of());
 				}
 			}
-			List<AttemptResult> recorded = this.attempts.recordAllWithin(results);
+			List<AttemptResult> recorded = this.attempts.recordWithin(results);
 			this.transactionManager.commit(status);
 			recorded.forEach(this.held::recorded);
 		}

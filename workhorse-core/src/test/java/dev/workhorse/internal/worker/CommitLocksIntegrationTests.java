@@ -1,0 +1,78 @@
+package dev.workhorse.internal.worker;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests that the commit of a transactional handler never deadlocks a caller. */
+class CommitLocksIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	@AutoClose
+	private final Nodes nodes = new Nodes(database);
+
+	private final CountDownLatch started = new CountDownLatch(1);
+
+	private final CountDownLatch callerHasRun = new CountDownLatch(1);
+
+	@Test
+	void batchHoldsNoRunWhileACallerHasOneOfThem() {
+		List<UUID> jobs = List.of(invoke("batch", "a"), invoke("batch", "b"));
+		start(HandlerDefinition.ofBatch("batch", String.class, 2, (items) -> awaitCaller()));
+		database.transaction().executeWithoutResult((status) -> {
+			invoke("batch", "a");
+			this.callerHasRun.countDown();
+			// longer than deadlock_timeout, after which only the caller could be the victim
+			Nodes.pass(Duration.ofMillis(1_200));
+			invoke("batch", "b");
+		});
+		jobs.forEach((job) -> assertThat(this.nodes.await(job, JobState.SUCCEEDED).errors()).isEmpty());
+	}
+
+	@Test
+	void handlerGivesWayToACallerThatHasItsRunAndWaitsForItsRow() {
+		database.jdbc().execute("create table account as select 0 as balance");
+		UUID job = invoke("single", "c");
+		start(HandlerDefinition.of("single", String.class, (payload, context) -> {
+			database.jdbc().update("update account set balance = balance + 1");
+			awaitCaller();
+			return null;
+		}));
+		database.transaction().executeWithoutResult((status) -> {
+			invoke("single", "c");
+			this.callerHasRun.countDown();
+			database.jdbc().update("update account set balance = balance + 10");
+		});
+		assertThat(this.nodes.await(job, JobState.SUCCEEDED).errors()).isEmpty();
+		Polling.await("the follow-up has run").until(() -> database.count("account where balance = 12") == 1);
+	}
+
+	private void start(HandlerDefinition handler) {
+		this.nodes.start((node) -> node.lease(Duration.ofMinutes(1)).handler(handler.inTransaction()));
+		Polling.await("the handler runs").until(() -> this.started.getCount() == 0);
+	}
+
+	private void awaitCaller() throws InterruptedException {
+		this.started.countDown();
+		this.callerHasRun.await();
+	}
+
+	private static UUID invoke(String type, String key) {
+		return database.conductor().invoke(type, key, InvokeOptions.latest(key));
+	}
+
+}
