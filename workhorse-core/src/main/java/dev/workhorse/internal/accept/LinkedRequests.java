@@ -87,7 +87,8 @@ final class LinkedRequests {
 			return session.allOrNothing(() -> decideInRounds(session, requests, memberOptions));
 		}
 		catch (EnqueueIdempotencyConflictException ex) {
-			// The same group may have committed meanwhile, and the options of members do not count for its key.
+			// The same group may have committed meanwhile, and the options of members do
+			// not count for its key.
 			Decision repeat = this.decider.findRepeat(session, requests.get(0));
 			if (repeat == null) {
 				throw ex;
@@ -96,7 +97,8 @@ final class LinkedRequests {
 		}
 	}
 
-	private List<Decision> decideInRounds(Session session, List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
+	private List<Decision> decideInRounds(Session session, List<JobRequest> requests,
+			List<EnqueueOptions> memberOptions) {
 		for (int round = 0; round < Rounds.MAX; round++) {
 			List<Decision> decisions = decideGroup(session, requests, memberOptions);
 			if (!decisions.isEmpty()) {
@@ -121,10 +123,11 @@ final class LinkedRequests {
 					new Link(callback.jobId(), links.size() + 1, member.jobId(), LinkKind.MEMBER, isNew(member)));
 		}
 		try {
-hold(session, List.of(callback.jobId()), links.values().stream());
-}
-catch (InvalidRequestException ex) {
-			// An existing job that was to be a member has just been removed, which freed its key.
+			hold(session, List.of(callback.jobId()), links.values().stream());
+		}
+		catch (InvalidRequestException ex) {
+			// An existing job that was to be a member has just been removed, which freed
+			// its key.
 			session.undo();
 			return List.of();
 		}

@@ -17,8 +17,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public record Lease(UUID jobId, long fence) {
 
-
-
 	public static Lease of(ResultSet row, int index) throws SQLException {
 		return new Lease(row.getObject("job_id", UUID.class), row.getLong("fence"));
 	}

@@ -6,22 +6,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.DependentOutcome;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Releases or ends the jobs whose prerequisites have ended. Used by one thread at a time.
+ * Releases or ends the jobs whose prerequisites have ended.
  */
 public final class LinkChecker {
 
 	private static final SqlStatement CHECK_WAITERS = SqlStatement.load(LinkChecker.class, "check-waiters.sql");
+
+	private static final SqlStatement CHECK_WATCHERS = SqlStatement.load(LinkChecker.class, "check-watchers.sql");
 
 	private static final int MAX_WAITERS = 200;
 
@@ -31,30 +35,21 @@ public final class LinkChecker {
 
 	private final SchemaJdbc jdbc;
 
-	private final WakeUps wakeUps;
+	private final BiConsumer<String, List<String>> ready;
 
 	private final Listeners listeners;
 
 	private long backOffMillis;
 
-	private boolean releasedAny;
-
-	private boolean upToDate;
-
-	public LinkChecker(SchemaJdbc jdbc, WakeUps wakeUps, Listeners listeners) {
-		this.jdbc = jdbc;
-		this.wakeUps = wakeUps;
-		this.listeners = listeners;
-	}
-
 	/**
-	 * Check before the promoter has asked what is due, if the last check released a job.
-	 * In a chain, the end of that job is the likely reason for the wake-up.
+	 * Create it.
+	 * @param ready wakes the workers of a queue, given the type of each job that is
+	 * ready; an empty type is unknown
 	 */
-	public void checkIfLikely() {
-		if (this.releasedAny && this.upToDate) {
-			check();
-		}
+	public LinkChecker(SchemaJdbc jdbc, BiConsumer<String, List<String>> ready, Listeners listeners) {
+		this.jdbc = jdbc;
+		this.ready = ready;
+		this.listeners = listeners;
 	}
 
 	/**
@@ -63,32 +58,39 @@ public final class LinkChecker {
 	 * @return how long to wait before looking for more, {@code null} for no limit
 	 */
 	public @Nullable Duration checkIfDue(@Nullable Duration untilDue) {
-		this.upToDate = untilDue == null || untilDue.compareTo(Duration.ZERO) > 0;
-		if (this.upToDate) {
+		if (untilDue == null || untilDue.compareTo(Duration.ZERO) > 0) {
 			this.backOffMillis = 0;
 			return untilDue;
 		}
-		boolean advanced = check().stream().anyMatch((check) -> !check.locked());
+		List<Check> checks = check(CHECK_WAITERS, new MapSqlParameterSource());
+		boolean advanced = checks.size() == MAX_WAITERS || checks.stream().anyMatch((check) -> !check.is("locked"));
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);
 	}
 
-	private List<Check> check() {
-		this.releasedAny = false;
-		MapSqlParameterSource values = new MapSqlParameterSource("max_waiters", MAX_WAITERS).addValue("max_links",
-				MAX_LINKS);
-		List<Check> checks = this.jdbc.query(CHECK_WAITERS, values, Check::read);
+	/**
+	 * Check the waiters that watch jobs which have just ended.
+	 * @return whether that left no check due
+	 */
+	boolean checkWatchers(List<UUID> ended) {
+		List<Check> checks = check(CHECK_WATCHERS, new MapSqlParameterSource("ids", SqlArrays.uuid(ended)));
+		return checks.size() < MAX_WAITERS
+				&& checks.stream().allMatch((check) -> check.is("released") || check.is("watching"));
+	}
+
+	private List<Check> check(SqlStatement statement, MapSqlParameterSource values) {
+		values.addValue("max_waiters", MAX_WAITERS).addValue("max_links", MAX_LINKS);
+		List<Check> checks = this.jdbc.query(statement, values, Check::read);
 		checks.stream()
-			.map(Check::queueToWake)
-			.filter(Objects::nonNull)
-			.distinct()
-			.forEach((queue) -> this.wakeUps.accepted(queue, 0));
+			.filter((check) -> check.queueToWake() != null)
+			.collect(Collectors.groupingBy(Check::queueToWake,
+					Collectors.mapping(Check::releasedType, Collectors.toList())))
+			.forEach(this.ready);
 		checks.stream().map(Check::decided).filter(Objects::nonNull).forEach(this::report);
 		return checks;
 	}
 
 	private void report(Decided job) {
-		this.releasedAny |= job.outcome() == DependentOutcome.RELEASED;
 		this.listeners
 			.tell((listener) -> listener.onDependentDecided(job.id(), job.queue(), job.type(), job.outcome()));
 	}
@@ -96,16 +98,24 @@ public final class LinkChecker {
 	private record Decided(UUID id, String queue, String type, DependentOutcome outcome) {
 	}
 
-	private record Check(boolean locked, @Nullable String queueToWake, @Nullable Decided decided) {
+	private record Check(String verdict, @Nullable String queueToWake, @Nullable Decided decided) {
 
 		static Check read(ResultSet row, int index) throws SQLException {
 			String verdict = row.getString("verdict");
 			return switch (verdict) {
-				case "released" -> new Check(false, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
-				case "failed" -> new Check(false, null, decided(row, DependentOutcome.FAILED));
-				case "cancelled" -> new Check(false, null, decided(row, DependentOutcome.CANCELLED));
-				default -> new Check(verdict.equals("locked"), row.getString("wake_queue"), null);
+				case "released" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
+				case "failed" -> new Check(verdict, null, decided(row, DependentOutcome.FAILED));
+				case "cancelled" -> new Check(verdict, null, decided(row, DependentOutcome.CANCELLED));
+				default -> new Check(verdict, row.getString("wake_queue"), null);
 			};
+		}
+
+		boolean is(String expected) {
+			return this.verdict.equals(expected);
+		}
+
+		String releasedType() {
+			return (this.decided != null) ? this.decided.type() : "";
 		}
 
 		private static Decided decided(ResultSet row, DependentOutcome outcome) throws SQLException {

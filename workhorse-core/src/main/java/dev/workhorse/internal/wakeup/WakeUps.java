@@ -136,6 +136,12 @@ public final class WakeUps {
 		}
 
 		/**
+		 * This node has recorded the end of a job that a dependent or callback watches.
+		 */
+		default void onWatchedEnd(UUID jobId) {
+		}
+
+		/**
 		 * Links are due for a check. As for a signal, the promoter of any node must look.
 		 */
 		default void onLinks() {

@@ -16,6 +16,7 @@ import java.util.function.ToIntFunction;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.link.LinkChecker;
+import dev.workhorse.internal.link.WatchedEnds;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
@@ -94,6 +95,8 @@ public final class WorkerPool {
 
 	private final JobPromoter promoter;
 
+	private final WatchedEnds watchedEnds;
+
 	private final PostgresClaims claims;
 
 	private final List<WakeUps.Listener> woken;
@@ -144,11 +147,25 @@ public final class WorkerPool {
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
+		LinkChecker links = new LinkChecker(jdbc, this::wakeForReleased, listeners);
+		this.watchedEnds = new WatchedEnds(links, wakeUps);
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
 				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, wakeUps),
-				new LeaseRecoverer(leases, this.heartbeat), new LinkChecker(jdbc, wakeUps, listeners));
+				new LeaseRecoverer(leases, this.heartbeat), links);
 		this.woken = new ArrayList<>(this.dispatchers.values());
-		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held));
+		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
+	}
+
+	// Other nodes are notified only of jobs that this one cannot start at once.
+	private void wakeForReleased(String queue, List<String> types) {
+		QueueDispatcher own = this.dispatchers.get(queue);
+		if (this.running && own != null && own.freeSlots() >= types.size()
+				&& this.handlers.keySet().containsAll(types)) {
+			own.onReady(queue);
+		}
+		else {
+			this.wakeUps.accepted(queue, 0);
+		}
 	}
 
 	/**
@@ -202,6 +219,7 @@ public final class WorkerPool {
 		this.recorder.start();
 		this.progress.start();
 		this.promoter.start();
+		this.watchedEnds.start();
 		this.woken.forEach(this.wakeUps::addListener);
 		this.eventDispatcher.start();
 		this.recurringDispatcher.start();
@@ -280,6 +298,7 @@ public final class WorkerPool {
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);
 		await(() -> inFlight().values().stream().allMatch((jobs) -> jobs == 0), after(SIGN_OFF));
 		this.promoter.stop(after(SIGN_OFF));
+		this.watchedEnds.stop(after(SIGN_OFF));
 		this.progress.stop(after(SIGN_OFF));
 		this.recorder.stop(after(SIGN_OFF));
 		this.heartbeat.stop(after(SIGN_OFF));
@@ -318,7 +337,7 @@ public final class WorkerPool {
 
 	public List<Loop> loops() {
 		List<Loop> loops = new ArrayList<>(essentialLoops());
-		loops.addAll(List.of(this.progress, this.eventDispatcher, this.recurringDispatcher));
+		loops.addAll(List.of(this.progress, this.watchedEnds, this.eventDispatcher, this.recurringDispatcher));
 		return loops;
 	}
 

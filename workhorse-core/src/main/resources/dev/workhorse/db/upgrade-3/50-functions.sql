@@ -38,12 +38,142 @@ begin
 end
 $$;
 
+create or replace function ${schema}.check_each_waiter(waiters ${schema}.job_waiter[], moment timestamptz, max_links integer)
+returns table (id uuid, queue text, type text, verdict text, wake_queue text)
+language plpgsql
+as $$
+declare
+  waiter ${schema}.job_waiter;
+  deadline timestamptz;
+  links integer;
+begin
+  foreach waiter in array waiters loop
+    id := waiter.job_id;
+    verdict := 'finished';
+    wake_queue := null;
+    links := 0;
+    select job.queue, job.type, cast(job.options ->> 'deadline' as timestamptz) into queue, type, deadline
+    from ${schema}.job
+    where job.id = waiter.job_id;
+    if max_links = 0 then
+      verdict := 'reading';
+    elsif not found then
+      links := ${schema}.remove_waiter(waiter.job_id, moment, max_links);
+    elsif (select after_id = job_id from ${schema}.job_run where job_id = waiter.job_id) then
+      select * into links, verdict, wake_queue from ${schema}.check_waiter(waiter, deadline, moment, max_links);
+    else
+      update ${schema}.job_waiter set watched_id = null, check_at = null, order_key = null where job_id = waiter.job_id;
+    end if;
+    return next;
+    max_links := max_links - links;
+  end loop;
+end
+$$;
+
+create or replace function ${schema}.check_waiter(
+  waiter ${schema}.job_waiter, deadline timestamptz, moment timestamptz, max_links integer,
+  out links integer, out verdict text, out wake_queue text
+)
+language plpgsql
+as $$
+declare
+  seen record := ${schema}.read_links(waiter.job_id, waiter.checked, max_links);
+  live_id uuid := seen.live_id;
+  watch record;
+  own_order_key bigint := (
+    select ${schema}.order_key(queue, concurrency_key) from ${schema}.job where id = waiter.job_id
+  );
+  watched_job uuid := waiter.job_id;
+begin
+  links := seen.links;
+  if live_id is null and links < max_links then
+    live_id := ${schema}.reread_failed_links(waiter.job_id);
+  end if;
+  if deadline <= moment then
+    verdict := ${schema}.decide_waiter(waiter.job_id, true, moment);
+  elsif live_id is not null then
+    watch := ${schema}.watch_job(live_id);
+    verdict := case when watch.watching then 'watching' else 'locked' end;
+    wake_queue := watch.wake_queue;
+    watched_job := live_id;
+  elsif links = max_links then
+    verdict := 'reading';
+  else
+    watched_job := coalesce(${schema}.earlier_waiter(waiter.job_id, own_order_key), waiter.job_id);
+    verdict := case
+      when watched_job = waiter.job_id then ${schema}.decide_waiter(waiter.job_id, false, moment)
+      else 'locked'
+    end;
+  end if;
+  if verdict = 'locked' then
+    insert into ${schema}.link_notice (job_id, locked) values (watched_job, true) on conflict do nothing;
+  end if;
+  update ${schema}.job_waiter
+  set checked = seen.checked,
+      released = verdict = 'released',
+      watched_id = case when verdict in ('watching', 'locked') then watched_job end,
+      blocked = verdict = 'locked' and watched_job is distinct from live_id,
+      order_key = case when verdict in ('watching', 'locked', 'reading') then own_order_key end,
+      check_at = case
+        when verdict = 'reading' then moment
+        when verdict in ('watching', 'locked') and deadline > moment then deadline
+      end
+  where job_id = waiter.job_id;
+end
+$$;
+
+create or replace function ${schema}.check_waiters(max_waiters integer, max_links integer)
+returns table (id uuid, queue text, type text, verdict text, wake_queue text)
+language plpgsql
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  moment timestamptz;
+begin
+  perform pg_advisory_xact_lock(hashtextextended('workhorse links of ${schema}', 0));
+  moment := ${schema}.clock();
+  perform ${schema}.take_link_notices(moment, max_links);
+  return query
+  select * from ${schema}.check_each_waiter(array(
+    select waiter from ${schema}.job_waiter as waiter where waiter.check_at <= moment
+    order by waiter.check_at, waiter.job_id limit max_waiters for update skip locked
+  ), moment, max_links);
+end
+$$;
+
+create or replace function ${schema}.check_watchers(ended uuid[], max_waiters integer, max_links integer)
+returns table (id uuid, queue text, type text, verdict text, wake_queue text)
+language plpgsql
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+begin
+  perform pg_advisory_xact_lock(hashtextextended('workhorse links of ${schema}', 0));
+  return query
+  select * from ${schema}.check_each_waiter(array(
+    select watcher.waiter
+    from unnest(ended) as given (job_id)
+    cross join lateral (
+      select waiter from ${schema}.job_waiter as waiter where waiter.watched_id = given.job_id
+      order by waiter.job_id limit max_waiters for update skip locked
+    ) as watcher
+    limit max_waiters
+  ), ${schema}.clock(), max_links);
+end
+$$;
+
 create or replace function ${schema}.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
 as $$
 declare
   own_key text;
   cause record;
+  joined_at timestamptz := moment;
 begin
   select concurrency_key into own_key from ${schema}.job where id = of_waiter for no key update skip locked;
   if found then
@@ -78,6 +208,17 @@ begin
     ), moment);
     return 'failed';
   end if;
+  if own_key is not null then
+    select greatest(job.created_at, (
+      select max((select finished_at from ${schema}.job_outcome where job_id = target.id))
+      from ${schema}.job_link
+      cross join lateral ${schema}.link_target(job_link.job_id) as target
+      where job_link.waiter_id = of_waiter
+    ))
+    into joined_at
+    from ${schema}.job
+    where job.id = of_waiter;
+  end if;
   with releasing as (
     select moment as at, own_key as concurrency_key
   )
@@ -86,14 +227,31 @@ set state = case when job_run.run_at > releasing.at then 'scheduled' else 'ready
     after_id = null,
     concurrency_key = releasing.concurrency_key
 ,
-      run_at = greatest(job_run.run_at, moment),
-      placed_at = moment
+      run_at = greatest(job_run.run_at, joined_at),
+      placed_at = joined_at
   from releasing
   where job_run.job_id = of_waiter;
   if own_key is not null then
-    update ${schema}.job set due_at = greatest(${schema}.first_due_at(job), moment) where id = of_waiter;
+    update ${schema}.job set due_at = greatest(${schema}.first_due_at(job), joined_at) where id = of_waiter;
   end if;
   return 'released';
+end
+$$;
+
+create or replace function ${schema}.earlier_waiter(of_waiter uuid, of_order_key bigint) returns uuid
+language plpgsql stable strict
+as $$
+begin
+  return (
+    select earlier.job_id
+    from ${schema}.job_waiter as earlier
+    where earlier.order_key = of_order_key
+      and earlier.job_id < of_waiter
+      and (earlier.blocked or (select true from ${schema}.job_run where job_id = earlier.watched_id) is null)
+      and (select after_id = job_id from ${schema}.job_run where job_id = earlier.job_id)
+    order by earlier.job_id
+    limit 1
+  );
 end
 $$;
 
@@ -104,7 +262,10 @@ begin
   with ending as (
     select
       job.id as job_id, ending as state, moment as at, 0 as attempt, cause as error,
-      case when ending = 'cancelled' then ${schema}.cancelled_until(job.type, moment) end as keep_until
+      case ending
+        when 'cancelled' then ${schema}.cancelled_until(job.type, moment)
+        else ${schema}.failed_until(job.type, moment)
+      end as keep_until
     from ${schema}.job
     where job.id = of_waiter
   ),
@@ -180,6 +341,29 @@ end_history as (
 end
 $$;
 
+create or replace function ${schema}.failed_until(job_type text, at timestamptz) returns timestamptz
+language sql stable
+as $$
+select at + pg_catalog.make_interval(secs => cast(worker.failed_retention_ms ->> job_type as bigint) / 1000.0)
+from ${schema}.worker
+where job_type = any (worker.types)
+order by worker.started_at desc
+limit 1
+$$;
+
+create or replace function ${schema}.is_locked(of_job uuid) returns boolean
+language plpgsql
+as $$
+begin
+  perform from ${schema}.job where id = of_job for no key update skip locked;
+  if not found then
+    return exists (select from ${schema}.job where id = of_job);
+  end if;
+  perform from ${schema}.job_run where job_id = of_job for no key update skip locked;
+  return not found and exists (select from ${schema}.job_run where job_id = of_job);
+end
+$$;
+
 create or replace function ${schema}.stands_for(of_job uuid) returns uuid[]
 language plpgsql stable strict
 set enable_seqscan = off
@@ -240,6 +424,39 @@ begin
       or (select state = 'failed' from ${schema}.job_outcome where job_id = link.waiter_id)
     limit 1
   );
+end
+$$;
+
+create or replace function ${schema}.order_key(of_queue text, of_key text) returns bigint
+language sql immutable
+as $$
+select pg_catalog.hashtextextended(of_key, pg_catalog.hashtextextended(of_queue, 0))
+$$;
+
+create or replace function ${schema}.take_link_notices(moment timestamptz, max_rows integer) returns void
+language plpgsql
+as $$
+declare
+  notice record;
+  woken integer;
+begin
+  for notice in
+    select id, job_id from ${schema}.link_notice
+    where case when locked then not ${schema}.is_locked(job_id) else true end
+    order by id limit max_rows
+  loop
+    update ${schema}.job_waiter
+    set watched_id = null, check_at = moment
+    where job_id = any (array(
+      select job_id from ${schema}.job_waiter where watched_id = notice.job_id
+      order by job_id limit max_rows for update skip locked
+    ));
+    get diagnostics woken = row_count;
+    delete from ${schema}.link_notice
+    where id = notice.id and not exists (select from ${schema}.job_waiter where watched_id = notice.job_id);
+    max_rows := max_rows - woken;
+    exit when max_rows = 0;
+  end loop;
 end
 $$;
 

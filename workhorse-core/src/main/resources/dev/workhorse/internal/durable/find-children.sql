@@ -15,7 +15,8 @@ select
   coalesce(job_outcome.error ->> 'message', job_outcome.error ->> 'reason') as error_message,
   job_wait.job_id is not null as awaited, job_wait.until,
   job_wait.ended_at is not null
-    or (job_run.job_id is not null and coalesce(job_wait.until <= (select workhorse.clock()), false)) as late
+    or (job_run.job_id is not null and job_wait.until <= (select workhorse.clock())) is true
+    or (job_wait.strict and job_outcome.finished_at > job_wait.until) is true as late
 from unnest(cast(:names as text[])) with ordinality as given (name, ord)
 join workhorse.checkpoint
   on checkpoint.job_id = :job_id

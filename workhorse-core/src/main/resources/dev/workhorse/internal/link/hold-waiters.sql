@@ -13,14 +13,16 @@ with held as (
     select (select run.ctid from workhorse.job_run as run where run.job_id = given.id)
     from unnest((select cast(:ids as uuid[]))) as given (id)
   ))
-  returning job_run.job_id
+  returning job_run.job_id, job_run.queue
 ),
 waiter as (
-  insert into workhorse.job_waiter (job_id, check_at)
-  select held.job_id, (select workhorse.clock())
+  insert into workhorse.job_waiter (job_id, check_at, order_key)
+  select
+    held.job_id, (select workhorse.clock()),
+    workhorse.order_key(held.queue, (select job.concurrency_key from workhorse.job where job.id = held.job_id))
   from held
   on conflict (job_id) do update
-  set watched_id = null, check_at = excluded.check_at
+  set watched_id = null, check_at = excluded.check_at, order_key = excluded.order_key
 ),
 link as (
   insert into workhorse.job_link (waiter_id, place, job_id, kind, own)

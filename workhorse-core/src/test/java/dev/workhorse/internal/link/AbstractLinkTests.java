@@ -94,7 +94,7 @@ abstract class AbstractLinkTests {
 		}
 		finally {
 			List.of("job_waiter", "job_link", "job", "job_run", "job_outcome", "job_event", "follow_up", "link_notice",
-					"worker")
+					"worker", "checkpoint", "job_wait")
 				.forEach((table) -> this.store.jdbc().update("delete from workhorse." + table));
 		}
 	}

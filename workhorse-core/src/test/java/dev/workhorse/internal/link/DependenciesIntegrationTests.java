@@ -12,11 +12,15 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.HandlerRetention;
+import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -228,6 +232,45 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 		enqueue("second", NOW.after(first));
 		runDue();
 		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+	@Test
+	void dependentThatFailsWithItsPrerequisiteIsKeptAsItsHandlerSays() {
+		UUID dependent = this.queue.enqueue("kept", "second", NOW.after(enqueueBroken("first")));
+		Workhorse worker = builder()
+			.handler(HandlerDefinition.of("kept", String.class, (payload, job) -> payload)
+				.retention(new HandlerRetention(null, Duration.ofDays(400), null)))
+			.pollInterval(Duration.ofMillis(50))
+			.build();
+		worker.start();
+		try {
+			Polling.await("the failure").until(() -> state(dependent) == JobState.FAILED);
+		}
+		finally {
+			worker.stop(Duration.ZERO);
+		}
+		assertThat(database.count("job_outcome where keep_until = finished_at + interval '9600 hours'")).isOne();
+	}
+
+	@Test
+	void childThatEndsAfterTheTimeoutIsLateEvenIfItsParentResumesLater() {
+		Workhorse worker = builder().manual().handler(HandlerDefinition.of("parent", String.class, (payload, job) -> {
+			job.invokeChild("child", "work", "child");
+			try {
+				return work("got " + job.awaitChild("child", String.class, Duration.ofMinutes(1)));
+			}
+			catch (WaitTimeoutException ex) {
+				return work("timed out");
+			}
+		})).build();
+		worker.start();
+		this.queue.enqueue("parent", "x");
+		worker.runNext();
+		// only the child has a handler on this node
+		runLater();
+		worker.runNext();
+		worker.stop(Duration.ZERO);
+		assertThat(this.ran).containsExactly("child", "timed out");
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.handler.HandlerDefinition;
@@ -214,15 +215,43 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		UUID[] held = new UUID[1];
 		CompletableFuture<UUID> repeat = database.transaction().execute((other) -> {
 			held[0] = enqueue("keyed", key("k"));
-			CompletableFuture<UUID> call = CompletableFuture.supplyAsync(() -> database.transaction().execute((outer) -> {
-				enqueue("second", NOW.after(first));
-				return inner.execute((status) -> enqueue("keyed", key("k")));
-			}));
+			CompletableFuture<UUID> call = CompletableFuture
+				.supplyAsync(() -> database.transaction().execute((outer) -> {
+					enqueue("second", NOW.after(first));
+					return inner.execute((status) -> enqueue("keyed", key("k")));
+				}));
 			database.awaitLockWaiters(1);
-			assertThat(call).failsWithin(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300)).withThrowableOfType(TimeoutException.class);
+			assertThat(call).failsWithin(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300))
+				.withThrowableOfType(TimeoutException.class);
 			return call;
 		});
 		assertThat(repeat.join()).isEqualTo(held[0]);
+	}
+
+	@Test
+	void dependentsOfAnOrderedKeyKeepTheirOrderWhileTheFirstIsLocked() {
+		EnqueueOptions.Schedulable account = NOW.queue("ordered").concurrencyKey("account");
+		UUID first = enqueue("first", NOW);
+		UUID open = enqueue("open", account.after(first));
+		enqueue("deposit", account.after(first));
+		enqueue("close", account.after(first));
+		database.transaction().executeWithoutResult((status) -> {
+			this.jobs.runNow(open, AUDIT);
+			elsewhere(this::runDue);
+		});
+		runDue();
+		assertThat(this.ran).containsExactly("first", "open", "deposit", "close");
+	}
+
+	@Test
+	void dependentOfAnOrderedKeyGoesBeforeJobsAcceptedAfterItsPrerequisiteEnded() {
+		EnqueueOptions.Schedulable account = NOW.queue("ordered").concurrencyKey("account");
+		enqueue("open", account.after(enqueue("first", NOW)));
+		this.node.runNext();
+		database.clock().advance(Duration.ofSeconds(1));
+		enqueue("deposit", account);
+		runLater();
+		assertThat(this.ran).containsExactly("first", "open", "deposit");
 	}
 
 	private static void elsewhere(Runnable action) {

@@ -36,7 +36,8 @@ class CommitLocksIntegrationTests {
 		database.transaction().executeWithoutResult((status) -> {
 			invoke("batch", "a");
 			this.callerHasRun.countDown();
-			// longer than deadlock_timeout, after which only the caller could be the victim
+			// longer than deadlock_timeout, after which only the caller could be the
+			// victim
 			Nodes.pass(Duration.ofMillis(1_200));
 			invoke("batch", "b");
 		});

@@ -170,7 +170,12 @@ class TransactionalHandlerIntegrationTests {
 			jdbc.queryForList("select from workhorse.job_run where job_id = ? for update", kept);
 			jdbc.update(TAKE_OVER, taken);
 			goOn.countDown();
-			database.awaitLockWaiters(2);
+			Polling.await("both handlers pause").until(() -> {
+				jdbc.execute("select pg_stat_clear_snapshot()");
+				return jdbc
+					.queryForObject("select count(*) = 2 from pg_stat_activity where datname = current_database() "
+							+ "and query = 'rollback to savepoint workhorse_runs'", Boolean.class);
+			});
 		});
 		assertThat(this.nodes.await(kept, JobState.SUCCEEDED).attempt()).isOne();
 		assertThat(effects(kept)).containsExactly("attempt 1");

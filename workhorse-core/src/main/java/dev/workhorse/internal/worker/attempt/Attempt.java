@@ -62,6 +62,8 @@ public final class Attempt extends StepContext {
 
 	private volatile boolean followed;
 
+	private volatile boolean watched;
+
 	private volatile boolean returned;
 
 	private Runnable onHandlerCall = () -> {
@@ -368,10 +370,15 @@ public final class Attempt extends StepContext {
 	}
 
 	/**
-	 * Mark that another job was waiting for this one to end.
+	 * Note whether a job of its key, or a dependent, was waiting for this one to end.
 	 */
-	void follow() {
-		this.followed = true;
+	void awaitedBy(boolean follower, boolean watcher) {
+		this.followed = follower;
+		this.watched = watcher;
+	}
+
+	boolean isWatched() {
+		return this.watched;
 	}
 
 	boolean isFollowed() {

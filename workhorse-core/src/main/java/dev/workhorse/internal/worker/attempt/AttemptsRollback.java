@@ -5,7 +5,9 @@ import java.util.List;
 import dev.workhorse.internal.durable.Lease;
 
 /**
- * Rolls back the transaction of a handler, because an item of its batch has failed, a lease is lost, or another session waits for it. Attempts that are not at fault are released.
+ * Rolls back the transaction of a handler, because an item of its batch has failed, a
+ * lease is lost, or another session waits for it. Attempts that are not at fault are
+ * released.
  */
 final class AttemptsRollback extends RuntimeException {
 

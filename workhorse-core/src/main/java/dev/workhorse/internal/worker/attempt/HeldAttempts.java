@@ -129,6 +129,9 @@ public final class HeldAttempts implements WakeUps.Listener {
 		}
 		boolean endsChild = attempt.job().origin().parentId() != null && !runsAgain
 				&& outcome != AttemptOutcome.SUSPENDED;
+		if (attempt.isWatched()) {
+			this.wakeUps.tell((listener) -> listener.onWatchedEnd(attempt.jobId()));
+		}
 		if (attempt.isFollowed() || outcome == AttemptOutcome.CANCELLED || endsChild) {
 			this.wakeUps.scheduled(Duration.ZERO);
 		}

@@ -161,7 +161,8 @@ public final class PostgresAttempts {
 	 * give way
 	 */
 	List<AttemptResult> recordWithin(List<AttemptResult> batch) throws InterruptedException {
-		// A single run is nearly always free, and one statement takes all of it or nothing.
+		// A single run is nearly always free, and one statement takes all of it or
+		// nothing.
 		Map<Lease, String> endings = (batch.size() == 1 && isPlain(batch.get(0))) ? end(batch) : new HashMap<>();
 		if (endings.isEmpty()) {
 			new RunLocks(this.jdbc).lock(leases(batch));
@@ -219,18 +220,14 @@ public final class PostgresAttempts {
 		if (batch.isEmpty()) {
 			return endings;
 		}
-		Set<Lease> followed = new HashSet<>();
+		Map<Lease, Attempt> attempts = new HashMap<>();
+		batch.forEach((result) -> attempts.put(result.attempt().lease(), result.attempt()));
 		this.jdbc.forEachRow(statement, values, (row) -> {
 			Lease lease = Lease.of(row, 0);
 			endings.put(lease, row.getString("ending"));
-			if (row.getBoolean("followed")) {
-				followed.add(lease);
-			}
+			Objects.requireNonNull(attempts.get(lease))
+				.awaitedBy(row.getBoolean("followed"), row.getBoolean("watched"));
 		});
-		batch.stream()
-			.map(AttemptResult::attempt)
-			.filter((attempt) -> followed.contains(attempt.lease()))
-			.forEach(Attempt::follow);
 		return endings;
 	}
 

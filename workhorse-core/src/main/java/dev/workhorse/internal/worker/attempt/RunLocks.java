@@ -10,8 +10,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 
 /**
  * Locks the runs of attempts in their handler's transaction, all or none. It pauses
- * between tries instead of waiting in the database: whoever has a run may be waiting for a
- * row of the handler, and PostgreSQL would end that deadlock by failing either side.
+ * between tries instead of waiting in the database: whoever has a run may be waiting for
+ * a row of the handler, and PostgreSQL would end that deadlock by failing either side.
  */
 final class RunLocks {
 

@@ -110,7 +110,6 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	protected Duration round() {
 		long start = System.nanoTime();
 		boolean polls = start - this.nextPoll >= 0;
-		this.links.checkIfLikely();
 		Promoted promoted = promote(polls);
 		this.dispatchers.overrideLimits(promoted.overrides());
 		promoted.queues().forEach(this.dispatchers::wake);

@@ -61,8 +61,11 @@ public final class PostgresLeases {
 	public List<String> recordHeartbeat(Node node, Collection<Lease> known) {
 		ObjectNode maxAttempts = JsonNodeFactory.instance.objectNode();
 		ObjectNode cancelledRetentions = JsonNodeFactory.instance.objectNode();
+		ObjectNode failedRetentions = JsonNodeFactory.instance.objectNode();
 		node.handlers().forEach((type, handler) -> {
 			Duration cancelled = handler.retention().cancelled();
+			Duration failed = handler.retention().failed();
+			failedRetentions.put(type, (failed != null) ? failed.toMillis() : null);
 			maxAttempts.put(type, handler.maxAttempts());
 			cancelledRetentions.put(type, (cancelled != null) ? cancelled.toMillis() : null);
 		});
@@ -74,6 +77,7 @@ public final class PostgresLeases {
 			.addValue("types", SqlArrays.text(node.handlers().keySet()))
 			.addValue("max_attempts", maxAttempts.toString())
 			.addValue("cancelled_retention_ms", cancelledRetentions.toString())
+			.addValue("failed_retention_ms", failedRetentions.toString())
 			.addValue("slots", node.slots())
 			.addValue("lease_ms", this.leaseMillis);
 		return this.jdbc.queryOne(RECORD_HEARTBEAT, values, (row, index) -> SqlValues.texts(row, "paused"));

@@ -1,6 +1,7 @@
 -- Checks one waiter that is still held, and stores its progress. The verdict is "watching" if it now watches a live
--- prerequisite. It is "reading" or "locked" if the waiter stays due, because links remain or a row was locked.
--- Otherwise it comes from decide_waiter.
+-- prerequisite. It is "reading" if the waiter stays due, because links remain. It is "locked" if it must wait for a
+-- locked job or for an earlier waiter of its key; it then watches that job, and a notice wakes it. Otherwise it
+-- comes from decide_waiter.
 -- The caller has locked the waiter. The functions that it calls skip locked jobs and runs. Index: job_waiter_pk.
 -- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.check_waiter(
@@ -13,6 +14,10 @@ declare
   seen record := workhorse.read_links(waiter.job_id, waiter.checked, max_links);
   live_id uuid := seen.live_id;
   watch record;
+  own_order_key bigint := (
+    select workhorse.order_key(queue, concurrency_key) from workhorse.job where id = waiter.job_id
+  );
+  watched_job uuid := waiter.job_id;
 begin
   links := seen.links;
   if live_id is null and links < max_links then
@@ -25,17 +30,30 @@ begin
     watch := workhorse.watch_job(live_id);
     verdict := case when watch.watching then 'watching' else 'locked' end;
     wake_queue := watch.wake_queue;
+    watched_job := live_id;
   elsif links = max_links then
     verdict := 'reading';
   else
-    verdict := workhorse.decide_waiter(waiter.job_id, false, moment);
+    watched_job := coalesce(workhorse.earlier_waiter(waiter.job_id, own_order_key), waiter.job_id);
+    verdict := case
+      when watched_job = waiter.job_id then workhorse.decide_waiter(waiter.job_id, false, moment)
+      else 'locked'
+    end;
+  end if;
+  if verdict = 'locked' then
+    insert into workhorse.link_notice (job_id, locked) values (watched_job, true) on conflict do nothing;
   end if;
 
   update workhorse.job_waiter
   set checked = seen.checked,
       released = verdict = 'released',
-      watched_id = case when verdict = 'watching' then live_id end,
-      check_at = case when verdict = 'watching' then deadline when verdict in ('reading', 'locked') then moment end
+      watched_id = case when verdict in ('watching', 'locked') then watched_job end,
+      blocked = verdict = 'locked' and watched_job is distinct from live_id,
+      order_key = case when verdict in ('watching', 'locked', 'reading') then own_order_key end,
+      check_at = case
+        when verdict = 'reading' then moment
+        when verdict in ('watching', 'locked') and deadline > moment then deadline
+      end
   where job_id = waiter.job_id;
 end
 $$;

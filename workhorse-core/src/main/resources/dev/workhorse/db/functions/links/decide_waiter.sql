@@ -1,6 +1,8 @@
 -- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. A released job joins its
--- queue now. Returns 'released', 'failed' or 'cancelled', or 'locked' if it changed nothing.
--- Locks: the job, then its run; skips locked ones. Indexes: job_pk, job_run_pk, job_link_unsuccessful_idx.
+-- queue now, or with a concurrency key, as of the end of its last prerequisite, however late this check is.
+-- Returns 'released', 'failed' or 'cancelled', or 'locked' if it changed nothing.
+-- Locks: the job, then its run; skips locked ones. Indexes: job_pk, job_run_pk, job_link_pk, job_outcome_pk,
+-- job_link_unsuccessful_idx.
 -- A function because each step depends on the one before, and check_waiters runs as one statement.
 create function workhorse.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
@@ -8,6 +10,7 @@ as $$
 declare
   own_key text;
   cause record;
+  joined_at timestamptz := moment;
 begin
   select concurrency_key into own_key from workhorse.job where id = of_waiter for no key update skip locked;
   if found then
@@ -44,16 +47,27 @@ begin
     return 'failed';
   end if;
 
+  if own_key is not null then
+    select greatest(job.created_at, (
+      select max((select finished_at from workhorse.job_outcome where job_id = target.id))
+      from workhorse.job_link
+      cross join lateral workhorse.link_target(job_link.job_id) as target
+      where job_link.waiter_id = of_waiter
+    ))
+    into joined_at
+    from workhorse.job
+    where job.id = of_waiter;
+  end if;
   with releasing as (
     select moment as at, own_key as concurrency_key
   )
   \ir ../../../internal/state/release.part.sql,
-      run_at = greatest(job_run.run_at, moment),
-      placed_at = moment
+      run_at = greatest(job_run.run_at, joined_at),
+      placed_at = joined_at
   from releasing
   where job_run.job_id = of_waiter;
   if own_key is not null then
-    update workhorse.job set due_at = greatest(workhorse.first_due_at(job), moment) where id = of_waiter;
+    update workhorse.job set due_at = greatest(workhorse.first_due_at(job), joined_at) where id = of_waiter;
   end if;
   return 'released';
 end

@@ -8,7 +8,10 @@ begin
   with ending as (
     select
       job.id as job_id, ending as state, moment as at, 0 as attempt, cause as error,
-      case when ending = 'cancelled' then workhorse.cancelled_until(job.type, moment) end as keep_until
+      case ending
+        when 'cancelled' then workhorse.cancelled_until(job.type, moment)
+        else workhorse.failed_until(job.type, moment)
+      end as keep_until
     from workhorse.job
     where job.id = of_waiter
   ),

@@ -75,6 +75,6 @@ event as (
     case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt, again.error
   from again
 )
-select job_id, fence, state as ending, next_id is not null or watched as followed from ended
+select job_id, fence, state as ending, next_id is not null as followed, watched from ended
 union all
-select job_id, fence, reason, watched and reason = 'retried' from again
+select job_id, fence, reason, watched and reason = 'retried', false from again

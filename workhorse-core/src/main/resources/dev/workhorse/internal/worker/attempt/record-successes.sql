@@ -21,4 +21,4 @@ ending as (
   from held
 ),
 \ir ../../state/store-outcome.part.sql
-select job_id, fence, state as ending, next_id is not null or watched as followed from ended
+select job_id, fence, state as ending, next_id is not null as followed, watched from ended

@@ -71,4 +71,4 @@ follow_up as (
   from suspended
   where suspended.wait ->> 'kind' <> 'sleep'
 )
-select job_id, fence, 'suspended' as ending, false as followed from suspended
+select job_id, fence, 'suspended' as ending, false as followed, false as watched from suspended
