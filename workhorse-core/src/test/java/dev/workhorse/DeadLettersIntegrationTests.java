@@ -50,11 +50,15 @@ class DeadLettersIntegrationTests {
 			.deadline(Instant.now().plusSeconds(60));
 		UUID dead = database.queue().enqueue(this.type, Map.of("n", 1), options);
 		StoredState.FAILED.bringAbout(database.jdbc(), dead);
+		// The job's row gets a new version, which older snapshots conflict with.
+		String values = "select row_to_json(job)::text from workhorse.job where id = ?";
+		String jobBefore = database.jdbc().queryForObject(values, String.class, dead);
 		Map<String, @Nullable Object> before = database.snapshot(dead);
 		Redrive redrive = this.jobs.redrive(dead, "request-" + this.type, new Audit("ada", "fixed the bug"));
 		assertThat(redrive.created()).isTrue();
 		assertThat(redrive.jobId()).isNotEqualTo(dead);
-		assertThat(database.snapshot(dead)).isEqualTo(before);
+		assertThat(database.jdbc().queryForObject(values, String.class, dead)).isEqualTo(jobBefore);
+		assertThat(database.snapshot(dead)).containsEntry("outcome", before.get("outcome")).containsEntry("run", null);
 		assertThat(this.jobs.find(redrive.jobId())).get().satisfies((job) -> {
 			assertThat(job.redriveOf()).isEqualTo(dead);
 			assertThat(job.state()).isEqualTo(JobState.READY);
