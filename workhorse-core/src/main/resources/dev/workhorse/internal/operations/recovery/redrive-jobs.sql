@@ -44,7 +44,7 @@ new_job as (
   from letter
   cross join moment
   cross join lateral (
-    select job.*, workhorse.first_due_at(job) from workhorse.job where job.id = letter.id limit 1
+    select job.*, workhorse.first_due_at(job) as first_due_at from workhorse.job where job.id = letter.id limit 1
   ) as dead
   where letter.wanted
 ),
