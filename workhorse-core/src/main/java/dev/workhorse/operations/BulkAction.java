@@ -39,7 +39,8 @@ public final class BulkAction {
 
 	/**
 	 * Make scheduled jobs due, including those that wait for their next attempt. Jobs
-	 * that sleep or wait for an event or another job keep waiting.
+	 * that sleep or wait for an event keep waiting. A dependent job loses its delay, and
+	 * still waits for its prerequisites.
 	 * @return the action
 	 */
 	public static BulkAction runNow() {
@@ -63,6 +64,14 @@ public final class BulkAction {
 	 */
 	public static BulkAction retry() {
 		return new BulkAction(Kind.RETRY, null);
+	}
+
+	/**
+	 * Start dead letters over like {@link Jobs#redriveAll(DeadLetterFilter, String, Audit, boolean)}. Prefer {@link #retry}.
+	 * @return the action
+	 */
+	public static BulkAction redrive() {
+		return new BulkAction(Kind.REDRIVE, null);
 	}
 
 	/**
@@ -110,7 +119,10 @@ public final class BulkAction {
 		RETRY,
 
 		/** See {@link BulkAction#dismiss}. */
-		DISMISS
+		DISMISS,
+
+		/** See {@link BulkAction#redrive}. */
+		REDRIVE
 
 	}
 

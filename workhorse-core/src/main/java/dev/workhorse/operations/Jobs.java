@@ -135,6 +135,17 @@ public interface Jobs {
 	}
 
 	/**
+	 * Like {@link #prepareBulk}, for the dead letters that match a filter.
+	 * @param action a retry, a redrive or a dismissal
+	 * @param filter selects the dead letters
+	 * @return the count and the id of the prepared action
+	 * @throws dev.workhorse.InvalidRequestException if the action is for live jobs
+	 */
+	default BulkProgress prepareRecovery(BulkAction action, DeadLetterFilter filter) {
+		throw notImplemented("prepareRecovery");
+	}
+
+	/**
 	 * Apply a prepared action to its next jobs, at most 200, in one transaction. Each job
 	 * is handled once, even if you repeat a call that failed.
 	 * @param actionId the id from {@link #prepareBulk}
@@ -538,7 +549,7 @@ public interface Jobs {
 	/**
 	 * {@linkplain #retry Retry} the dead letters that match a filter, oldest first. Skips
 	 * those that were dismissed, redriven or replaced by a newer job. Outside a
-	 * transaction each retry commits by itself.
+	 * transaction it commits in slices.
 	 * @param filter selects the dead letters
 	 * @param requestId makes the call safe to repeat: a repeat skips the jobs that this
 	 * id has retried; 1 to 512 UTF-8 bytes

@@ -35,7 +35,7 @@ import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
-import dev.workhorse.internal.operations.control.MemberCancellation;
+import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.internal.operations.query.UnhandledJobs;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -176,7 +176,7 @@ final class StoreRuntime {
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
 				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
 				new LinkQueries(transaction, codec),
-				new PostgresWorkflows.Groups(this.queue, new MemberCancellation(transaction, this.wakeUps)));
+				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);

@@ -38,6 +38,8 @@ public final class Maintenance extends Loop {
 	private static final SqlStatement FORGET_REMOVED_RECURRING_JOBS = SqlStatement.load(Maintenance.class,
 			"forget-removed-recurring-jobs.sql");
 
+	private static final SqlStatement REMOVE_EXPIRED_BULK_ACTIONS = SqlStatement.load(Maintenance.class, "remove-expired-bulk-actions.sql");
+
 	private static final int BATCH = 1_000;
 
 	private final SchemaJdbc jdbc;
@@ -115,6 +117,7 @@ public final class Maintenance extends Loop {
 		this.orphanedSignals.removeSome(this.jdbc);
 		this.missedEnds.noticeSome(this.jdbc);
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
+		repeat(REMOVE_EXPIRED_BULK_ACTIONS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
 		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());

@@ -12,8 +12,7 @@ import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.key.KeyHasher;
-import dev.workhorse.internal.operations.bulk.BulkSelection;
-import dev.workhorse.internal.operations.bulk.BulkSteps;
+import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.internal.operations.control.JobControl;
 import dev.workhorse.internal.operations.control.KeyControl;
 import dev.workhorse.internal.operations.control.LingeringHandlerControl;
@@ -82,9 +81,7 @@ public final class PostgresJobs extends JobQueries {
 
 	private final JobScanner scanner;
 
-	private final BulkSelection bulkSelection;
-
-	private final BulkSteps bulkSteps;
+	private final BulkEngine bulk;
 
 	private final Redrives redrives;
 
@@ -106,8 +103,7 @@ public final class PostgresJobs extends JobQueries {
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.overrides = new QueueOverrides(transaction, wakeUps);
 		this.scanner = new JobScanner(transaction, hasher);
-		this.bulkSelection = new BulkSelection(transaction, this.scanner);
-		this.bulkSteps = new BulkSteps(transaction, this.retries, wakeUps);
+		this.bulk = new BulkEngine(transaction, hasher, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
 		this.lingeringHandlers = new LingeringHandlerControl(transaction, wakeUps);
 		this.counts = new JobCounts(transaction);
@@ -215,17 +211,22 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public BulkProgress prepareBulk(BulkAction action, JobSearch search) {
-		return this.bulkSelection.prepare(action, search);
+		return this.bulk.prepare(action, search);
+	}
+
+	@Override
+	public BulkProgress prepareRecovery(BulkAction action, DeadLetterFilter filter) {
+		return this.bulk.prepare(action, filter);
 	}
 
 	@Override
 	public BulkProgress proceedBulk(UUID actionId, Audit audit) {
-		return this.bulkSteps.proceed(actionId, audit);
+		return this.bulk.proceed(actionId, audit);
 	}
 
 	@Override
 	public boolean discardBulk(UUID actionId) {
-		return this.bulkSelection.discard(actionId);
+		return this.bulk.discard(actionId);
 	}
 
 	@Override
@@ -245,7 +246,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public long purge(String queue, Audit audit) {
-		return this.queueControl.purge(queue, audit);
+		return this.bulk.purge(queue, audit);
 	}
 
 	@Override
@@ -305,7 +306,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		return this.retries.retryAll(filter, requestId, audit, dryRun);
+		return this.bulk.retryAll(filter, requestId, audit, dryRun);
 	}
 
 	@Override
@@ -315,7 +316,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
-		return this.dismissals.dismissAll(filter, audit, dryRun);
+		return this.bulk.dismissAll(filter, audit, dryRun);
 	}
 
 	@Override
@@ -325,7 +326,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		return this.redrives.redriveAll(filter, requestId, audit, dryRun);
+		return this.bulk.redriveAll(filter, requestId, audit, dryRun);
 	}
 
 }

@@ -1,14 +1,13 @@
 package dev.workhorse.internal.removal;
 
-import java.sql.Types;
 import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.operations.CancelOutcome;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -20,13 +19,10 @@ public final class JobRemoval {
 
 	private static final SqlStatement CANCEL_JOB = SqlStatement.load(JobRemoval.class, "cancel-job.sql");
 
-	private static final SqlStatement PURGE_QUEUE = SqlStatement.load(JobRemoval.class, "purge-queue.sql")
+	private static final SqlStatement PURGE_JOBS = SqlStatement.load(JobRemoval.class, "purge-jobs.sql")
 		.plannedAnew();
 
 	private static final SqlStatement REQUEST_PURGE = SqlStatement.load(JobRemoval.class, "request-purge.sql");
-
-	/** The max number of jobs that one statement purges. */
-	public static final int PURGED_AT_ONCE = 1_000;
 
 	private final SchemaJdbc jdbc;
 
@@ -53,35 +49,34 @@ public final class JobRemoval {
 	}
 
 	public CancelOutcome cancelWithoutChildren(UUID jobId) {
-		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB, values(null, jobId),
+		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB, new MapSqlParameterSource("details", this.audit).addValue("id", jobId),
 				(row, index) -> CancelOutcome.valueOf(row.getString("outcome")));
 
 		return (outcomes.isEmpty()) ? CancelOutcome.NOT_FOUND : outcomes.get(0);
 	}
 
 	public void purge(UUID jobId) {
-		purge(values(null, jobId));
+		purge(List.of(jobId));
 	}
 
 	/**
-	 * Purge the next waiting jobs of a queue.
-	 * @return how many were removed, not counting those that are claimed ahead
+	 * Purge those of the given jobs that are not claimed.
+	 * @return how many were removed
 	 */
-	public long purgeNext(String queue) {
-		// Mark claimed jobs first, so that a job that is released in between is not
-		// missed.
-		this.jdbc.update(REQUEST_PURGE, values(queue, null));
-		return purge(values(queue, null));
+	public int purge(List<UUID> jobIds) {
+		return this.jdbc.queryOne(PURGE_JOBS, values(jobIds), (row, index) -> row.getInt(1));
 	}
 
-	private long purge(MapSqlParameterSource values) {
-		return this.jdbc.queryOne(PURGE_QUEUE, values.addValue("max_rows", PURGED_AT_ONCE),
-				(row, index) -> row.getLong(1));
+	/**
+	 * Leave those of the given jobs that are claimed ahead for their nodes to purge.
+	 * @return whether there were any
+	 */
+	public boolean requestPurge(List<UUID> jobIds) {
+		return this.jdbc.update(REQUEST_PURGE, values(jobIds)) > 0;
 	}
 
-	private MapSqlParameterSource values(@Nullable String queue, @Nullable UUID jobId) {
-		return new MapSqlParameterSource("details", this.audit).addValue("queue", queue, Types.VARCHAR)
-			.addValue("id", jobId, Types.OTHER);
+	private MapSqlParameterSource values(List<UUID> jobIds) {
+		return new MapSqlParameterSource("details", this.audit).addValue("ids", SqlArrays.uuid(jobIds));
 	}
 
 }

@@ -11,7 +11,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.internal.accept.PostgresQueue;
 import dev.workhorse.internal.link.LinkQueries;
-import dev.workhorse.internal.operations.control.MemberCancellation;
+import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
@@ -95,7 +95,7 @@ public final class PostgresWorkflows implements Workflows {
 	@Override
 	public long cancelMembers(UUID groupId, Audit audit) {
 		this.links.requireGroup(groupId);
-		return this.groups.cancellation().cancel(groupId, audit);
+		return this.groups.cancellation().cancelMembers(groupId, audit);
 	}
 
 	/**
@@ -104,7 +104,7 @@ public final class PostgresWorkflows implements Workflows {
 	 * @param queue accepts them
 	 * @param cancellation cancels their members
 	 */
-	public record Groups(PostgresQueue queue, MemberCancellation cancellation) {
+	public record Groups(PostgresQueue queue, BulkEngine cancellation) {
 	}
 
 }

@@ -1,14 +1,10 @@
--- Marks the jobs of a queue that are claimed ahead, so that they are purged unless their handlers begin. Only their
+-- Marks those of the given jobs that are claimed ahead, so that they are purged unless their handlers begin. Only their
 -- node knows whether they have.
--- Locks: the runs; skips locked ones.
--- Index: job_run_running_idx.
+-- Locks: the caller has locked the runs.
+-- Index: job_run_pk.
 update workhorse.job_run
 set purge_request = cast(:details as jsonb)
 where job_run.ctid = any (array(
-  select claimed.ctid
-  from workhorse.job_run as claimed
-  where claimed.queue = :queue
-    and claimed.state = 'running'
-    and claimed.ahead
-  for no key update skip locked
+  select (select ctid from workhorse.job_run where job_id = given.id and worker is not null and ahead)
+  from unnest(cast(:ids as uuid[])) as given (id)
 ))

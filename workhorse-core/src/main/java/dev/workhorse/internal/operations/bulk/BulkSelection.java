@@ -5,91 +5,120 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.internal.operations.recovery.Retries;
-import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.BulkProgress;
-import dev.workhorse.operations.JobSearch;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Counts the jobs of a bulk action and stores their ids, so that the action reaches no
- * job that was accepted or began to match later.
+ * Counts the jobs of a bulk action and stores their ids in order, so that the action
+ * reaches no job that was accepted or began to match later.
  */
-public final class BulkSelection {
+final class BulkSelection {
 
-	private static final SqlStatement CREATE_BULK_ACTION = SqlStatement.load(BulkSelection.class,
-			"create-bulk-action.sql");
+	private static final SqlStatement CREATE_BULK_ACTION = SqlStatement.load(BulkSelection.class, "create-bulk-action.sql");
 
-	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql")
-		.plannedAnew();
+	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql").plannedAnew();
 
-	private static final SqlStatement FIND_BULK_FAMILIES = SqlStatement.load(BulkSelection.class,
-			"find-bulk-families.sql");
+	private static final SqlStatement ORDER_BY_LINKS = SqlStatement.load(BulkSelection.class, "order-by-links.sql").plannedAnew();
 
-	private static final SqlStatement COUNT_BULK_RELATIVES = SqlStatement.load(BulkSelection.class,
-			"count-bulk-relatives.sql");
+	private static final SqlStatement FIND_ELIGIBLE_JOBS = SqlStatement.load(BulkSelection.class, "find-eligible-jobs.sql").plannedAnew();
 
-	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class,
-			"discard-bulk-action.sql");
+	private static final SqlStatement NEXT_UNCOUNTED_JOBS = SqlStatement.load(BulkSelection.class, "next-uncounted-jobs.sql").plannedAnew();
 
-	private static final String PREPARE = "prepare a bulk action";
+	private static final SqlStatement NOTE_RELATIVES = SqlStatement.load(BulkSelection.class, "note-relatives.sql");
+
+	private static final SqlStatement COUNT_BULK_RELATIVES = SqlStatement.load(BulkSelection.class, "count-bulk-relatives.sql").plannedAnew();
+
+	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class, "discard-bulk-action.sql");
 
 	private final CallerTransaction transaction;
 
-	private final JobScanner scanner;
+	private final Function<BulkAction.Kind, BulkOperation> operations;
 
-	public BulkSelection(CallerTransaction transaction, JobScanner scanner) {
+	BulkSelection(CallerTransaction transaction, Function<BulkAction.Kind, BulkOperation> operations) {
 		this.transaction = transaction;
-		this.scanner = scanner;
+		this.operations = operations;
 	}
 
-	public BulkProgress prepare(BulkAction request, JobSearch search) {
+	/**
+	 * Store the eligible jobs.
+	 * @param name what the caller does, for messages
+	 */
+	PreparedAction store(BulkAction request, JobSource jobs, String name) {
 		Instant runAt = request.runAt();
 		if (runAt != null && !runAt.isAfter(this.transaction.execute((session) -> session.jdbc().now()))) {
 			throw new InvalidRequestException("runAt", "in the future", runAt.toString());
 		}
-		PreparedAction action = new PreparedAction(UUID.randomUUID(), request.kind(), runAt, 0, 0, 0, 0);
-		List<UUID> expired = this.transaction.write(PREPARE, CREATE_BULK_ACTION, action.values(),
-				(row, index) -> row.getObject("id", UUID.class));
-		expired.forEach(this::discard);
-		JobScanner.Source source = (action.isOnDeadLetters()) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
-		this.scanner.forEachStep(search, source, (ids) -> select(action, ids));
-		int retriedRelatives = (action.kind() == BulkAction.Kind.RETRY) ? countRetriedRelatives(action) : 0;
-		return this.transaction
-			.write(PREPARE, COUNT_BULK_RELATIVES, action.values().addValue("retried_relatives", retriedRelatives),
-					PreparedAction::read)
-			.get(0);
+		MapSqlParameterSource values = values(PreparedAction.of(request));
+		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values));
+		jobs.forEachPage((ids) -> this.transaction.write(name,
+				(session) -> session.jdbc().update(SELECT_BULK_JOBS, values.addValue("ids", SqlArrays.uuid(ids)))));
+		return this.transaction.write(name, ORDER_BY_LINKS, values, PreparedAction::read).get(0);
 	}
 
-	private void select(PreparedAction action, List<UUID> ids) {
-		MapSqlParameterSource values = action.values().addValue("ids", SqlArrays.uuid(ids));
-		this.transaction.write(PREPARE, (session) -> session.jdbc().update(SELECT_BULK_JOBS, values));
-	}
-
-	private int countRetriedRelatives(PreparedAction action) {
-		List<UUID> selected = this.transaction.query(FIND_BULK_FAMILIES, action.values(),
-				(row, index) -> row.getObject("job_id", UUID.class));
-		Set<UUID> relatives = new HashSet<>();
-		for (UUID jobId : selected) {
-			if (!relatives.contains(jobId)) {
-				relatives
-					.addAll(this.transaction.execute((session) -> Retries.relatives(session.jdbc(), List.of(jobId))));
+	/**
+	 * Count the other jobs that change with the selected ones.
+	 */
+	PreparedAction withRelatives(PreparedAction action) {
+		BulkOperation operation = this.operations.apply(action.kind());
+		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID());
+		return this.transaction.write("prepare a bulk action", (session) -> {
+			session.begin();
+			if (operation.effect() == BulkOperation.Effect.RECOVERS) {
+				noteRelatives(session.jdbc(), operation, values);
 			}
-		}
-		selected.forEach(relatives::remove);
-		return relatives.size();
+			return session.jdbc().queryOne(COUNT_BULK_RELATIVES, values, PreparedAction::read);
+		});
 	}
 
-	public boolean discard(UUID actionId) {
+	private static void noteRelatives(SchemaJdbc jdbc, BulkOperation operation, MapSqlParameterSource values) {
+		values.addValue("max_jobs", BulkSlices.size()).addValue("after_id", new UUID(0, 0));
+		List<UUID> slice = jdbc.query(NEXT_UNCOUNTED_JOBS, values, BulkSteps::id);
+		while (!slice.isEmpty()) {
+			jdbc.update(NOTE_RELATIVES, values.addValue("ids", SqlArrays.uuid(operation.relatives(jdbc, slice))));
+			slice = jdbc.query(NEXT_UNCOUNTED_JOBS, values.addValue("after_id", slice.get(slice.size() - 1)), BulkSteps::id);
+		}
+	}
+
+	/**
+	 * Count the eligible dead letters and their relatives without a write, for a dry run.
+	 * It remembers only jobs that may have relatives, since no other comes up twice.
+	 */
+	long count(BulkAction request, JobSource jobs) {
+		BulkOperation operation = this.operations.apply(request.kind());
+		MapSqlParameterSource values = values(PreparedAction.of(request));
+		AtomicLong single = new AtomicLong();
+		Set<UUID> related = new HashSet<>();
+		jobs.forEachPage((ids) -> {
+			List<Eligible> page = this.transaction.query(FIND_ELIGIBLE_JOBS, values.addValue("ids", SqlArrays.uuid(ids)),
+					(row, index) -> new Eligible(row.getObject("id", UUID.class), row.getBoolean("related")));
+			single.addAndGet(page.stream().filter((job) -> !job.related()).count());
+			List<UUID> uncounted = page.stream().filter(Eligible::related).map(Eligible::id).filter((id) -> !related.contains(id)).toList();
+			related.addAll(uncounted);
+			related.addAll(this.transaction.execute((session) -> operation.relatives(session.jdbc(), uncounted)));
+		});
+		return single.get() + related.size();
+	}
+
+	boolean discard(UUID actionId) {
 		return this.transaction.change("discard a bulk action", DISCARD_BULK_ACTION,
 				new MapSqlParameterSource("id", actionId));
+	}
+
+	private MapSqlParameterSource values(PreparedAction action) {
+		BulkOperation.Effect effect = this.operations.apply(action.kind()).effect();
+		return action.values().addValue("removes", effect.removes()).addValue("recovers", effect == BulkOperation.Effect.RECOVERS);
+	}
+
+	private record Eligible(UUID id, boolean related) {
 	}
 
 }

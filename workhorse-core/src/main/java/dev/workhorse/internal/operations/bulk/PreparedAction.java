@@ -33,8 +33,8 @@ record PreparedAction(UUID id, BulkAction.Kind kind, @Nullable Instant runAt, lo
 				row.getLong("total"), row.getLong("relatives"), row.getLong("applied"), row.getLong("skipped"));
 	}
 
-	boolean isOnDeadLetters() {
-		return this.kind == BulkAction.Kind.RETRY || this.kind == BulkAction.Kind.DISMISS;
+	static PreparedAction of(BulkAction request) {
+		return new PreparedAction(UUID.randomUUID(), request.kind(), request.runAt(), 0, 0, 0, 0);
 	}
 
 	MapSqlParameterSource values() {

@@ -1,7 +1,6 @@
 package dev.workhorse.internal.operations.control;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -11,7 +10,7 @@ import dev.workhorse.operations.Audit;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Pauses, resumes and purges queues.
+ * Pauses and resumes queues.
  */
 public final class QueueControl {
 
@@ -26,20 +25,6 @@ public final class QueueControl {
 	public QueueControl(CallerTransaction transaction, WakeUps wakeUps) {
 		this.transaction = transaction;
 		this.wakeUps = wakeUps;
-	}
-
-	public long purge(String queue, Audit audit) {
-		Bounds.name("queue", queue);
-		String details = AuditValues.json(audit).toString();
-		long all = 0;
-		long removed = JobRemoval.PURGED_AT_ONCE;
-		while (removed == JobRemoval.PURGED_AT_ONCE) {
-			removed = this.transaction.write("purge a queue",
-					(session) -> new JobRemoval(session.jdbc(), details).purgeNext(queue));
-			all += removed;
-			recall();
-		}
-		return all;
 	}
 
 	public boolean pause(String queue, Audit audit) {

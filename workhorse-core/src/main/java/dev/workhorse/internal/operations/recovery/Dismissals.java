@@ -10,7 +10,6 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 
 /**
  * Dismisses dead letters.
@@ -39,13 +38,8 @@ public final class Dismissals {
 		return RecoveryLock.run(session, jobIds, (lock) -> dismissLocked(session.jdbc(), jobIds, audit));
 	}
 
-	public static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {
+	private static int dismissLocked(SchemaJdbc jdbc, List<UUID> jobIds, Audit audit) {
 		return jdbc.update(DISMISS_JOBS, AuditValues.of(audit).addValue("ids", SqlArrays.uuid(jobIds)));
-	}
-
-	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
-		return new OpenLetters(this.transaction).forEach(filter,
-				(letter) -> (dryRun || dismiss(letter.id(), audit)) ? 1 : 0);
 	}
 
 }

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * it holds another, so it needs no order among them. The locks are taken by statements of
  * their own, so that later statements see what happened during a wait.
  */
-public final class RecoveryLock {
+final class RecoveryLock {
 
 	private static final SqlStatement TRY_LOCK_FAMILIES = SqlStatement.load(RecoveryLock.class,
 			"try-lock-families.sql");
@@ -37,7 +37,7 @@ public final class RecoveryLock {
 	/**
 	 * Lock a job and its ancestors until the session's transaction ends.
 	 */
-	public static void acquire(Session session, UUID jobId) {
+	static void acquire(Session session, UUID jobId) {
 		run(session, List.of(jobId), (lock) -> true);
 	}
 

@@ -23,7 +23,6 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Redrive;
@@ -59,21 +58,6 @@ public final class Redrives {
 		this.transaction = transaction;
 		this.hasher = hasher;
 		this.recovered = new RecoveredJobs(transaction, wakeUps);
-	}
-
-	public long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		Bounds.name("requestId", requestId);
-		return new OpenLetters(this.transaction).forEachRecoverable(filter, (slice) -> {
-			// A parent that starts over starts all its children again.
-			List<UUID> jobIds = slice.stream()
-				.filter((letter) -> !letter.ancestorListed())
-				.map(OpenLetters.OpenLetter::id)
-				.toList();
-			return (dryRun) ? jobIds.size()
-					: this.transaction
-						.write("redrive a job", (session) -> redriveSlice(session, jobIds, requestId, audit))
-						.size();
-		});
 	}
 
 	/**

@@ -2,7 +2,6 @@ package dev.workhorse.internal.operations.recovery;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +20,6 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Retry;
@@ -56,13 +54,10 @@ public final class Retries {
 
 	private final RecoveredJobs recovered;
 
-	private final OpenLetters openLetters;
-
 	public Retries(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
 		this.transaction = transaction;
 		this.hasher = hasher;
 		this.recovered = new RecoveredJobs(transaction, wakeUps);
-		this.openLetters = new OpenLetters(transaction);
 	}
 
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
@@ -78,22 +73,6 @@ public final class Retries {
 			revive(session, group, request);
 			return new Retried(group);
 		}));
-	}
-
-	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		Request request = request(requestId, audit);
-		// A relative can come up in several slices.
-		Set<UUID> covered = new HashSet<>();
-		return this.openLetters.forEachRecoverable(filter, (slice) -> {
-			List<UUID> jobIds = slice.stream()
-				.map(OpenLetters.OpenLetter::id)
-				.filter((id) -> !covered.contains(id))
-				.toList();
-			List<UUID> group = (dryRun) ? groupOfOpen(jobIds, request)
-					: this.transaction.write("retry a job", (session) -> retrySlice(session, jobIds, request))
-						.retried();
-			return group.stream().filter(covered::add).count();
-		});
 	}
 
 	/**

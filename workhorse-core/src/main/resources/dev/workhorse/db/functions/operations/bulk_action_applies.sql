@@ -9,13 +9,11 @@ as $$
 declare
   run workhorse.job_run;
 begin
-  if kind in ('retry', 'dismiss') then
+  if kind in ('retry', 'redrive', 'dismiss') then
     return (select state = 'failed' and not dismissed from workhorse.job_outcome where job_id = of_job) is true
       and workhorse.successor(of_job) is null
-      and (
-        kind = 'dismiss'
-        or coalesce(workhorse.recovery_obstacle(of_job, true), workhorse.child_obstacle(of_job, of_job, false)) is null
-      );
+      and (kind = 'dismiss' or workhorse.recovery_obstacle(of_job, true) is null)
+      and (kind <> 'retry' or workhorse.child_obstacle(of_job, of_job, false) is null);
   end if;
   select * into run from workhorse.job_run where job_id = of_job;
   if not found then
@@ -25,7 +23,8 @@ begin
   elsif kind = 'purge' then
     return run.state <> 'running' or run.ahead;
   elsif kind = 'run-now' then
-    return run.state = 'scheduled' and run.after_id is null;
+    return (run.state = 'scheduled' and run.after_id is null)
+      or (run.after_id = run.job_id and run.schedule is null and run.run_at > workhorse.clock()) is true;
   end if;
   -- A debounced job is due when its window ends, and a job whose key has passed on must not run after the newer one.
   return run.state in ('scheduled', 'ready') and run.after_id is null and run.schedule is null and (

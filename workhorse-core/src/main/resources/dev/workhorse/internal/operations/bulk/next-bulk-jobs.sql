@@ -1,20 +1,10 @@
 -- Lists the next jobs of a bulk action, in order. alone marks a job that needs a step of its own, because changing it
 -- may wait for the rows of other jobs.
 -- Locks: none.
--- Indexes: bulk_action_job_pk, job_pk, job_run_pk, job_link_job_idx.
+-- Indexes: bulk_action_job_pk, job_run_pk.
 select
   next.job_id, next.replacements, next.turn < 0 as postponed,
-  case
-    when :kind in ('retry', 'dismiss')
-      then (
-        select bool_or(
-          (select num_nonnulls(redrive_of, occurrence) > 0 from workhorse.job where id = line.id)
-          or (select true from workhorse.job_link where job_id = line.id limit 1)
-        )
-        from workhorse.lineage(next.job_id) as line
-      )
-    else (select after_id <> job_id from workhorse.job_run where job_id = next.job_id)
-  end as alone
+  (select after_id <> job_id from workhorse.job_run where job_id = next.job_id) as alone
 from (
   select * from workhorse.bulk_action_job where action_id = :id order by turn, place, job_id limit :max_jobs
 ) as next

@@ -1,18 +1,15 @@
--- Tries to lock the given jobs, and with :with_ancestors their ancestors too. Returns the jobs for which another
--- transaction holds one of these locks.
+-- Tries to lock the given jobs as lock-job.sql does. Returns those for which another transaction holds a lock.
 -- Locks: each job, then its run. Never waits.
 -- Indexes: job_pk, job_run_pk.
 select given.id
 from unnest(cast(:ids as uuid[])) as given (id)
-cross join lateral (
-  select given.id
-  union
-  select line.id from workhorse.lineage(given.id) as line where :with_ancestors
-  offset 0
-) as needed
 where case
-  when (select true from workhorse.job where id = needed.id for update skip locked) is null
-    then (select true from workhorse.job where id = needed.id)
-  when (select true from workhorse.job_run where job_id = needed.id for no key update skip locked) is null
-    then (select true from workhorse.job_run where job_id = needed.id)
+  when case
+    when :deletes and (select worker is null from workhorse.job_run where job_id = given.id)
+    then (select true from workhorse.job where id = given.id for update skip locked)
+    else (select true from workhorse.job where id = given.id for no key update skip locked)
+  end is null
+    then (select true from workhorse.job where id = given.id)
+  when (select true from workhorse.job_run where job_id = given.id for no key update skip locked) is null
+    then (select true from workhorse.job_run where job_id = given.id)
 end

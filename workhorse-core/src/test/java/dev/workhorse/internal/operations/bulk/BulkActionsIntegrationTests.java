@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
@@ -15,9 +16,12 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.ChildOptions;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -166,8 +170,8 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 			database.jdbc().queryForList(lock, ids.get(1));
 			Future<BulkProgress> running = CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(purge, ADA));
 			database.awaitLockWaiters(1);
-			assertThat(database.jdbc().queryForList(lock, ids.get(0))).isEmpty();
-			assertThat(database.jdbc().queryForList(lock, ids.get(2))).hasSize(1);
+			assertThat(database.jdbc().queryForList(lock, ids.get(2))).isEmpty();
+			assertThat(database.jdbc().queryForList(lock, ids.get(0))).hasSize(1);
 			return running;
 		});
 		assertThat(done.get(1, TimeUnit.MINUTES).applied()).isEqualTo(3);
@@ -184,8 +188,25 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> this.jobs.prepareBulk(BulkAction.rescheduleTo(START), JobSearch.all()))
 			.withMessageContaining("in the future");
+		Duration week = Duration.ofDays(7);
+		new Maintenance(database.dataSource(), "workhorse", new RetentionSettings(week, week, week, week, week)).run();
+		assertThat(database.count("bulk_action_job")).isZero();
 		this.jobs.discardBulk(this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id());
 		assertThat(database.count("bulk_action_job")).isZero();
+	}
+
+	@Test
+	void filterReachesDeadLettersOnSeveralPages() {
+		IntStream.range(0, 251).forEach((index) -> this.node.queue().enqueue("call", "job"));
+		IntStream.range(0, 251).forEach((index) -> this.node.runNext());
+		BulkSlices.resize(1);
+		try {
+			assertThat(this.jobs.prepareRecovery(BulkAction.redrive(), DeadLetterFilter.all()).total()).isEqualTo(251);
+		}
+		finally {
+			BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+		}
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.prepareRecovery(BulkAction.purge(), DeadLetterFilter.all())).withMessageContaining("retry, redrive or dismiss");
 	}
 
 	private static JobSearch ofType(String type) {

@@ -16,7 +16,6 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
-import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
@@ -95,15 +94,6 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		advanceAndRun(Duration.ofMinutes(3));
 		this.jobs.retry(id, "ticket", ADA);
 		assertThat(job(id).runAt()).isEqualTo(START);
-	}
-
-	@Test
-	void bulkActionsKeepTheOrderAcrossPages() {
-		List<UUID> dead = List.of(enqueueAndRun("call"), enqueueAndRun("call"), enqueueAndRun("call"));
-		List<UUID> visited = new ArrayList<>();
-		new OpenLetters(new CallerTransaction(database.dataSource(), "workhorse"), 2).forEach(ALL,
-				(letter) -> visited.add(letter.id()) ? 1 : 0);
-		assertThat(visited).isEqualTo(dead);
 	}
 
 	@ParameterizedTest

@@ -1,26 +1,17 @@
--- Removes a limited number of a queue's jobs that are not running, or only the job :id, with their keys, steps and
--- history. Leaves a note of who purged each and why, and returns how many it removed. Requests follow-ups for their
+-- Removes those of the given jobs that are not running, with their keys, steps and history. Leaves a note of who
+-- purged each and why, and returns how many it removed. Requests follow-ups for their
 -- parents, their children and the jobs behind them. If a job waited behind a started one, its key returns to that job.
 -- Locks: the jobs, skipping locked ones; then their runs, and the runs and jobs that they waited behind.
--- Indexes: job_run_ready_idx, job_pk, job_run_pk.
+-- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
 purging as materialized (
   select job.id, job.parent_id
-  from (
-    select job_run.job_id
-    from workhorse.job_run
-    where cast(:id as uuid) is null
-      and job_run.queue = :queue
-      and job_run.state in ('scheduled', 'ready', 'waiting')
-    union all
-    select cast(:id as uuid)
-  ) as waiting
+  from unnest(cast(:ids as uuid[])) as waiting (job_id)
   cross join lateral (
     select job.id, job.parent_id from workhorse.job where job.id = waiting.job_id for update skip locked
   ) as job
-  limit :max_rows
 ),
 \ir ../state/purge.part.sql,
 before as (

@@ -1,5 +1,4 @@
--- Lists the live members that a group created, before a position in its list. It goes from last to first, because
--- workers start with the first.
+-- Lists the live members that a group created, before a position in its list, from last to first.
 -- Locks: none.
 -- Indexes: job_link_pk, job_waiter_pk, job_outcome_pk, job_run_pk.
 select link.place, link.job_id

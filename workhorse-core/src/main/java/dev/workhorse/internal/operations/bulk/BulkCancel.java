@@ -1,0 +1,53 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.durable.CancelChildren;
+import dev.workhorse.internal.removal.JobRemoval;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.CancelOutcome;
+
+/**
+ * Cancels live jobs, and asks running ones to stop.
+ *
+ * @param wakeUps notifies the workers
+ */
+record BulkCancel(WakeUps wakeUps) implements BulkOperation {
+
+	@Override
+	public Effect effect() {
+		return Effect.ENDS;
+	}
+
+	@Override
+	public Changes apply(Session session, Slice slice) {
+		JobRemoval removal = new JobRemoval(session.jdbc(),
+				AuditValues.json(slice.audit()).put("interrupt", false).toString());
+		List<UUID> cancelled = new ArrayList<>();
+		List<UUID> running = new ArrayList<>();
+		for (UUID jobId : slice.ids()) {
+			CancelOutcome outcome = removal.cancelWithoutChildren(jobId);
+			if (outcome == CancelOutcome.CANCELLED) {
+				cancelled.add(jobId);
+			}
+			if (outcome == CancelOutcome.REQUESTED) {
+				running.add(jobId);
+			}
+		}
+		CancelChildren.of(session.jdbc(), cancelled);
+		return new Changes(slice.jobs().size(), cancelled.size() + running.size(), () -> announce(running));
+	}
+
+	private void announce(List<UUID> running) {
+		running.forEach((jobId) -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, false)));
+		if (!running.isEmpty()) {
+			this.wakeUps.tell(WakeUps.Listener::onRecall);
+		}
+		this.wakeUps.tell(WakeUps.Listener::onLinks);
+	}
+
+}

@@ -1,0 +1,161 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.operations.recovery.Dismissals;
+import dev.workhorse.internal.operations.recovery.Redrives;
+import dev.workhorse.internal.operations.recovery.Retries;
+import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Runs every action on many jobs. It stores the selected jobs in a safe order, and then
+ * changes them slice by slice. A method such as {@link #purge} does both in one call.
+ */
+public final class BulkEngine {
+
+	private static final SqlStatement LIST_OWN_MEMBERS = SqlStatement.load(BulkEngine.class, "list-own-members.sql");
+
+	private static final int MEMBERS_AT_ONCE = 10_000;
+
+	private final CallerTransaction transaction;
+
+	private final JobScanner scanner;
+
+	private final Retries retries;
+
+	private final Function<BulkAction.Kind, BulkOperation> operations;
+
+	private final OpenLetters letters;
+
+	private final BulkSelection selection;
+
+	private final BulkSteps steps;
+
+	public BulkEngine(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
+		Retries retries = new Retries(transaction, hasher, wakeUps);
+		Redrives redrives = new Redrives(transaction, hasher, wakeUps);
+		this.transaction = transaction;
+		this.scanner = new JobScanner(transaction, hasher);
+		this.retries = retries;
+		this.operations = (kind) -> switch (kind) {
+			case CANCEL -> new BulkCancel(wakeUps);
+			case PURGE -> new BulkPurge(wakeUps);
+			case RUN_NOW -> new BulkRunNow(wakeUps);
+			case RESCHEDULE -> new BulkReschedule(wakeUps);
+			case RETRY -> new BulkRetry(retries);
+			case REDRIVE -> new BulkRedrive(redrives);
+			case DISMISS -> new BulkDismiss(new Dismissals(transaction));
+		};
+		this.letters = new OpenLetters(transaction);
+		this.selection = new BulkSelection(transaction, this.operations);
+		this.steps = new BulkSteps(transaction, this.operations);
+	}
+
+	public BulkProgress prepare(BulkAction action, JobSearch search) {
+		return this.selection.withRelatives(this.selection.store(action, found(action, search), "prepare a bulk action"));
+	}
+
+	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {
+		if (!isOnDeadLetters(action)) {
+			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters", action.kind().label());
+		}
+		return this.selection.withRelatives(this.selection.store(action, this.letters.matching(filter, action.kind(), null), "prepare a bulk action"));
+	}
+
+	public BulkProgress proceed(UUID actionId, Audit audit) {
+		return this.steps.proceed(actionId, actionId.toString(), audit, "apply a bulk action").action();
+	}
+
+	public boolean discard(UUID actionId) {
+		return this.selection.discard(actionId);
+	}
+
+	public long purge(String queue, Audit audit) {
+		JobSearch search = JobSearch.of(JobFilter.all().inQueue(Bounds.name("queue", queue)));
+		return run("purge a queue", BulkAction.purge(), found(BulkAction.purge(), search), null, audit);
+	}
+
+	public long cancelMembers(UUID groupId, Audit audit) {
+		return run("cancel the members of a group", BulkAction.cancel(), ownMembers(groupId), null, audit);
+	}
+
+	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.RETRY, this.retries.request(requestId, audit).digest());
+		return (dryRun) ? this.selection.count(BulkAction.retry(), jobs) : run("retry a job", BulkAction.retry(), jobs, requestId, audit);
+	}
+
+	public long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
+		Bounds.name("requestId", requestId);
+		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.REDRIVE, null);
+		return (dryRun) ? this.selection.count(BulkAction.redrive(), jobs) : run("redrive a job", BulkAction.redrive(), jobs, requestId, audit);
+	}
+
+	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
+		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.DISMISS, null);
+		return (dryRun) ? this.selection.count(BulkAction.dismiss(), jobs) : run("dismiss a dead letter", BulkAction.dismiss(), jobs, null, audit);
+	}
+
+	// If a step fails, maintenance removes what is left of the list.
+	private long run(String name, BulkAction request, JobSource jobs, @Nullable String requestId, Audit audit) {
+		PreparedAction action = this.selection.store(request, jobs, name);
+		String id = Objects.requireNonNullElse(requestId, action.id().toString());
+		long changed = 0;
+		while (!action.isDone()) {
+			BulkSteps.Step step = this.steps.proceed(action.id(), id, audit, name);
+			action = step.action();
+			changed += step.changes().changed();
+		}
+		this.selection.discard(action.id());
+		return changed;
+	}
+
+	private boolean isOnDeadLetters(BulkAction action) {
+		return this.operations.apply(action.kind()).effect() == BulkOperation.Effect.RECOVERS;
+	}
+
+	private JobSource found(BulkAction action, JobSearch search) {
+		JobScanner.Source source = isOnDeadLetters(action) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
+		return (pages) -> this.scanner.forEachStep(search, source, pages);
+	}
+
+	private JobSource ownMembers(UUID groupId) {
+		return (pages) -> {
+			MapSqlParameterSource values = new MapSqlParameterSource("id", groupId).addValue("before", Integer.MAX_VALUE).addValue("max_rows", MEMBERS_AT_ONCE);
+			List<Member> page = this.transaction.query(LIST_OWN_MEMBERS, values, Member::read);
+			while (!page.isEmpty()) {
+				pages.accept(page.stream().map(Member::jobId).toList());
+				values.addValue("before", page.get(page.size() - 1).position());
+				page = this.transaction.query(LIST_OWN_MEMBERS, values, Member::read);
+			}
+		};
+	}
+
+	private record Member(int position, UUID jobId) {
+
+		static Member read(ResultSet row, int index) throws SQLException {
+			return new Member(row.getInt("place"), row.getObject("job_id", UUID.class));
+		}
+
+	}
+
+}

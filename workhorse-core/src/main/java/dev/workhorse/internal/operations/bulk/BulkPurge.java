@@ -1,0 +1,37 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.time.Duration;
+
+import dev.workhorse.internal.removal.JobRemoval;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * Removes jobs that are not running. A job that is claimed ahead is removed by its node,
+ * unless its handler has begun.
+ *
+ * @param wakeUps notifies the workers
+ */
+record BulkPurge(WakeUps wakeUps) implements BulkOperation {
+
+	@Override
+	public Effect effect() {
+		return Effect.DELETES;
+	}
+
+	@Override
+	public Changes apply(Session session, Slice slice) {
+		JobRemoval removal = new JobRemoval(session.jdbc(), AuditValues.json(slice.audit()).toString());
+		boolean claimed = removal.requestPurge(slice.ids());
+		return new Changes(slice.jobs().size(), removal.purge(slice.ids()), () -> announce(claimed));
+	}
+
+	private void announce(boolean claimed) {
+		if (claimed) {
+			this.wakeUps.tell(WakeUps.Listener::onRecall);
+		}
+		this.wakeUps.scheduled(Duration.ZERO);
+	}
+
+}

@@ -1,0 +1,35 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
+import dev.workhorse.internal.operations.control.DueTimes;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * Moves jobs to the time of the action.
+ *
+ * @param wakeUps notifies the workers
+ */
+record BulkReschedule(WakeUps wakeUps) implements BulkOperation {
+
+	@Override
+	public Effect effect() {
+		return Effect.MOVES;
+	}
+
+	@Override
+	public Changes apply(Session session, Slice slice) {
+		Instant runAt = Objects.requireNonNull(slice.action().runAt());
+		int moved = 0;
+		for (RankedJob job : slice.jobs()) {
+			if (DueTimes.reschedule(session.jdbc(), job.id(), runAt, job.rank(), slice.audit())) {
+				moved++;
+			}
+		}
+		return new Changes(moved, moved, () -> this.wakeUps.scheduled(Duration.ZERO));
+	}
+
+}

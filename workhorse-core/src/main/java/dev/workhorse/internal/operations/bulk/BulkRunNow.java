@@ -1,0 +1,28 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.util.List;
+import java.util.Set;
+
+import dev.workhorse.internal.operations.control.DueTimes;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * Makes jobs due.
+ *
+ * @param wakeUps notifies the workers
+ */
+record BulkRunNow(WakeUps wakeUps) implements BulkOperation {
+
+	@Override
+	public Effect effect() {
+		return Effect.MOVES;
+	}
+
+	@Override
+	public Changes apply(Session session, Slice slice) {
+		List<String> queues = slice.ids().stream().flatMap((jobId) -> DueTimes.runNow(session.jdbc(), jobId, slice.audit()).stream()).toList();
+		return new Changes(queues.size(), queues.size(), () -> Set.copyOf(queues).forEach((queue) -> this.wakeUps.accepted(queue, 0)));
+	}
+
+}

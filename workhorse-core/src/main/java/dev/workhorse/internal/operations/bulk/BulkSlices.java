@@ -1,0 +1,25 @@
+package dev.workhorse.internal.operations.bulk;
+
+/**
+ * How many jobs a bulk action changes in one transaction. Tests make the slices small, so
+ * that few jobs cross their boundaries.
+ */
+public final class BulkSlices {
+
+	/** The size that applications get. */
+	public static final int DEFAULT_SIZE = 200;
+
+	private static volatile int size = DEFAULT_SIZE;
+
+	private BulkSlices() {
+	}
+
+	public static void resize(int jobs) {
+		size = jobs;
+	}
+
+	static int size() {
+		return size;
+	}
+
+}

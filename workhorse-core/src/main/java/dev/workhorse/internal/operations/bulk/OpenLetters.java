@@ -1,0 +1,56 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.sql.Types;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.operations.query.DeadLetters;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.DeadLetterFilter;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds the dead letters of a filter that nobody has dismissed, redriven or replaced.
+ */
+final class OpenLetters {
+
+	private static final SqlStatement LIST_OPEN_LETTERS = SqlStatement.load(OpenLetters.class, "list-open-letters.sql")
+		.plannedAnew();
+
+	/** Large, because every page reads all matching dead letters. */
+	private static final int SLICES_PER_PAGE = 250;
+
+	private final CallerTransaction transaction;
+
+	OpenLetters(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	/**
+	 * Select dead letters for an action.
+	 * @param retryRequest the digest of a request whose earlier retries are left out
+	 */
+	JobSource matching(DeadLetterFilter filter, BulkAction.Kind kind, @Nullable String retryRequest) {
+		return (pages) -> {
+			int pageSize = SLICES_PER_PAGE * BulkSlices.size();
+			MapSqlParameterSource values = DeadLetters.filtered(new MapSqlParameterSource("max_rows", pageSize), filter)
+				// A parent that starts over starts all its children again.
+				.addValue("without_descendants", kind == BulkAction.Kind.REDRIVE)
+				.addValue("request", retryRequest, Types.VARCHAR)
+				.addValue("after_id", new UUID(0, 0));
+			while (true) {
+				List<UUID> page = this.transaction.query(LIST_OPEN_LETTERS, values, BulkSteps::id);
+				pages.accept(page);
+				if (page.size() < pageSize) {
+					return;
+				}
+				values.addValue("after_id", page.get(pageSize - 1));
+			}
+		};
+	}
+
+}

@@ -1,0 +1,9 @@
+-- Returns those of the given jobs that a bulk action applies to, and whether each may have relatives.
+-- Locks: none.
+-- Indexes: job_pk, job_outcome_pk, job_child_uq, job_link_pk, job_link_job_idx.
+select
+  given.id,
+  \ir has-relatives.part.sql
+  as related
+from unnest(cast(:ids as uuid[])) as given (id)
+where workhorse.bulk_action_applies(:kind, given.id, :run_at)

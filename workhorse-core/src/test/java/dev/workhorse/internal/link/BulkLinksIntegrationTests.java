@@ -1,0 +1,122 @@
+package dev.workhorse.internal.link;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.operations.bulk.BulkSlices;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Bulk actions on linked jobs, with workers that run between any two slices. */
+class BulkLinksIntegrationTests extends AbstractLinkTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	BulkLinksIntegrationTests() {
+		super(database);
+	}
+
+	@BeforeEach
+	void takeOneJobAtATime() {
+		BulkSlices.resize(1);
+	}
+
+	@AfterEach
+	void restoreTheSlices() {
+		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void removalStartsNoSelectedJob(boolean purge) {
+		// Due times and ids both suggest a wrong order here.
+		UUID first = enqueue("first", NOW.delay(Duration.ofHours(2)));
+		UUID second = enqueue("second", LATER.after(first));
+		UUID unselected = this.queue.enqueue("join", "unselected", NOW.after(second));
+		UUID third = enqueue("third", NOW.afterEnd(unselected));
+		enqueue("fourth", NOW.afterEnd(third));
+		BulkProgress done = runBetweenSlices((purge) ? BulkAction.purge() : BulkAction.cancel(), JobSearch.of(JobFilter.all().ofType("work")));
+		assertThat(this.ran).isEmpty();
+		assertThat(done.applied()).isEqualTo(4);
+		assertThat(database.count("job_run")).isZero();
+	}
+
+	@Test
+	void removingTheHeadOfAnOrderedKeyStartsNoJobBehindIt() {
+		EnqueueOptions.Schedulable ordered = NOW.queue("ordered").concurrencyKey("account");
+		this.broken.add("head");
+		List.of("head", "second", "third").forEach((name) -> enqueue(name, ordered.maxAttempts(2)));
+		runDue();
+		assertThat(runBetweenSlices(BulkAction.cancel(), JobSearch.all()).applied()).isEqualTo(3);
+		assertThat(this.ran).isEmpty();
+	}
+
+	@Test
+	void callbackIsRetriedAfterItsMembers() {
+		this.broken.addAll(List.of("a", "b", "done[FAILED, FAILED]"));
+		group(NOW, request("a", LATER), request("b", LATER));
+		runLater();
+		this.broken.clear();
+		assertThat(this.jobs.retryAll(DeadLetterFilter.all(), "outage", AUDIT, true)).isEqualTo(3);
+		runBetweenSlices(BulkAction.retry(), JobSearch.all());
+		assertThat(this.ran).containsExactly("a", "b", "done[a, b]");
+	}
+
+	@Test
+	void runNowTakesTheDelayOfADependent() {
+		enqueue("second", LATER.after(enqueue("first", NOW)));
+		assertThat(runBetweenSlices(BulkAction.runNow(), JobSearch.all()).applied()).isOne();
+		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+	@Test
+	void cancelDoesNotWaitForARequestThatNamesTheJob() {
+		UUID prerequisite = enqueue("first", LATER);
+		UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
+		database.transaction().executeWithoutResult((status) -> {
+			enqueue("second", NOW.after(prerequisite));
+			assertThat(CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(action, AUDIT).applied())).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(1L);
+		});
+	}
+
+	@Test
+	void purgeGoesOnAfterASliceWhoseJobIsNoLongerWaiting() throws Exception {
+		List<UUID> ids = Stream.of("a", "b", "c").map((name) -> enqueue(name, NOW)).toList();
+		CompletableFuture<Long> purged = database.transaction().execute((status) -> {
+			this.jobs.cancel(ids.get(1), AUDIT);
+			CompletableFuture<Long> purge = CompletableFuture.supplyAsync(() -> this.jobs.purge("default", AUDIT));
+			database.awaitLockWaiters(1);
+			return purge;
+		});
+		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
+		assertThat(database.count("job_run")).isZero();
+	}
+
+	private BulkProgress runBetweenSlices(BulkAction action, JobSearch search) {
+		BulkProgress progress = this.jobs.prepareBulk(action, search);
+		while (!progress.isDone()) {
+			progress = this.jobs.proceedBulk(progress.id(), AUDIT);
+			runDue();
+		}
+		return progress;
+	}
+
+}
