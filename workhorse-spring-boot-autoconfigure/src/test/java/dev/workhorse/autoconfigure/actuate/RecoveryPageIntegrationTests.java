@@ -2,6 +2,8 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,12 +104,32 @@ class RecoveryPageIntegrationTests {
 		browser.look(1200, 700, false);
 		open("", "1 × import failed");
 		browser.click("Run 1 again…");
-		confirm("continues at the step that failed", "retry");
-		browser.awaitText("2 jobs will run again.");
+		confirm("This also retries 1 other job", "retry");
+		browser.awaitText("1 job retried.");
 		TestJobStore.awaitState(shop, job, JobState.SUCCEEDED);
 		assertThat(this.handlers.imported).containsExactlyInAnyOrderElementsOf(ROWS);
 		assertThat(this.handlers.mails).containsExactly(job);
 		assertThat(this.jobs.deadLetterGroups(DeadLetterFilter.all())).isEmpty();
+	}
+
+	@Test
+	void reloadShowsTheRunningActionAndFinishesIt() throws Exception {
+		UUID job = failedRow();
+		open("", "1 × import.row failed");
+		browser.click("Run 1 again…");
+		try (Connection other = database.dataSource().getConnection(); Statement lock = other.createStatement()) {
+			other.setAutoCommit(false);
+			lock.execute("select from workhorse.job for no key update");
+			confirm("Run 1 job again?", "retry-row");
+			browser.awaitText("Keep this page open.");
+			browser.open("about:blank");
+			open("", "Keep this page open.");
+			assertThat(browser.text()).contains("Stop");
+			screenshot("reloaded");
+			other.rollback();
+		}
+		browser.awaitText("1 job retried.");
+		TestJobStore.awaitState(shop, job, JobState.SUCCEEDED);
 	}
 
 	@Test
@@ -127,8 +149,9 @@ class RecoveryPageIntegrationTests {
 		browser.run("document.querySelector('[type=checkbox]').click()");
 		await().until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
 		browser.run("document.querySelector('.selection button:last-child').click()");
-		confirm("no longer needs attention", "dismiss");
+		confirm("Dismiss 1 job?", "dismiss");
 		browser.awaitText("1 job dismissed.");
+		browser.click("Close");
 		browser.awaitText("No failures need attention.");
 		open("job/" + job, "was dismissed");
 		browser.click("Run again…");

@@ -91,8 +91,9 @@ class WorkhorsePageIntegrationTests {
 		browser.type("by", "ada");
 		awaitUpdate();
 		browser.type("reason", "the bank is back");
-		browser.click("Run again");
-		browser.awaitText("2 jobs will run again.");
+		browser.click("Run 2 jobs again");
+		browser.awaitText("2 jobs retried.");
+		browser.click("Close");
 		for (UUID job : new UUID[] { first, second }) {
 			assertThat(this.jobs.timeline(job)).filteredOn((entry) -> entry.by() != null)
 				.singleElement()

@@ -2,6 +2,7 @@
 
 import { html, render, useEffect, useRef, useState } from './preact.js';
 import { get } from './api.js';
+import { resumeBulkAction } from './bulk.js';
 import { currentRoute, link, showAddress } from './route.js';
 import { number, time } from './format.js';
 import { Question } from './question.js';
@@ -141,3 +142,4 @@ function Header({ view, at, failed, paused, setPaused }) {
 }
 
 render(html`<${App} />`, document.body);
+resumeBulkAction();

@@ -7,12 +7,13 @@ import { many, time } from './format.js';
 import { TimeField } from './parts.js';
 import { Progress } from './progress.js';
 import { mayAct } from './question.js';
+import { store } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {import('./dialog.js').Submit} Submit */
 /** @typedef {{ id: string, total: number, relatives: number, applied: number, skipped: number, done: boolean }} Count */
 
-/** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, danger?: boolean }>} */
+/** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, warning?: string, danger?: boolean }>} */
 const ACTIONS = {
   'run-now': {
     label: 'Run now…', command: 'Run # now', result: '# queued to run now.', states: ['scheduled'],
@@ -25,6 +26,11 @@ const ACTIONS = {
   retry: {
     label: 'Run again…', command: 'Run # again', result: '# retried.', states: ['failed'],
     text: 'Applies to failed jobs that were not dismissed or replaced. They continue at the failed step, oldest first.',
+  },
+  redrive: {
+    label: 'Start over…', command: 'Start # over', result: '# started over.', states: ['failed'], danger: true,
+    text: 'A new job with a new id repeats every step and every child, including those that succeeded.',
+    warning: 'Payments, emails and other effects can happen twice. To continue at the failed step, choose “Run again”.',
   },
   dismiss: {
     label: 'Dismiss…', command: 'Dismiss #', result: '# dismissed.', states: ['failed'],
@@ -48,6 +54,12 @@ const FLAGS = { ids: 'selected rows', retrying: 'being retried' };
 
 const HOUR = 3600000;
 
+/** Where the tab remembers the action that it is running, so that a reload continues it. */
+const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
+
+/** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
+/** @typedef {{ count: Count, audit: Record<string, string> }} Running */
+
 /**
  * The actions that can apply to the jobs of a filter.
  * @param {Criteria} filter
@@ -63,19 +75,21 @@ const Scope = ({ criteria }) => html`
   <p class="job-facts bulk-scope">
     ${Object.keys(criteria).length === 0 && html`<b>No filter: all queues and types</b>`}
     ${Object.entries(criteria).map(([name, value]) => (
-      name in FLAGS ? html`<b>${FLAGS[name]}</b>` : html`<span>${CRITERIA[name] ?? name} <b>${value}</b></span>`))}
+      name in FLAGS ? html`<b>${FLAGS[name]}</b>` : html`<span>${CRITERIA[name] ?? name} <b>${['from', 'until'].includes(name) ? time(String(value)) : value}</b></span>`))}
   </p>`;
 
 /**
  * Talks to the endpoint. Closing the dialog discards what is left of the action.
- * @param {Criteria} request
+ * @param {Request} request
+ * @param {Running} [running]
  */
-function useBulkAction(request) {
-  const [state, setState] = useState({});
-  const life = useRef({}).current;
+function useBulkAction(request, running) {
+  const [state, setState] = useState(running ?? {});
+  const life = useRef({ id: running?.count.id }).current;
   const discard = () => life.id && post(`bulk-actions/${life.id}`, { action: 'discard' }).catch(() => { /* It expires anyway. */ });
   useEffect(() => () => {
     life.closed = true;
+    sessionStorage.removeItem(RUNNING);
     discard();
   }, []);
 
@@ -83,7 +97,10 @@ function useBulkAction(request) {
   async function prepare(runAt) {
     setState({ busy: true });
     try {
-      const count = await post('bulk-actions', { ...request, runAt });
+      const { action, criteria, deadLetters } = request;
+      const count = await (deadLetters
+        ? post('dead-letters', { ...criteria, action: `prepare-${action}` })
+        : post('bulk-actions', { ...criteria, action, runAt }));
       life.id = count.id;
       setState({ count, runAt });
       if (life.closed) {
@@ -101,8 +118,10 @@ function useBulkAction(request) {
     try {
       while (!count.done && !life.stopped && !life.closed) {
         setState({ count, audit, busy: true });
+        sessionStorage.setItem(RUNNING, JSON.stringify({ request, running: { count, audit } }));
         count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
       }
+      sessionStorage.removeItem(RUNNING);
       setState({ count, audit });
     } catch (error) {
       setState({ count, audit, error });
@@ -121,15 +140,18 @@ const Outcome = ({ count, result, busy }) => html`
     ${!busy && !count.done && ` Stopped with ${many(count.total - count.applied - count.skipped, 'job')} left.`}
   </p>`;
 
-/** @param {{ action: string, criteria: Criteria, close: () => void, onDone?: () => void }} props */
-function BulkDialog({ action, criteria, close, onDone }) {
-  const { command, result, text, danger } = ACTIONS[action];
-  const { count, runAt, audit, busy, error, prepare, proceed, stop } = useBulkAction({ ...criteria, action });
+/** @param {{ request: Request, running?: Running, close: () => void, onDone?: () => void }} props */
+function BulkDialog({ request, running, close, onDone }) {
+  const { action, criteria } = request;
+  const { command, result, text, warning, danger } = ACTIONS[action];
+  const { count, runAt, audit, busy, error, prepare, proceed, stop } = useBulkAction(request, running);
   const needsTime = action === 'reschedule' && !count;
   const phrase = command.replace('#', count ? many(count.total, 'job') : 'jobs');
   const asks = count?.total > 0 && !audit;
   useEffect(() => {
-    if (!needsTime) {
+    if (running) {
+      proceed(running.audit);
+    } else if (!needsTime) {
       prepare();
     }
   }, []);
@@ -168,6 +190,7 @@ function BulkDialog({ action, criteria, close, onDone }) {
       ${busy && !count && html`<p class="hint" role="status">Counting…</p>`}
       ${asks && html`
         ${danger && html`<p class="danger">This cannot be undone.</p>`}
+        ${warning && html`<p class="warning">${warning}</p>`}
         ${count.relatives > 0 && html`
           <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
         <${AuditFields} focus />
@@ -182,9 +205,17 @@ function BulkDialog({ action, criteria, close, onDone }) {
     </form>`;
 }
 
-/** @param {{ action: string, filter: Criteria, label?: string, primary?: boolean, onDone?: () => void }} props */
-export function BulkButton({ action, filter, label = ACTIONS[action].label, primary, onDone }) {
+/** @param {{ action: string, filter: Criteria, label?: string, primary?: boolean, deadLetters?: boolean, onDone?: () => void }} props */
+export function BulkButton({ action, filter, label = ACTIONS[action].label, primary, deadLetters, onDone }) {
   const criteria = Object.fromEntries(Object.entries(filter).filter(([, value]) => value));
-  const open = () => openDialog((close) => html`<${BulkDialog} action=${action} criteria=${criteria} close=${close} onDone=${onDone} />`);
+  const open = () => openDialog((close) => html`<${BulkDialog} request=${{ action, criteria, deadLetters }} close=${close} onDone=${onDone} />`);
   return mayAct && html`<button class=${ACTIONS[action].danger ? 'danger' : primary ? 'primary' : ''} onClick=${open}>${label}</button>`;
+}
+
+/** Shows and continues the action that was running when the page was reloaded. */
+export function resumeBulkAction() {
+  const stored = JSON.parse(sessionStorage.getItem(RUNNING) ?? 'null');
+  if (stored && mayAct) {
+    openDialog((close) => html`<${BulkDialog} ...${stored} close=${close} />`);
+  }
 }

@@ -7,7 +7,7 @@ import { link } from './route.js';
 import { Time } from './parts.js';
 import { lingering } from './lingering.js';
 import { Resume } from './queue.js';
-import { RunAgain, onGroup } from './recover.js';
+import { RunAllAgain, ofGroup } from './recover.js';
 
 /** A queue is late once a job has been due for so long. */
 const LATE = 10000;
@@ -43,7 +43,7 @@ function failed(group) {
     level: 'bad',
     what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
     details: jobs > 1 && html`Most recently at <${Time} at=${latestAt} />`,
-    buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAgain} jobs=${jobs} run=${onGroup(group)} />`],
+    buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAllAgain} deadLetters jobs=${jobs} filter=${ofGroup(group)} />`],
   };
 }
 

@@ -7,7 +7,8 @@ import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { HowToAct, mayAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
-import { Dismiss, RunAgain, StartOver, onGroup, onPicked } from './recover.js';
+import { BulkButton } from './bulk.js';
+import { RunAllAgain, ofGroup } from './recover.js';
 
 export const title = () => 'Failed';
 
@@ -17,8 +18,9 @@ export async function load({ filter }) {
   return { failures: failures.items, capped: failures.capped, letters };
 }
 
-/** @param {{ jobs: number, run: import('./recover.js').Run }} props */
-const Choices = (props) => html`<${RunAgain} ...${props} /> <${StartOver} ...${props} /> <${Dismiss} ...${props} />`;
+/** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
+const Choices = ({ jobs, ...props }) => html`
+  <${RunAllAgain} jobs=${jobs} ...${props} /> <${BulkButton} action="redrive" ...${props} /> <${BulkButton} action="dismiss" ...${props} />`;
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
@@ -27,7 +29,7 @@ const groupColumns = (filter) => [
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
   { name: '', kind: 'buttons', cell: (group) => group.errorType && html`
-    <${Choices} jobs=${group.jobs} run=${onGroup(group, filter)} />` },
+    <${Choices} deadLetters jobs=${group.jobs} filter=${ofGroup(group, filter)} />` },
   ];
 
 const became = ({ redrivenAs, newerJob }) => {
@@ -66,7 +68,7 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>
-    <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} run=${onPicked(ids, filter.type)} />` : `${many(letters.items.length, 'job')}`}</p>
+    <p class="selection">${ids.length > 0 ? html`<${Choices} jobs=${ids.length} filter=${{ ids }} />` : `${many(letters.items.length, 'job')}`}</p>
     <${Table} label="Failed jobs" columns=${columns} rows=${letters.items.map((letter) => ({ key: letter.id, ...letter }))}
       empty="No failed jobs." />
     <${Next} view="failed" filter=${filter} page=${letters} />`;

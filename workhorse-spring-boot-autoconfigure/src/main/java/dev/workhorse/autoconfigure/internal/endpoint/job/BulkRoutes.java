@@ -3,7 +3,6 @@ package dev.workhorse.autoconfigure.internal.endpoint.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
@@ -13,8 +12,6 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Jobs;
-
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Prepares bulk actions and works through them.
@@ -39,6 +36,7 @@ public final class BulkRoutes {
 				preparing("reschedule").reading(RUN_AT)
 					.to((request) -> prepare(BulkAction.rescheduleTo(request.require(RUN_AT)), request)),
 				preparing("retry").to((request) -> prepare(BulkAction.retry(), request)),
+				preparing("redrive").to((request) -> prepare(BulkAction.redrive(), request)),
 				preparing("dismiss").to((request) -> prepare(BulkAction.dismiss(), request)),
 				Route.action("bulk-actions/{id}", "proceed").httpOnly().to(this::proceed),
 				Route.action("bulk-actions/{id}", "discard").httpOnly().to(this::discard));
@@ -48,30 +46,22 @@ public final class BulkRoutes {
 		return Route.post("bulk-actions", action).reading(JobCriteria.SEARCH).httpOnly();
 	}
 
-	private Progress prepare(BulkAction action, RouteRequest request) {
-		return Progress.of(this.jobs.prepareBulk(action, JobCriteria.search(request)));
+	private BulkCount prepare(BulkAction action, RouteRequest request) {
+		return BulkCount.of(this.jobs.prepareBulk(action, JobCriteria.search(request)));
 	}
 
 	private ActionDescriptor discard(RouteRequest request) {
 		return Outcomes.of(request, this.jobs.discardBulk(request.id()), "discarded");
 	}
 
-	private Progress proceed(RouteRequest request) {
+	private BulkCount proceed(RouteRequest request) {
 		long end = System.nanoTime() + WORK_PER_REQUEST.toNanos();
 		BulkProgress progress;
 		do {
 			progress = this.jobs.proceedBulk(request.id(), request.audit());
 		}
 		while (!progress.isDone() && System.nanoTime() - end < 0);
-		return Progress.of(progress);
-	}
-
-	private record Progress(UUID id, String action, long total, long relatives, long applied, long skipped,
-			boolean done) implements OperationResponseBody {
-		static Progress of(BulkProgress progress) {
-			return new Progress(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
-					progress.applied(), progress.skipped(), progress.isDone());
-		}
+		return BulkCount.of(progress);
 	}
 
 }

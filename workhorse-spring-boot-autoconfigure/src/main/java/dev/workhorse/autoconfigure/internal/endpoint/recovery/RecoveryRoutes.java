@@ -6,11 +6,13 @@ import java.util.UUID;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.job.BulkCount;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.RecoveryObstacle;
@@ -36,7 +38,7 @@ public final class RecoveryRoutes {
 	public List<Route> routes() {
 		List<Route> routes = new ArrayList<>(List.of(onAll("retry").reading(Parameters.REQUEST_ID).to(this::retryAll),
 				onAll("redrive").reading(Parameters.REQUEST_ID).to(this::redriveAll),
-				onAll("dismiss").to(this::dismissAll)));
+				onAll("dismiss").to(this::dismissAll), preparing(BulkAction.retry()), preparing(BulkAction.redrive()), preparing(BulkAction.dismiss())));
 		for (String job : List.of("jobs/{id}", "dead-letters/{id}")) {
 			routes.add(Route.action(job, "retry").reading(Parameters.REQUEST_ID).lenient().to(existing(this::retry)));
 			routes
@@ -48,6 +50,13 @@ public final class RecoveryRoutes {
 
 	private static Route.Builder onAll(String action) {
 		return Route.action("dead-letters", action).reading(DeadLetterRoutes.FILTER).reading(DRY_RUN);
+	}
+
+	private Route preparing(BulkAction action) {
+		return Route.post("dead-letters", "prepare-" + action.kind().label())
+			.reading(DeadLetterRoutes.FILTER)
+			.httpOnly()
+			.to((request) -> BulkCount.of(this.jobs.prepareRecovery(action, DeadLetterRoutes.filter(request))));
 	}
 
 	private Route.Handler existing(Route.Handler handler) {
