@@ -188,8 +188,8 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		assertThatExceptionOfType(InvalidRequestException.class)
 			.isThrownBy(() -> this.jobs.prepareBulk(BulkAction.rescheduleTo(START), JobSearch.all()))
 			.withMessageContaining("in the future");
-		Duration week = Duration.ofDays(7);
-		new Maintenance(database.dataSource(), "workhorse", new RetentionSettings(week, week, week, week, week)).run();
+		Duration day = Duration.ofDays(1);
+		new Maintenance(database.dataSource(), "workhorse", new RetentionSettings(day, day, day, day, day)).run();
 		assertThat(database.count("bulk_action_job")).isZero();
 		this.jobs.discardBulk(this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id());
 		assertThat(database.count("bulk_action_job")).isZero();
@@ -198,7 +198,10 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 	@Test
 	void filterReachesDeadLettersOnSeveralPages() {
 		IntStream.range(0, 251).forEach((index) -> this.node.queue().enqueue("call", "job"));
-		IntStream.range(0, 251).forEach((index) -> this.node.runNext());
+		database.jdbc().update("""
+				with ended as (delete from workhorse.job_run returning job_id)
+				insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at)
+				select job_id, 'failed', 1, '{}', workhorse.clock() from ended""");
 		BulkSlices.resize(1);
 		try {
 			assertThat(this.jobs.prepareRecovery(BulkAction.redrive(), DeadLetterFilter.all()).total()).isEqualTo(251);

@@ -1,0 +1,65 @@
+package dev.workhorse.growth;
+
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.operations.bulk.BulkSlices;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class BulkGrowthIntegrationTests extends AbstractGrowthTests {
+
+	private static final Audit AUDIT = new Audit("operator", "test");
+
+	private static final int MAX_BLOCKS_PER_JOB = 400;
+
+	@AfterEach
+	void restoreTheSlices() {
+		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "CANCEL", "PURGE", "RETRY" })
+	void chainCostsTheSameForEachJobAtTenTimesItsLength(BulkAction.Kind kind) {
+		BulkSlices.resize(10);
+		assertFlat("blocks for each job of a chain, " + kind.label(), TestSize.of(20, 200), (size) -> {
+			enqueueChain(size);
+			BulkAction action = switch (kind) {
+				case CANCEL -> BulkAction.cancel();
+				case PURGE -> BulkAction.purge();
+				default -> retryAfterFailure();
+			};
+			Jobs jobs = this.node.jobs();
+			long blocks = blocks(() -> assertThat(jobs.completeBulk(jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id(), AUDIT).applied()).isEqualTo(size));
+			assertThat(blocks / size).isLessThan(MAX_BLOCKS_PER_JOB);
+			return blocks / size;
+		});
+	}
+
+	private void enqueueChain(int size) {
+		sql("truncate workhorse.job_link, workhorse.job_waiter, workhorse.link_notice, workhorse.bulk_action_job");
+		start((payload, job) -> {
+			throw new IllegalStateException("down");
+		});
+		UUID last = this.node.queue().enqueue("work", "head");
+		for (int i = 1; i < size; i++) {
+			last = this.node.queue().enqueue("work", "link", EnqueueOptions.defaults().after(last));
+		}
+	}
+
+	private BulkAction retryAfterFailure() {
+		Polling.await().pollInSameThread().until(() -> this.node.runNext().isEmpty() && count("job_run") == 0);
+		return BulkAction.retry();
+	}
+
+}
