@@ -41,10 +41,13 @@ final class BulkWorkload implements Workload {
 	public Section run(BenchmarkDatabase database, Arguments arguments) throws Exception {
 		int large = arguments.jobs(5_000);
 		int small = Math.max(2, large / 10);
-		Workhorse node = Workhorse.builder(database.pool(4)).workerDataSource(database.workerPool()).maxAttempts(1)
+		Workhorse node = Workhorse.builder(database.pool(4))
+			.workerDataSource(database.workerPool())
+			.maxAttempts(1)
 			.handler(HandlerDefinition.of("work", Integer.class, (number, job) -> {
 				throw new IllegalStateException("down");
-			})).build();
+			}))
+			.build();
 		// warm-up
 		measure(database, node, Shape.INDEPENDENT, small);
 		this.figures.clear();
@@ -54,13 +57,19 @@ final class BulkWorkload implements Workload {
 				measure(database, node, shape, large);
 			}
 		}
-		StringBuilder table = new StringBuilder("| action | µs for each of %,d jobs | µs for each of %,d jobs |%n|---|--:|--:|".formatted(small, large));
-		this.figures.forEach((name, sizes) -> table.append("%n| %s | %s | %s |".formatted(name, Objects.requireNonNull(sizes.get(small)).spread(), Objects.requireNonNull(sizes.get(large)).spread())));
+		StringBuilder table = new StringBuilder(
+				"| action | µs for each of %,d jobs | µs for each of %,d jobs |%n|---|--:|--:|".formatted(small,
+						large));
+		this.figures.forEach((name, sizes) -> table.append("%n| %s | %s | %s |".formatted(name,
+				Objects.requireNonNull(sizes.get(small)).spread(), Objects.requireNonNull(sizes.get(large)).spread())));
 		return new Section(table.toString(), null);
 	}
 
 	private void measure(BenchmarkDatabase database, Workhorse node, Shape shape, int size) throws Exception {
-		List<BulkAction> live = (shape == Shape.INDEPENDENT) ? List.of(BulkAction.rescheduleTo(Instant.now().plus(Duration.ofDays(1))), BulkAction.runNow(), BulkAction.cancel()) : List.of(BulkAction.cancel());
+		List<BulkAction> live = (shape == Shape.INDEPENDENT)
+				? List.of(BulkAction.rescheduleTo(Instant.now().plus(Duration.ofDays(1))), BulkAction.runNow(),
+						BulkAction.cancel())
+				: List.of(BulkAction.cancel());
 		enqueue(database, node, shape, size);
 		live.forEach((action) -> time(node, action, shape, size));
 		enqueue(database, node, shape, size);
@@ -111,7 +120,9 @@ final class BulkWorkload implements Workload {
 		if (done.applied() != size) {
 			throw new IllegalStateException("%s reached %d of %d jobs".formatted(name, done.applied(), size));
 		}
-		this.figures.computeIfAbsent(name, (row) -> new HashMap<>()).computeIfAbsent(size, (column) -> new Figures()).add(micros / size);
+		this.figures.computeIfAbsent(name, (row) -> new HashMap<>())
+			.computeIfAbsent(size, (column) -> new Figures())
+			.add(micros / size);
 	}
 
 	private enum Shape implements Labeled {

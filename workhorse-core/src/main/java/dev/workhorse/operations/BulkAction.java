@@ -67,7 +67,9 @@ public final class BulkAction {
 	}
 
 	/**
-	 * Start dead letters over like {@link Jobs#redriveAll(DeadLetterFilter, String, Audit, boolean)}. Prefer {@link #retry}.
+	 * Start dead letters over like
+	 * {@link Jobs#redriveAll(DeadLetterFilter, String, Audit, boolean)}. Prefer
+	 * {@link #retry}.
 	 * @return the action
 	 */
 	public static BulkAction redrive() {

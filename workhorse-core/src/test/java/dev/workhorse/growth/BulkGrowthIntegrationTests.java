@@ -40,7 +40,9 @@ class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 				default -> retryAfterFailure();
 			};
 			Jobs jobs = this.node.jobs();
-			long blocks = blocks(() -> assertThat(jobs.completeBulk(jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id(), AUDIT).applied()).isEqualTo(size));
+			long blocks = blocks(() -> assertThat(jobs
+				.completeBulk(jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id(), AUDIT)
+				.applied()).isEqualTo(size));
 			assertThat(blocks / size).isLessThan(MAX_BLOCKS_PER_JOB);
 			return blocks / size;
 		});
@@ -58,7 +60,9 @@ class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private BulkAction retryAfterFailure() {
-		Polling.await().pollInSameThread().until(() -> this.node.runNext().isEmpty() && count("job_run") == 0);
+		Polling.await("the chain to fail")
+			.pollInSameThread()
+			.until(() -> this.node.runNext().isEmpty() && count("job_run") == 0);
 		return BulkAction.retry();
 	}
 

@@ -38,7 +38,8 @@ public final class Maintenance extends Loop {
 	private static final SqlStatement FORGET_REMOVED_RECURRING_JOBS = SqlStatement.load(Maintenance.class,
 			"forget-removed-recurring-jobs.sql");
 
-	private static final SqlStatement REMOVE_EXPIRED_BULK_ACTIONS = SqlStatement.load(Maintenance.class, "remove-expired-bulk-actions.sql");
+	private static final SqlStatement REMOVE_EXPIRED_BULK_ACTIONS = SqlStatement.load(Maintenance.class,
+			"remove-expired-bulk-actions.sql");
 
 	private static final int BATCH = 1_000;
 

@@ -19,8 +19,7 @@ public final class JobRemoval {
 
 	private static final SqlStatement CANCEL_JOB = SqlStatement.load(JobRemoval.class, "cancel-job.sql");
 
-	private static final SqlStatement PURGE_JOBS = SqlStatement.load(JobRemoval.class, "purge-jobs.sql")
-		.plannedAnew();
+	private static final SqlStatement PURGE_JOBS = SqlStatement.load(JobRemoval.class, "purge-jobs.sql").plannedAnew();
 
 	private static final SqlStatement REQUEST_PURGE = SqlStatement.load(JobRemoval.class, "request-purge.sql");
 
@@ -49,7 +48,8 @@ public final class JobRemoval {
 	}
 
 	public CancelOutcome cancelWithoutChildren(UUID jobId) {
-		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB, new MapSqlParameterSource("details", this.audit).addValue("id", jobId),
+		List<CancelOutcome> outcomes = this.jdbc.query(CANCEL_JOB,
+				new MapSqlParameterSource("details", this.audit).addValue("id", jobId),
 				(row, index) -> CancelOutcome.valueOf(row.getString("outcome")));
 
 		return (outcomes.isEmpty()) ? CancelOutcome.NOT_FOUND : outcomes.get(0);

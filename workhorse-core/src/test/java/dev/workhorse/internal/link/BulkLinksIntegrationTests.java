@@ -53,7 +53,8 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		UUID unselected = this.queue.enqueue("join", "unselected", NOW.after(second));
 		UUID third = enqueue("third", NOW.afterEnd(unselected));
 		enqueue("fourth", NOW.afterEnd(third));
-		BulkProgress done = runBetweenSlices((purge) ? BulkAction.purge() : BulkAction.cancel(), JobSearch.of(JobFilter.all().ofType("work")));
+		BulkProgress done = runBetweenSlices((purge) ? BulkAction.purge() : BulkAction.cancel(),
+				JobSearch.of(JobFilter.all().ofType("work")));
 		assertThat(this.ran).isEmpty();
 		assertThat(done.applied()).isEqualTo(4);
 		assertThat(database.count("job_run")).isZero();
@@ -93,7 +94,9 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
 		database.transaction().executeWithoutResult((status) -> {
 			enqueue("second", NOW.after(prerequisite));
-			assertThat(CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(action, AUDIT).applied())).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(1L);
+			assertThat(CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(action, AUDIT).applied()))
+				.succeedsWithin(Duration.ofSeconds(30))
+				.isEqualTo(1L);
 		});
 	}
 
@@ -108,6 +111,22 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		});
 		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
 		assertThat(database.count("job_run")).isZero();
+	}
+
+	@Test
+	void purgeInATransactionHoldsNoJobWhileItWaitsForOne() throws Exception {
+		UUID busy = enqueue("taken last", NOW);
+		UUID other = enqueue("taken first", LATER);
+		String lock = "select id from workhorse.job where id = ? for update nowait";
+		CompletableFuture<Long> purged = database.transaction().execute((status) -> {
+			database.jdbc().queryForList(lock, busy);
+			CompletableFuture<Long> purge = CompletableFuture
+				.supplyAsync(() -> database.transaction().execute((inner) -> this.jobs.purge("default", AUDIT)));
+			database.awaitLockWaiters(1);
+			assertThat(database.jdbc().queryForList(lock, other)).hasSize(1);
+			return purge;
+		});
+		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
 	}
 
 	private BulkProgress runBetweenSlices(BulkAction action, JobSearch search) {

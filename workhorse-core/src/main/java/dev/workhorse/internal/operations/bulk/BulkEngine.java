@@ -72,14 +72,17 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress prepare(BulkAction action, JobSearch search) {
-		return this.selection.withRelatives(this.selection.store(action, found(action, search), "prepare a bulk action"));
+		return this.selection
+			.withRelatives(this.selection.store(action, found(action, search), "prepare a bulk action"));
 	}
 
 	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {
 		if (!isOnDeadLetters(action)) {
-			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters", action.kind().label());
+			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters",
+					action.kind().label());
 		}
-		return this.selection.withRelatives(this.selection.store(action, this.letters.matching(filter, action.kind(), null), "prepare a bulk action"));
+		return this.selection.withRelatives(this.selection.store(action,
+				this.letters.matching(filter, action.kind(), null), "prepare a bulk action"));
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {
@@ -100,25 +103,32 @@ public final class BulkEngine {
 	}
 
 	public long retryAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
-		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.RETRY, this.retries.request(requestId, audit).digest());
-		return (dryRun) ? this.selection.count(BulkAction.retry(), jobs) : run("retry a job", BulkAction.retry(), jobs, requestId, audit);
+		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.RETRY,
+				this.retries.request(requestId, audit).digest());
+		return (dryRun) ? this.selection.count(BulkAction.retry(), jobs)
+				: run("retry a job", BulkAction.retry(), jobs, requestId, audit);
 	}
 
 	public long redriveAll(DeadLetterFilter filter, String requestId, Audit audit, boolean dryRun) {
 		Bounds.name("requestId", requestId);
 		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.REDRIVE, null);
-		return (dryRun) ? this.selection.count(BulkAction.redrive(), jobs) : run("redrive a job", BulkAction.redrive(), jobs, requestId, audit);
+		return (dryRun) ? this.selection.count(BulkAction.redrive(), jobs)
+				: run("redrive a job", BulkAction.redrive(), jobs, requestId, audit);
 	}
 
 	public long dismissAll(DeadLetterFilter filter, Audit audit, boolean dryRun) {
 		JobSource jobs = this.letters.matching(filter, BulkAction.Kind.DISMISS, null);
-		return (dryRun) ? this.selection.count(BulkAction.dismiss(), jobs) : run("dismiss a dead letter", BulkAction.dismiss(), jobs, null, audit);
+		return (dryRun) ? this.selection.count(BulkAction.dismiss(), jobs)
+				: run("dismiss a dead letter", BulkAction.dismiss(), jobs, null, audit);
 	}
 
 	// If a step fails, maintenance removes what is left of the list.
 	private long run(String name, BulkAction request, JobSource jobs, @Nullable String requestId, Audit audit) {
 		PreparedAction action = this.selection.store(request, jobs, name);
 		String id = Objects.requireNonNullElse(requestId, action.id().toString());
+		if (this.transaction.isActive()) {
+			this.steps.lockAll(action, name);
+		}
 		long changed = 0;
 		while (!action.isDone()) {
 			BulkSteps.Step step = this.steps.proceed(action.id(), id, audit, name);
@@ -140,7 +150,9 @@ public final class BulkEngine {
 
 	private JobSource ownMembers(UUID groupId) {
 		return (pages) -> {
-			MapSqlParameterSource values = new MapSqlParameterSource("id", groupId).addValue("before", Integer.MAX_VALUE).addValue("max_rows", MEMBERS_AT_ONCE);
+			MapSqlParameterSource values = new MapSqlParameterSource("id", groupId)
+				.addValue("before", Integer.MAX_VALUE)
+				.addValue("max_rows", MEMBERS_AT_ONCE);
 			List<Member> page = this.transaction.query(LIST_OWN_MEMBERS, values, Member::read);
 			while (!page.isEmpty()) {
 				pages.accept(page.stream().map(Member::jobId).toList());

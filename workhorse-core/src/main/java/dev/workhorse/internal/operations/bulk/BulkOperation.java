@@ -16,8 +16,8 @@ interface BulkOperation {
 	Effect effect();
 
 	/**
-	 * Change the eligible jobs of a slice. Live jobs
-	 * are locked. Recovery locks dead letters itself, together with their relatives.
+	 * Change the eligible jobs of a slice. Live jobs are locked. Recovery locks dead
+	 * letters itself, together with their relatives.
 	 */
 	Changes apply(Session session, Slice slice);
 

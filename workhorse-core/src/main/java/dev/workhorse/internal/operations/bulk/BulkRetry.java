@@ -23,7 +23,8 @@ record BulkRetry(Retries retries) implements BulkOperation {
 
 	@Override
 	public Changes apply(Session session, Slice slice) {
-		Retries.Slice result = this.retries.retrySlice(session, slice.ids(), this.retries.request(slice.requestId(), slice.audit()));
+		Retries.Slice result = this.retries.retrySlice(session, slice.ids(),
+				this.retries.request(slice.requestId(), slice.audit()));
 		Set<UUID> applied = new HashSet<>(result.retried());
 		applied.addAll(result.repeated());
 		applied.retainAll(Set.copyOf(slice.ids()));

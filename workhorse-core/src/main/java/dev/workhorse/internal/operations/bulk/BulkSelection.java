@@ -23,21 +23,31 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class BulkSelection {
 
-	private static final SqlStatement CREATE_BULK_ACTION = SqlStatement.load(BulkSelection.class, "create-bulk-action.sql");
+	private static final SqlStatement CREATE_BULK_ACTION = SqlStatement.load(BulkSelection.class,
+			"create-bulk-action.sql");
 
-	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql").plannedAnew();
+	private static final SqlStatement SELECT_BULK_JOBS = SqlStatement.load(BulkSelection.class, "select-bulk-jobs.sql")
+		.plannedAnew();
 
-	private static final SqlStatement ORDER_BY_LINKS = SqlStatement.load(BulkSelection.class, "order-by-links.sql").plannedAnew();
+	private static final SqlStatement ORDER_BY_LINKS = SqlStatement.load(BulkSelection.class, "order-by-links.sql")
+		.plannedAnew();
 
-	private static final SqlStatement FIND_ELIGIBLE_JOBS = SqlStatement.load(BulkSelection.class, "find-eligible-jobs.sql").plannedAnew();
+	private static final SqlStatement FIND_ELIGIBLE_JOBS = SqlStatement
+		.load(BulkSelection.class, "find-eligible-jobs.sql")
+		.plannedAnew();
 
-	private static final SqlStatement NEXT_UNCOUNTED_JOBS = SqlStatement.load(BulkSelection.class, "next-uncounted-jobs.sql").plannedAnew();
+	private static final SqlStatement NEXT_UNCOUNTED_JOBS = SqlStatement
+		.load(BulkSelection.class, "next-uncounted-jobs.sql")
+		.plannedAnew();
 
 	private static final SqlStatement NOTE_RELATIVES = SqlStatement.load(BulkSelection.class, "note-relatives.sql");
 
-	private static final SqlStatement COUNT_BULK_RELATIVES = SqlStatement.load(BulkSelection.class, "count-bulk-relatives.sql").plannedAnew();
+	private static final SqlStatement COUNT_BULK_RELATIVES = SqlStatement
+		.load(BulkSelection.class, "count-bulk-relatives.sql")
+		.plannedAnew();
 
-	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class, "discard-bulk-action.sql");
+	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class,
+			"discard-bulk-action.sql");
 
 	private final CallerTransaction transaction;
 
@@ -84,7 +94,8 @@ final class BulkSelection {
 		List<UUID> slice = jdbc.query(NEXT_UNCOUNTED_JOBS, values, BulkSteps::id);
 		while (!slice.isEmpty()) {
 			jdbc.update(NOTE_RELATIVES, values.addValue("ids", SqlArrays.uuid(operation.relatives(jdbc, slice))));
-			slice = jdbc.query(NEXT_UNCOUNTED_JOBS, values.addValue("after_id", slice.get(slice.size() - 1)), BulkSteps::id);
+			slice = jdbc.query(NEXT_UNCOUNTED_JOBS, values.addValue("after_id", slice.get(slice.size() - 1)),
+					BulkSteps::id);
 		}
 	}
 
@@ -98,10 +109,15 @@ final class BulkSelection {
 		AtomicLong single = new AtomicLong();
 		Set<UUID> related = new HashSet<>();
 		jobs.forEachPage((ids) -> {
-			List<Eligible> page = this.transaction.query(FIND_ELIGIBLE_JOBS, values.addValue("ids", SqlArrays.uuid(ids)),
+			List<Eligible> page = this.transaction.query(FIND_ELIGIBLE_JOBS,
+					values.addValue("ids", SqlArrays.uuid(ids)),
 					(row, index) -> new Eligible(row.getObject("id", UUID.class), row.getBoolean("related")));
 			single.addAndGet(page.stream().filter((job) -> !job.related()).count());
-			List<UUID> uncounted = page.stream().filter(Eligible::related).map(Eligible::id).filter((id) -> !related.contains(id)).toList();
+			List<UUID> uncounted = page.stream()
+				.filter(Eligible::related)
+				.map(Eligible::id)
+				.filter((id) -> !related.contains(id))
+				.toList();
 			related.addAll(uncounted);
 			related.addAll(this.transaction.execute((session) -> operation.relatives(session.jdbc(), uncounted)));
 		});
@@ -115,7 +131,9 @@ final class BulkSelection {
 
 	private MapSqlParameterSource values(PreparedAction action) {
 		BulkOperation.Effect effect = this.operations.apply(action.kind()).effect();
-		return action.values().addValue("removes", effect.removes()).addValue("recovers", effect == BulkOperation.Effect.RECOVERS);
+		return action.values()
+			.addValue("removes", effect.removes())
+			.addValue("recovers", effect == BulkOperation.Effect.RECOVERS);
 	}
 
 	private record Eligible(UUID id, boolean related) {

@@ -78,25 +78,50 @@ final class BulkSteps {
 		SchemaJdbc jdbc = session.jdbc();
 		BulkOperation operation = this.operations.apply(action.kind());
 		List<Selected> next = jdbc.query(NEXT_BULK_JOBS, action.values().addValue("max_jobs", maxJobs), Selected::read);
-		List<Selected> jobs = (operation.effect() == BulkOperation.Effect.RECOVERS) ? next : lockFirst(jdbc, next, operation.effect());
+		List<Selected> jobs = (operation.effect() == BulkOperation.Effect.RECOVERS) ? next
+				: lockFirst(jdbc, next, locks(action));
 		if (jobs.isEmpty()) {
 			return Optional.empty();
 		}
-		BulkOperation.Changes changes = operation.apply(session, new BulkOperation.Slice(action, eligible(jdbc, action, jobs), requestId, audit));
-		MapSqlParameterSource counts = action.values().addValue("handled", jobs.size()).addValue("applied", changes.applied());
+		BulkOperation.Changes changes = operation.apply(session,
+				new BulkOperation.Slice(action, eligible(jdbc, action, jobs), requestId, audit));
+		MapSqlParameterSource counts = action.values()
+			.addValue("handled", jobs.size())
+			.addValue("applied", changes.applied());
 		return Optional.of(new Step(jdbc.queryOne(ADVANCE_BULK_ACTION, counts, PreparedAction::read), changes));
 	}
 
 	// Stops at the first busy job, because the later ones must not overtake it.
-	private static List<Selected> lockFirst(SchemaJdbc jdbc, List<Selected> next, BulkOperation.Effect effect) {
-		MapSqlParameterSource values = new MapSqlParameterSource("deletes", effect == BulkOperation.Effect.DELETES);
+	private static List<Selected> lockFirst(SchemaJdbc jdbc, List<Selected> next, MapSqlParameterSource values) {
 		List<Selected> together = next.stream().takeWhile((job) -> !job.alone()).toList();
 		if (together.size() <= 1) {
-			jdbc.query(LOCK_JOB, values.addValue("id", next.get(0).id()), BulkSteps::id);
+			jdbc.query(LOCK_JOB, values.addValue("job_id", next.get(0).id()), BulkSteps::id);
 			return next.subList(0, 1);
 		}
-		List<UUID> busy = jdbc.query(TRY_LOCK_JOBS, values.addValue("ids", SqlArrays.of("uuid", together, Selected::id)), BulkSteps::id);
+		List<UUID> busy = jdbc.query(TRY_LOCK_JOBS, values.addValue("max_jobs", together.size()), BulkSteps::id);
 		return together.stream().takeWhile((job) -> !busy.contains(job.id())).toList();
+	}
+
+	/**
+	 * Lock all jobs of an action that runs in the caller's transaction. That keeps the
+	 * locks of each slice, so a later slice must not have to wait.
+	 */
+	void lockAll(PreparedAction action, String name) {
+		MapSqlParameterSource values = locks(action).addValue("max_jobs", Math.toIntExact(action.total()));
+		this.transaction.write(name, (session) -> session.allOrNothing(() -> {
+			List<UUID> busy = session.jdbc().query(TRY_LOCK_JOBS, values, BulkSteps::id);
+			while (!busy.isEmpty()) {
+				session.undo();
+				session.jdbc().query(LOCK_JOB, values.addValue("job_id", busy.get(0)), BulkSteps::id);
+				busy = session.jdbc().query(TRY_LOCK_JOBS, values, BulkSteps::id);
+			}
+			return action;
+		}));
+	}
+
+	private MapSqlParameterSource locks(PreparedAction action) {
+		return action.values()
+			.addValue("deletes", this.operations.apply(action.kind()).effect() == BulkOperation.Effect.DELETES);
 	}
 
 	private static List<BulkOperation.RankedJob> eligible(SchemaJdbc jdbc, PreparedAction action, List<Selected> jobs) {
@@ -109,7 +134,8 @@ final class BulkSteps {
 		for (Selected job : jobs) {
 			if (eligible.contains(job.id())) {
 				// Postponed jobs come newest first, and belong before all others.
-				ranked.add(new BulkOperation.RankedJob(job.id(), (job.postponed()) ? action.total() - 1 - handled : action.total() + handled));
+				ranked.add(new BulkOperation.RankedJob(job.id(),
+						(job.postponed()) ? action.total() - 1 - handled : action.total() + handled));
 			}
 			handled++;
 		}

@@ -209,7 +209,9 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 		finally {
 			BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
 		}
-		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> this.jobs.prepareRecovery(BulkAction.purge(), DeadLetterFilter.all())).withMessageContaining("retry, redrive or dismiss");
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> this.jobs.prepareRecovery(BulkAction.purge(), DeadLetterFilter.all()))
+			.withMessageContaining("retry, redrive or dismiss");
 	}
 
 	private static JobSearch ofType(String type) {

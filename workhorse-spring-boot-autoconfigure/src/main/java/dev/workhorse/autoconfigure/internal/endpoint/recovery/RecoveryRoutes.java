@@ -38,7 +38,8 @@ public final class RecoveryRoutes {
 	public List<Route> routes() {
 		List<Route> routes = new ArrayList<>(List.of(onAll("retry").reading(Parameters.REQUEST_ID).to(this::retryAll),
 				onAll("redrive").reading(Parameters.REQUEST_ID).to(this::redriveAll),
-				onAll("dismiss").to(this::dismissAll), preparing(BulkAction.retry()), preparing(BulkAction.redrive()), preparing(BulkAction.dismiss())));
+				onAll("dismiss").to(this::dismissAll), preparing(BulkAction.retry()), preparing(BulkAction.redrive()),
+				preparing(BulkAction.dismiss())));
 		for (String job : List.of("jobs/{id}", "dead-letters/{id}")) {
 			routes.add(Route.action(job, "retry").reading(Parameters.REQUEST_ID).lenient().to(existing(this::retry)));
 			routes
