@@ -35,13 +35,6 @@ final class RecoveryLock {
 	}
 
 	/**
-	 * Lock a job and its ancestors until the session's transaction ends.
-	 */
-	static void acquire(Session session, UUID jobId) {
-		run(session, List.of(jobId), (lock) -> true);
-	}
-
-	/**
 	 * Lock jobs and their ancestors until the session's transaction ends, and run a
 	 * recovery. It starts over if a job that it {@link #add adds} is busy.
 	 */

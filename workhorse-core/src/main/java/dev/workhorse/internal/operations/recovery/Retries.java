@@ -105,11 +105,6 @@ public final class Retries {
 		return new Request(HexFormat.of().formatHex(this.hasher.digest(KeySpace.REDRIVE, parts).bytes()), audit);
 	}
 
-	private List<UUID> groupOfOpen(List<UUID> jobIds, Request request) {
-		return this.transaction
-			.execute((session) -> relatives(session.jdbc(), open(states(session.jdbc(), jobIds, request, true))));
-	}
-
 	private static List<UUID> open(List<State> states) {
 		return states.stream().filter(State::isOpen).map(State::id).toList();
 	}
