@@ -5,6 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +45,8 @@ final class EmbeddedServer implements AutoCloseable {
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
+	private static final int MAX_LAUNCHES = 3;
+
 	private final Map<String, String> config = new LinkedHashMap<>(CONFIG);
 
 	private final Path dataDirectory;
@@ -63,7 +69,7 @@ final class EmbeddedServer implements AutoCloseable {
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 				.redirectError(ProcessBuilder.Redirect.DISCARD)
 				.start();
-			this.postgres = launch(null);
+			this.postgres = launchOnAFreePort();
 			this.running = true;
 		}
 		catch (IOException ex) {
@@ -99,6 +105,32 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 		start();
 		return new EmbeddedServer(copy, this.config);
+	}
+
+	/**
+	 * The wrapper chooses a port seconds before the server binds it, and accepts an
+	 * answer from any server that has taken the port meanwhile.
+	 */
+	private EmbeddedPostgres launchOnAFreePort() throws IOException {
+		for (int tries = 0; tries < MAX_LAUNCHES; tries++) {
+			EmbeddedPostgres launched = launch(null);
+			if (usesOurDirectory(launched)) {
+				return launched;
+			}
+			launched.close();
+		}
+		throw new IOException("Other servers took " + MAX_LAUNCHES + " ports in a row");
+	}
+
+	private boolean usesOurDirectory(EmbeddedPostgres launched) throws IOException {
+		try (Connection connection = launched.getPostgresDatabase().getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet directory = statement.executeQuery("show data_directory")) {
+			return directory.next() && Path.of(directory.getString(1)).endsWith(this.dataDirectory.getFileName());
+		}
+		catch (SQLException ex) {
+			throw new IOException("The server does not answer", ex);
+		}
 	}
 
 	private EmbeddedPostgres launch(@Nullable Integer port) throws IOException {
