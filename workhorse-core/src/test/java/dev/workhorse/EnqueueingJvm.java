@@ -27,7 +27,7 @@ public final class EnqueueingJvm {
 	}
 
 	/**
-	 * Takes a JDBC URL, {@code hold} or the mode of a race, and a key.
+	 * Takes a JDBC URL, and either {@code race}, or {@code hold} and a key.
 	 */
 	public static void main(String[] args) throws IOException {
 		try (HikariDataSource pool = new HikariDataSource()) {
@@ -38,8 +38,11 @@ public final class EnqueueingJvm {
 				hold(pool, queue, args[2]);
 			}
 			else {
-				awaitOtherJvm(pool, queue, args[2]);
-				rounds(queue, KeyMode.valueOf(args[1]), args[2]);
+				for (KeyMode mode : KeyMode.values()) {
+					awaitOtherJvm(pool, queue, mode.label());
+					rounds(queue, mode, mode.label());
+				}
+				System.out.println("done");
 			}
 		}
 	}
@@ -66,7 +69,6 @@ public final class EnqueueingJvm {
 				.forEach((result) -> System.out
 					.println("decided " + key + " " + result.outcome() + " " + result.jobId()));
 		}
-		System.out.println("done");
 	}
 
 	static EnqueueOptions options(KeyMode mode, String key) {

@@ -11,8 +11,6 @@ import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,27 +24,29 @@ class TwoJvmRaceIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	@ParameterizedTest
-	@EnumSource(KeyMode.class)
-	void callersInTwoJvmsGetOneJobPerKey(KeyMode mode) {
+	@Test
+	void callersInTwoJvmsGetOneJobPerKeyInEachMode() {
 		// seen elsewhere: corda/corda-runtime-os#5821, lobu-ai/lobu#1286
-		try (ChildJvm one = start(mode.name(), mode.label()); ChildJvm other = start(mode.name(), mode.label())) {
+		try (ChildJvm one = start("race", ""); ChildJvm other = start("race", "")) {
 			one.awaitLine("done", TIMEOUT);
 			other.awaitLine("done", TIMEOUT);
 			Map<String, List<String[]>> decisions = Stream.concat(one.lines().stream(), other.lines().stream())
 				.filter((line) -> line.startsWith("decided "))
 				.map((line) -> line.split(" "))
 				.collect(Collectors.groupingBy((words) -> words[1]));
-			assertThat(decisions).hasSize(EnqueueingJvm.ROUNDS).allSatisfy((key, words) -> {
+			assertThat(decisions).hasSize(KeyMode.values().length * EnqueueingJvm.ROUNDS).allSatisfy((key, words) -> {
 				assertThat(words).hasSize(2 * EnqueueingJvm.CALLERS);
 				assertThat(words).extracting((decision) -> decision[2]).containsOnlyOnce("ACCEPTED");
 				assertThat(words.stream().map((decision) -> decision[3]).distinct()).hasSize(1);
 			});
 		}
-		assertThat(database.jdbc()
-			.queryForObject("select count(*) from workhorse.job where type = 'type' and key_mode = ?", Long.class,
-					mode.label()))
-			.isEqualTo(EnqueueingJvm.ROUNDS);
+		for (KeyMode mode : KeyMode.values()) {
+			assertThat(database.jdbc()
+				.queryForObject("select count(*) from workhorse.job where type = 'type' and key_mode = ?", Long.class,
+						mode.label()))
+				.as(mode.label())
+				.isEqualTo(EnqueueingJvm.ROUNDS);
+		}
 	}
 
 	@Test

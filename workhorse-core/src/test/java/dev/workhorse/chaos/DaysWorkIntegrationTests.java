@@ -25,6 +25,7 @@ import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DaysWorkIntegrationTests {
 
-	private static final int REQUESTS = Integer.getInteger("workhorse.day.requests", 60_000);
+	private static final int REQUESTS = Integer.getInteger("workhorse.day.requests", TestSize.of(15_000, 60_000));
 
 	/** How long keys and finished jobs are kept. */
 	private static final Duration KEPT = Duration.parse(System.getProperty("workhorse.day.kept", "PT3S"));
@@ -59,6 +60,9 @@ class DaysWorkIntegrationTests {
 
 	/** How often is measured between two kills. */
 	private static final int PARTS = 3;
+
+	/** Enough to compare the sizes of four quarters. */
+	private static final int MIN_KILLS = 3;
 
 	private static final int MOST_WAITING = 20_000;
 
@@ -91,7 +95,7 @@ class DaysWorkIntegrationTests {
 				.queue();
 			List<Future<?>> calls = List.of(callers.submit(() -> call(queue, 1)),
 					callers.submit(() -> call(queue, HUNDRED)));
-			for (boolean ended = false; !ended; ended = calls.stream().allMatch(Future::isDone)) {
+			for (int kills = 0; kills < MIN_KILLS || !calls.stream().allMatch(Future::isDone); kills++) {
 				try (ChildJvm node = startNode(database, file)) {
 					for (int part = 0; part < PARTS; part++) {
 						watch(jdbc, calls);

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,7 +31,7 @@ class RecurrenceTests {
 
 	private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
-	private static final Instant END = Instant.parse("2030-01-01T00:00:00Z");
+	private static final Instant END = BEGIN.plus(Duration.ofDays(TestSize.of(365, 1_461)));
 
 	/** In minutes; all times of the expressions are multiples of it. */
 	private static final long STEP = 5;

@@ -81,7 +81,7 @@ public final class ChildJvmLaunch {
 			.stream()
 			.filter((argument) -> argument.startsWith("-XX:TieredStopAtLevel") || argument.equals("-XX:+UseSerialGC"))
 			.forEach(command::add);
-		command.add("-D" + TestSize.PROPERTY + "=" + Boolean.getBoolean(TestSize.PROPERTY));
+		command.add("-D" + TestSize.PROPERTY + "=" + TestSize.isFull());
 		command.addAll(this.jvmArgs);
 		List<String> path = new ArrayList<>(this.classPath);
 		Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

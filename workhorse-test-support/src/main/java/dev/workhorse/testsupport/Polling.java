@@ -17,6 +17,8 @@ public final class Polling {
 
 	private static final Duration INTERVAL = Duration.ofMillis(10);
 
+	private static final Duration MAX_INTERVAL = Duration.ofMillis(50);
+
 	private Polling() {
 	}
 
@@ -32,8 +34,15 @@ public final class Polling {
 			.pollInSameThread()
 			.dontCatchUncaughtExceptions()
 			.pollDelay(Duration.ZERO)
-			.pollInterval(INTERVAL)
+			.pollInterval(Polling::interval)
 			.atMost(TIMEOUT);
+	}
+
+	/**
+	 * A long wait polls less often, or its queries would slow down what it waits for.
+	 */
+	private static Duration interval(int polls, Duration previous) {
+		return Duration.ofMillis(Math.min(INTERVAL.toMillis() + polls / 10, MAX_INTERVAL.toMillis()));
 	}
 
 }

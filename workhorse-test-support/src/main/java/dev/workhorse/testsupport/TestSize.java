@@ -18,7 +18,16 @@ public final class TestSize {
 	 * @return one of the two
 	 */
 	public static int of(int quick, int full) {
-		return (Boolean.getBoolean(PROPERTY)) ? full : quick;
+		return (isFull()) ? full : quick;
+	}
+
+	/**
+	 * Returns whether this run includes the cases that are too slow for an ordinary
+	 * build.
+	 * @return whether this is the nightly build
+	 */
+	public static boolean isFull() {
+		return Boolean.getBoolean(PROPERTY);
 	}
 
 }

@@ -12,6 +12,7 @@ import dev.workhorse.handler.Subscription;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class DispatchFaultsIntegrationTests {
 
 	@Test
 	void severalNodesRaceAndEachEventMakesOneJobOfEachSubscriberThatWantsIt() {
-		int count = 300;
+		int count = TestSize.of(80, 300);
 		for (int i = 0; i < 4; i++) {
 			this.emitters.start((node) -> node.workOn("nothing", 1));
 		}

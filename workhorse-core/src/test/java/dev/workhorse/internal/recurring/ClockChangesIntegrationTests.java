@@ -13,6 +13,7 @@ import java.util.TreeSet;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +28,9 @@ class ClockChangesIntegrationTests {
 
 	private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
-	private static final Instant END = Instant.parse("2030-01-01T00:00:00Z");
+	private static final int YEARS = TestSize.of(1, 4);
+
+	private static final Instant END = BEGIN.plus(Duration.ofDays(365L * YEARS));
 
 	private static final Duration DAY = Duration.ofDays(1);
 
@@ -51,7 +54,7 @@ class ClockChangesIntegrationTests {
 			change = zone.getRules().nextTransition(at);
 			changes++;
 		}
-		assertThat(changes).isEqualTo(8);
+		assertThat(changes).isEqualTo(2 * YEARS);
 	}
 
 	private static NavigableSet<Instant> daily(ZoneId zone, Instant change) {

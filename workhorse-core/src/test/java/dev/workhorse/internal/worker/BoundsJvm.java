@@ -23,6 +23,7 @@ import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.TestSize;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -59,10 +60,13 @@ public final class BoundsJvm {
 		BoundsJvm jvm = new BoundsJvm(args[0]);
 		jvm.requests();
 		jvm.concurrentCalls();
-		jvm.results();
 		jvm.batches();
-		jvm.steps();
-		jvm.recurring();
+		if (TestSize.isFull()) {
+			// each stores more than the heap holds, which takes long
+			jvm.results();
+			jvm.steps();
+			jvm.recurring();
+		}
 		// a node without handlers, never stopped, must let the JVM exit
 		jvm.client.start();
 	}

@@ -25,6 +25,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,7 +92,7 @@ class ChildrenIntegrationTests {
 			})));
 		this.nodes.start((node) -> node.workOn("default", 8).handler(square()));
 		List<UUID> parents = new ArrayList<>();
-		for (int i = 0; i < 300; i++) {
+		for (int i = 0; i < TestSize.of(120, 300); i++) {
 			parents.add(database.queue().enqueue("pair", i));
 		}
 		Polling.await("all parents").until(() -> database.count("job_run where type = 'pair'") == 0);

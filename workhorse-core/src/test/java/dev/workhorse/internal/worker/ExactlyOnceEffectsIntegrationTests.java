@@ -31,11 +31,11 @@ class ExactlyOnceEffectsIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private static final int JOBS = Integer.getInteger("workhorse.test.exactly-once.jobs", TestSize.of(800, 2_000));
+	private static final int JOBS = Integer.getInteger("workhorse.test.exactly-once.jobs", TestSize.of(500, 2_000));
 
-	private static final int BLOWS = TestSize.of(8, 20);
+	private static final int BLOWS = TestSize.of(5, 20);
 
-	private static final int BLOWS_PER_PAUSE = 8;
+	private static final int BLOWS_PER_PAUSE = TestSize.of(5, 8);
 
 	private static final int MOST_SUPERSEDED = JOBS / 10;
 

@@ -31,6 +31,7 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
+import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -189,7 +190,7 @@ class LatestIntegrationTests {
 		}
 		int keys = 12;
 		Outcomes<Integer> callers = Race.of(8).withTimeout(Duration.ofMinutes(5)).run((thread) -> {
-			for (int i = 0; i < 150; i++) {
+			for (int i = 0; i < TestSize.of(50, 150); i++) {
 				commit(request, "key-" + ThreadLocalRandom.current().nextInt(keys), thread + "-" + i);
 			}
 			return thread;
