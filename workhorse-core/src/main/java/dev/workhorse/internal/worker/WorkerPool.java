@@ -36,6 +36,7 @@ import dev.workhorse.internal.worker.dispatch.BatchClaims;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.internal.worker.dispatch.OldSnapshot;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.dispatch.QueueSettings;
@@ -138,11 +139,12 @@ public final class WorkerPool {
 		this.heartbeat = new Heartbeat(new Node(id, settings.name(), configured, settings.slots(), handlers),
 				settings.lease(), leases, this.held, attempts);
 
+		OldSnapshot snapshot = new OldSnapshot();
 		this.claims = new PostgresClaims(jdbc, id, settings.lease(), settings.longestClaimedPayload());
 		settings.queues()
 			.forEach((queue, limits) -> this.dispatchers.put(queue,
 					new QueueDispatcher(queue, limits,
-							(current) -> new JobClaimer(queue, current, this.claims, handlers), this.runner,
+							(current) -> new JobClaimer(queue, current, this.claims, handlers, snapshot), this.runner,
 							node.slots(queue))));
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
@@ -151,7 +153,7 @@ public final class WorkerPool {
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
 				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, wakeUps),
-				new LeaseRecoverer(leases, this.heartbeat), links);
+				new LeaseRecoverer(leases, this.heartbeat), links, snapshot);
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
 	}

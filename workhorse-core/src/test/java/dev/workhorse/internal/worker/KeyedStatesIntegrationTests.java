@@ -110,6 +110,10 @@ class KeyedStatesIntegrationTests {
 
 	private static List<String> promote() {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", 100).addValue("polls", false)
+			.addValue("since", "-infinity")
+			.addValue("min_dead_attempts", 2_000)
+			.addValue("leases_were_expired", false)
+			.addValue("lease_ms", 30_000L)
 			.addValue("queues", SqlArrays.text(List.of()))
 			.addValue("types", SqlArrays.text(List.of()))
 			.addValue("unknown_zones", SqlArrays.text(List.of()))

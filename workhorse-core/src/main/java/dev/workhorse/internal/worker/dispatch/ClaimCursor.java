@@ -6,7 +6,7 @@ import java.util.UUID;
  * A position in the order in which the jobs of a queue are claimed.
  *
  * @param rank the priority, negated
- * @param runAt when the job was due, as PostgreSQL writes it, since no digit may be lost
+ * @param runAt when the job was due, as text that PostgreSQL reads
  * @param jobId the job
  */
 public record ClaimCursor(int rank, String runAt, UUID jobId) {

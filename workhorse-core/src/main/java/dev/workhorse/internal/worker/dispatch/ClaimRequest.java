@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.util.Collection;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param ahead the types it may claim ahead of free slots, {@code null} for a claim for
  * free slots, which takes any job
  * @param maxJobs how many jobs to claim at most
- * @param after the position in the queue after which to begin
+ * @param after the positions after which to begin, in order; each holds up to the
+ * priority of the next one
  */
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
-		ClaimCursor after) {
+		List<ClaimCursor> after) {
+
+	public ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
+			ClaimCursor after) {
+		this(queue, types, ahead, maxJobs, List.of(after));
+	}
 
 }

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,13 @@ public final class JobClaimer {
 
 	private final BatchLinger linger;
 
-	/** Where the next large claim begins. */
+	private final OldSnapshot snapshot;
+
+	private final Lookback lookback;
+
+	private final QueueCursors cursors;
+
+	/** Where the next large claim begins, without an old snapshot. */
 	private ClaimCursor resumesFrom = ClaimCursor.START;
 
 	private long passBegan = System.nanoTime();
@@ -56,7 +63,10 @@ public final class JobClaimer {
 	private boolean mayGoAhead;
 
 	public JobClaimer(String queue, QueueSettings settings, PostgresClaims claims,
-			Map<String, HandlerDefinition> handlers) {
+			Map<String, HandlerDefinition> handlers, OldSnapshot snapshot) {
+		this.snapshot = snapshot;
+		this.lookback = new Lookback(snapshot);
+		this.cursors = new QueueCursors(this.lookback);
 		this.queue = queue;
 		this.claims = claims;
 		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
@@ -80,6 +90,20 @@ public final class JobClaimer {
 		if (this.limited != null) {
 			this.limited.onReady();
 		}
+	}
+
+	/**
+	 * Jobs have become ready that may be due since the given time.
+	 */
+	void onPromoted(Instant since) {
+		this.lookback.moveBack(since);
+	}
+
+	/**
+	 * Shorten the dispatcher's wait under an old snapshot, where claims replace polls.
+	 */
+	Duration limit(Duration wait) {
+		return (this.snapshot.exists() && wait.compareTo(Lookback.LONG_INTERVAL) > 0) ? Lookback.LONG_INTERVAL : wait;
 	}
 
 	/**
@@ -121,12 +145,22 @@ public final class JobClaimer {
 			return claimable.adjust(SlotClaim.NOTHING);
 		}
 		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
-		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, ClaimCursor.START);
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, this.cursors.begin());
 		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
-				: new SlotClaim(this.claims.claim(request).jobs(), SlotClaim.UNTIL_WOKEN);
+				: new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
 		return claimable.adjust(claimed);
+	}
+
+	private Claim claimAndAdvance(ClaimRequest request) {
+		Claim claim = this.claims.claim(request);
+		boolean full = claim.jobs().size() == request.maxJobs();
+		// a claim ahead that is not full may have left out jobs that need a free slot
+		if (request.types().size() == this.types.size() && (full || request.ahead() == null)) {
+			this.cursors.advance(claim, full);
+		}
+		return claim;
 	}
 
 	private ClaimRequest request(int maxJobs, @Nullable Collection<String> ahead) {
@@ -149,6 +183,13 @@ public final class JobClaimer {
 			int possible = this.limited.maxJobs(maxJobs);
 			List<ClaimedJob> jobs = this.limited.claim(request(possible, this.repeatable)).jobs();
 			this.mayGoAhead = jobs.size() == possible;
+			return jobs;
+		}
+		if (this.snapshot.exists()) {
+			List<ClaimedJob> jobs = claimAndAdvance(
+					new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs, this.cursors.begin()))
+				.jobs();
+			this.mayGoAhead = jobs.size() == maxJobs;
 			return jobs;
 		}
 		long now = System.nanoTime();

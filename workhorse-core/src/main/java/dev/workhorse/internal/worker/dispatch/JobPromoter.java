@@ -3,11 +3,13 @@ package dev.workhorse.internal.worker.dispatch;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,6 +54,12 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	private final Map<String, CrowdedQueue> crowdedQueues = new HashMap<>();
 
+	private final OldSnapshot snapshot;
+
+	private final Lookback lookback;
+
+	private boolean leasesWereExpired;
+
 	/** When the last poll that succeeded began. */
 	private volatile @Nullable Long polledAt;
 
@@ -62,7 +70,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	private Duration idlePollInterval = Duration.ZERO;
 
 	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types, StoreDispatchers dispatchers,
-			LeaseRecoverer recoverer, LinkChecker links) {
+			LeaseRecoverer recoverer, LinkChecker links, OldSnapshot snapshot) {
 		super("job-promoter");
 		this.jdbc = jdbc;
 		this.pollInterval = pollInterval;
@@ -70,6 +78,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		this.dispatchers = dispatchers;
 		this.recoverer = recoverer;
 		this.links = links;
+		this.snapshot = snapshot;
+		this.lookback = new Lookback(snapshot);
 	}
 
 	/**
@@ -109,10 +119,12 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	@Override
 	protected Duration round() {
 		long start = System.nanoTime();
-		boolean polls = start - this.nextPoll >= 0;
-		Promoted promoted = promote(polls);
+		boolean pollIsDue = start - this.nextPoll >= 0;
+		Promoted promoted = this.lookback.scan((since) -> promote(pollIsDue, since));
+		Progress progress = promoted.progress();
+		keepUp(progress);
 		this.dispatchers.overrideLimits(promoted.overrides());
-		promoted.queues().forEach(this.dispatchers::wake);
+		promoted.queues().forEach((queue) -> this.dispatchers.wake(queue, progress.promotedSince()));
 		promoted.crowdedQueues().stream().filter(this::hasHandledJob).forEach(this.dispatchers::wake);
 		Duration nextLinkCheck = this.links.checkIfDue(promoted.nextLinkCheck());
 		if (promoted.childrenToCancel()) {
@@ -127,13 +139,30 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 		if (promoted.nextOccurrence() != null) {
 			this.dispatchers.recurring().expect(promoted.nextOccurrence());
 		}
-		if (polls) {
-			this.recoverer.recover(promoted.leasesExpired()).forEach(this.dispatchers::wake);
+		if (progress.polled()) {
+			this.leasesWereExpired = promoted.leasesExpired();
+			// recovered jobs keep their position
+			this.recoverer.recover(promoted.leasesExpired())
+				.forEach((queue) -> this.dispatchers.wake(queue, Lookback.START));
 			this.polledAt = start;
 			this.nextPoll = start + this.pollInterval.toNanos();
 		}
 		Duration untilPoll = untilPoll(promoted);
 		return sooner(promoted.nextDue(), sooner(nextLinkCheck, untilPoll));
+	}
+
+	private void keepUp(Progress progress) {
+		this.snapshot.onClock(progress.at());
+		if (progress.dueLeftSince() != null) {
+			this.lookback.moveBack(progress.dueLeftSince());
+		}
+		if (progress.deadAttempts() != null) {
+			this.snapshot.onCount(progress.deadAttempts());
+			if (this.snapshot.exists()) {
+				// from now on they poll with their own claims
+				this.dispatchers.queues().values().forEach(Loop::wake);
+			}
+		}
 	}
 
 	private static Duration sooner(@Nullable Duration optional, Duration other) {
@@ -160,14 +189,41 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 			.hasJobOf(this.types);
 	}
 
-	private Promoted promote(boolean polls) {
-		List<String> idle = (polls) ? this.dispatchers.idleQueues() : List.of();
+	private Promoted promote(boolean pollIsDue, Instant since) {
+		// under an old snapshot, a sweep is too rare to leave anything out
+		boolean polls = pollIsDue || (this.snapshot.exists() && since.equals(Lookback.START));
+		List<String> idle = (polls && !this.snapshot.exists()) ? this.dispatchers.idleQueues() : List.of();
 		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", MAX_JOBS).addValue("polls", polls)
+			.addValue("since", Lookback.text(since))
+			.addValue("min_dead_attempts", OldSnapshot.MIN_DEAD_ATTEMPTS)
+			.addValue("leases_were_expired", this.leasesWereExpired)
+			.addValue("lease_ms", this.recoverer.lease().toMillis())
 			.addValue("queues", SqlArrays.text(idle))
 			.addValue("types", SqlArrays.text(this.types))
 			.addValue("declared", SqlArrays.text(this.dispatchers.recurring().declared()))
 			.addValue("unknown_zones", SqlArrays.text(this.dispatchers.recurring().unknownZones()));
-		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promoted.of(row));
+		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promoted.of(row, Progress.of(row, polls)));
+	}
+
+	/**
+	 * What a promotion tells later scans.
+	 *
+	 * @param at the database's time
+	 * @param polled whether it was a poll
+	 * @param promotedSince the earliest due time of the jobs that it made ready
+	 * @param dueLeftSince from when on it has left due jobs, {@code null} if it left none
+	 * @param deadAttempts how many an old snapshot keeps, {@code null} if not counted
+	 */
+	private record Progress(Instant at, boolean polled, Instant promotedSince, @Nullable Instant dueLeftSince,
+			@Nullable Long deadAttempts) {
+
+		static Progress of(ResultSet row, boolean polled) throws SQLException {
+			Instant at = SqlValues.instant(row, "at");
+			return new Progress(at, polled,
+					Objects.requireNonNullElse(SqlValues.instantOrNull(row, "promoted_since"), at),
+					SqlValues.instantOrNull(row, "due_left_since"), row.getObject("dead_attempts", Long.class));
+		}
+
 	}
 
 	/**
@@ -187,23 +243,25 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	 * @param eventsPending whether events wait to be dispatched
 	 * @param leasesExpired whether a lease is over, if it polls
 	 * @param overrides the overridden limits, by queue
+	 * @param progress what it tells later scans
 	 */
 	private record Promoted(List<String> queues, List<String> crowdedQueues, @Nullable Duration nextDue,
 			@Nullable Duration nextOccurrence, @Nullable Duration nextLinkCheck, boolean childrenToCancel,
-			boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, JsonNode overrides) {
+			boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, JsonNode overrides,
+			Progress progress) {
 
 		boolean foundWork() {
 			return !this.queues.isEmpty() || !this.crowdedQueues.isEmpty() || this.childrenToCancel
 					|| this.occurrencesRecovered || this.eventsPending || this.leasesExpired;
 		}
 
-		static Promoted of(ResultSet row) throws SQLException {
+		static Promoted of(ResultSet row, Progress progress) throws SQLException {
 			return new Promoted(SqlValues.texts(row, "queues"), SqlValues.texts(row, "crowded_queues"),
 					(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 					millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
 					row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
 					row.getBoolean("events_pending"), row.getBoolean("leases_expired"),
-					LimitsJson.parse(row.getString("overrides")));
+					LimitsJson.parse(row.getString("overrides")), progress);
 		}
 
 		private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -72,10 +74,14 @@ public final class PostgresClaims {
 	}
 
 	public Claim claim(ClaimRequest request) {
-		ClaimCursor after = request.after();
-		MapSqlParameterSource values = values(request).addValue("after_rank", after.rank())
-			.addValue("after_run_at", after.runAt())
-			.addValue("after_id", after.jobId());
+		List<ClaimCursor> after = request.after();
+		List<Long> ranks = after.stream().map((cursor) -> (long) cursor.rank()).toList();
+		List<Long> endRanks = new ArrayList<>(ranks.subList(1, ranks.size()));
+		endRanks.add((long) Short.MAX_VALUE);
+		MapSqlParameterSource values = values(request).addValue("after_ranks", SqlArrays.bigint(ranks))
+			.addValue("after_run_ats", SqlArrays.text(after.stream().map(ClaimCursor::runAt).toList()))
+			.addValue("after_ids", SqlArrays.uuid(after.stream().map(ClaimCursor::jobId).toList()))
+			.addValue("end_ranks", SqlArrays.bigint(endRanks));
 		return this.jdbc.extract(CLAIM_JOBS, values, (rows) -> Claim.read(rows, request));
 	}
 
@@ -164,21 +170,24 @@ public final class PostgresClaims {
 	 * The answer to a claim.
 	 *
 	 * @param jobs the jobs, in their order
+	 * @param ranks their priorities, negated
 	 * @param last where the next claim can continue
 	 */
-	public record Claim(List<ClaimedJob> jobs, ClaimCursor last) {
+	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last) {
 
 		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
 			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
-			ClaimCursor last = request.after();
+			Set<Integer> ranks = new HashSet<>();
+			ClaimCursor last = request.after().get(0);
 			while (rows.next()) {
 				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
-				String runAt = rows.getString("last_run_at");
+				ranks.add(rows.getInt("rank"));
+				Instant runAt = SqlValues.instantOrNull(rows, "last_run_at");
 				if (runAt != null) {
-					last = new ClaimCursor(rows.getInt("rank"), runAt, rows.getObject("job_id", UUID.class));
+					last = new ClaimCursor(rows.getInt("rank"), runAt.toString(), rows.getObject("job_id", UUID.class));
 				}
 			}
-			return new Claim(List.copyOf(byPosition.values()), last);
+			return new Claim(List.copyOf(byPosition.values()), ranks, last);
 		}
 
 	}

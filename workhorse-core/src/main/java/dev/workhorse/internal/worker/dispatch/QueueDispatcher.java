@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			this.claimer.onReady();
 			wake();
 		}
+	}
+
+	void onPromoted(Instant since) {
+		this.claimer.onPromoted(since);
 	}
 
 	@Override
@@ -195,7 +200,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.claimer.lateStarts().store(this.queue);
 		Duration untilNext = claimInTurn();
 		this.dispatched.untilStale().ifPresent(this::wake);
-		return untilNext;
+		return this.claimer.limit(untilNext);
 	}
 
 	private Duration claimInTurn() {

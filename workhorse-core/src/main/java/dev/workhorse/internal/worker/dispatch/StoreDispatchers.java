@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.dispatch;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +31,17 @@ public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatc
 		else {
 			this.wakeUps.accepted(queue, 0);
 		}
+	}
+
+	/**
+	 * Wake the dispatcher of a queue for jobs that may be due since the given time.
+	 */
+	void wake(String queue, Instant since) {
+		QueueDispatcher own = this.queues.get(queue);
+		if (own != null) {
+			own.onPromoted(since);
+		}
+		wake(queue);
 	}
 
 	List<String> idleQueues() {

@@ -70,6 +70,10 @@ public final class Heartbeat extends Loop {
 		return !isFailing() && now - this.last < this.lease.toNanos() && now - this.steadySince >= this.lease.toNanos();
 	}
 
+	Duration lease() {
+		return this.lease;
+	}
+
 	public Duration interval() {
 		return this.interval;
 	}

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.lease;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,10 @@ public final class LeaseRecoverer {
 	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat) {
 		this.leases = leases;
 		this.heartbeat = heartbeat;
+	}
+
+	public Duration lease() {
+		return this.heartbeat.lease();
 	}
 
 	/**

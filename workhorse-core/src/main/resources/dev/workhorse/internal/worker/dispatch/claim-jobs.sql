@@ -1,6 +1,6 @@
 -- Claims ready jobs of a queue without limits: by priority, then due time, then id. Claims nothing while the queue is
--- paused. Begins after a cursor in that order, to skip the index entries of earlier claims that await vacuum. The
--- caller sorts the returned jobs by position.
+-- paused. Reads stretches of that order, each from a cursor up to the priority of the next one, to skip the index
+-- entries of earlier claims that await vacuum. The caller sorts the returned jobs by position.
 -- Locks: up to :max_jobs runs with a concurrency key and as many without; skips locked ones.
 -- Indexes: job_run_ready_idx, queue_control_pk, job_pk.
 with moment as materialized (
@@ -11,27 +11,42 @@ queue_state as materialized (
     \ir claim/held-back.part.sql
     as held_back
 ),
+stretch as materialized (
+  select *
+  from unnest(
+    cast(:after_ranks as smallint[]), cast(:after_run_ats as timestamptz[]), cast(:after_ids as uuid[]),
+    cast(:end_ranks as smallint[])
+  ) as given (rank, run_at, job_id, end_rank)
+  where
+    \ir claim/queue-is-open.part.sql
+),
 keyless as materialized (
-  \ir claim/ready-jobs.part.sql
-    and (job_run.concurrency_key is null) is true
-    and (-job_run.priority, job_run.run_at, job_run.job_id)
-      > (cast(:after_rank as smallint), cast(:after_run_at as timestamptz), cast(:after_id as uuid))
-    and
-      \ir claim/queue-is-open.part.sql
-  order by -job_run.priority, job_run.run_at, job_run.job_id
+  select ready.*
+  from stretch
+  cross join lateral (
+    \ir claim/ready-jobs.part.sql
+      and (job_run.concurrency_key is null) is true
+      and
+        \ir claim/within-stretch.part.sql
+    order by -job_run.priority, job_run.run_at, job_run.job_id
+    limit :max_jobs
+    for no key update skip locked
+  ) as ready
   limit :max_jobs
-  for no key update skip locked
 ),
 keyed as materialized (
-  \ir claim/ready-jobs.part.sql
-    and (job_run.concurrency_key is null) is false
-    and (-job_run.priority, job_run.run_at, job_run.job_id)
-      > (cast(:after_rank as smallint), cast(:after_run_at as timestamptz), cast(:after_id as uuid))
-    and
-      \ir claim/queue-is-open.part.sql
-  order by -job_run.priority, job_run.run_at, job_run.job_id
+  select ready.*
+  from stretch
+  cross join lateral (
+    \ir claim/ready-jobs.part.sql
+      and (job_run.concurrency_key is null) is false
+      and
+        \ir claim/within-stretch.part.sql
+    order by -job_run.priority, job_run.run_at, job_run.job_id
+    limit :max_jobs
+    for no key update skip locked
+  ) as ready
   limit :max_jobs
-  for no key update skip locked
 ),
 -- Arrays keep the planner from expecting so many rows that it reads all of job_run to find them again.
 picked as (
@@ -45,4 +60,4 @@ claiming as (
 )
 \ir ../../state/claim.part.sql,
   claiming.position,
-  case when claiming.position = claiming.last_position then cast(job_run.run_at as text) end as last_run_at
+  case when claiming.position = claiming.last_position then job_run.run_at end as last_run_at

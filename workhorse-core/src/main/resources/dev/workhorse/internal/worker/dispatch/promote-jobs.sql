@@ -3,18 +3,21 @@
 -- other.
 -- Also returns everything else that a node polls for, so that an idle node sends one statement: the queues with ready
 -- jobs, the times until the next job, occurrence and link check, the overridden limits, and whether there are children
--- to cancel, recovered occurrences, pending events or, with :polls, expired leases.
+-- to cancel, recovered occurrences, pending events or, with :polls, expired leases and dead attempts.
+-- Under an old snapshot, it reads due times and events from :since on (see Lookback). Leases are in no index, so
+-- between sweeps it reads them only while a node has just died, or with :leases_were_expired.
 -- Locks: due runs, wake-up requests, then the runs to wake. Skips locked ones; the request for a locked run stays.
 -- Indexes: job_run_scheduled_idx, job_run_ready_idx, job_run_running_idx, job_run_schedule_idx, job_run_pk,
 -- follow_up_pk, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx.
 with moment as materialized (
-  select workhorse.clock() as at
+  select workhorse.clock() as at, cast(:since as timestamptz) as since
 ),
 due as materialized (
-  select job_run.ctid
+  select job_run.ctid, job_run.run_at
   from workhorse.job_run
   where job_run.state in ('scheduled', 'waiting')
     and job_run.after_id is null
+    and job_run.run_at >= (select moment.since from moment)
     and job_run.run_at <= (select moment.at from moment)
   order by job_run.run_at
   limit :max_jobs
@@ -56,7 +59,7 @@ promoted as (
   \ir ../../state/make-ready.part.sql
   from moment
   where job_run.ctid = any (array(select due.ctid from due union all select woken.ctid from woken))
-  returning job_run.job_id, job_run.queue, job_run.state
+  returning job_run.job_id, job_run.queue, job_run.state, job_run.run_at
 ),
 -- Gives up on a queue that begins with many jobs of other types.
 polled as materialized (
@@ -89,6 +92,13 @@ done as (
     )
 )
 select
+  (select moment.at from moment),
+  (select min(promoted.run_at) from promoted where promoted.state = 'ready') as promoted_since,
+  (select max(due.run_at) from due having count(*) = :max_jobs) as due_left_since,
+  case
+    when :polls and (select moment.since from moment) = '-infinity'
+    then workhorse.count_dead_attempts(:min_dead_attempts)
+  end as dead_attempts,
   array(
     select promoted.queue
     from promoted
@@ -129,11 +139,25 @@ select
     select jsonb_object_agg(override.queue, override.limits)
     from (select queue, limits from workhorse.queue_override where limits is not null order by queue) as override
   ) as overrides,
-  exists (select from workhorse.event where event.dispatched_at is null) as events_pending,
+  exists (
+    select
+    from workhorse.event
+    where event.dispatched_at is null and event.emitted_at >= (select moment.since from moment)
+  ) as events_pending,
   -- not exists (…), for which a planner that hopes for many would read the table
   :polls and coalesce(
     least(
-      (select min(job_run.lease_until) from workhorse.job_run where job_run.state = 'running'),
+      case
+        when (select moment.since from moment) = '-infinity' or :leases_were_expired or (
+          select true
+          from workhorse.worker
+          cross join moment
+          where worker.alive_until between moment.since - cast(:lease_ms as bigint) * interval '1 millisecond'
+            and moment.at
+          limit 1
+        )
+        then (select min(job_run.lease_until) from workhorse.job_run where job_run.state = 'running')
+      end,
       (
         select min(coalesce(
           (select worker.alive_until from workhorse.worker where worker.id = handler.worker and worker.reports_returns),

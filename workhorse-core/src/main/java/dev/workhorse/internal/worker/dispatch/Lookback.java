@@ -1,0 +1,94 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+
+/**
+ * Decides how far back a repeated scan of a time-ordered index begins. Without an old
+ * snapshot, every scan is a sweep: it begins at the start. With one, a scan overlaps the
+ * previous one, so it finds rows that were committed shortly after their time. Once a
+ * second the overlap is long, and occasional sweeps find the rest.
+ */
+final class Lookback {
+
+	/** Where a sweep begins. */
+	static final Instant START = Instant.MIN;
+
+	/** The time between two scans with a long overlap. */
+	static final Duration LONG_INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration SHORT_OVERLAP = Duration.ofMillis(250);
+
+	private static final Duration LONG_OVERLAP = Duration.ofSeconds(10);
+
+	private final OldSnapshot snapshot;
+
+	/** Where the next scan begins at the latest. */
+	private Instant next = START;
+
+	private Instant nextLong = START;
+
+	private long longAt = System.nanoTime();
+
+	private long sweptAt = System.nanoTime();
+
+	Lookback(OldSnapshot snapshot) {
+		this.snapshot = snapshot;
+	}
+
+	/**
+	 * Run a scan. After one that fails, the next begins at least as early.
+	 * @param scan is given the time from which to read
+	 */
+	<T> T scan(Function<Instant, T> scan) {
+		Instant since = begin();
+		try {
+			return scan.apply(since);
+		}
+		catch (RuntimeException ex) {
+			moveBack(since);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Begin a scan.
+	 * @return the time from which it must read
+	 */
+	synchronized Instant begin() {
+		long nanos = System.nanoTime();
+		Instant now = this.snapshot.now();
+		if (nanos - this.sweptAt >= this.snapshot.sweepInterval().toNanos()) {
+			moveBack(START);
+			this.sweptAt = nanos;
+		}
+		if (this.next.equals(START) || nanos - this.longAt >= LONG_INTERVAL.toNanos()) {
+			moveBack(this.nextLong);
+			this.nextLong = now.minus(LONG_OVERLAP);
+			this.longAt = nanos;
+		}
+		// the clock may have been set back
+		moveBack(now.minus(SHORT_OVERLAP));
+		Instant since = this.next;
+		this.next = now.minus(SHORT_OVERLAP);
+		return since;
+	}
+
+	/**
+	 * Let the next scan begin no later than a row that is known to be there.
+	 */
+	synchronized void moveBack(Instant time) {
+		if (time.isBefore(this.next)) {
+			this.next = time;
+		}
+	}
+
+	/**
+	 * Write a time as a parameter.
+	 */
+	static String text(Instant since) {
+		return (since.equals(START)) ? "-infinity" : since.toString();
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * What the polls of one job store have learned about an old snapshot. It keeps the index
+ * entries of ended jobs, which a scan from the start has to read one by one.
+ */
+public final class OldSnapshot {
+
+	/** A snapshot is old once it keeps so many ended attempts. */
+	static final int MIN_DEAD_ATTEMPTS = 2_000;
+
+	/** Sweeps are a second apart for so many dead attempts, so their load is constant. */
+	private static final int DEAD_ATTEMPTS_PER_SECOND = 20_000;
+
+	private static final Duration MAX_SWEEP_INTERVAL = Duration.ofMinutes(1);
+
+	private volatile long deadAttempts;
+
+	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, System.nanoTime());
+
+	void onCount(long deadAttempts) {
+		this.deadAttempts = deadAttempts;
+	}
+
+	void onClock(Instant databaseTime) {
+		this.clock = new ClockReading(databaseTime, System.nanoTime());
+	}
+
+	boolean exists() {
+		return this.deadAttempts > 0;
+	}
+
+	/**
+	 * The time between two scans from the start; zero without an old snapshot.
+	 */
+	Duration sweepInterval() {
+		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ATTEMPTS_PER_SECOND);
+		return Collections.min(List.of(interval, MAX_SWEEP_INTERVAL));
+	}
+
+	/**
+	 * The database's time, or slightly earlier.
+	 */
+	Instant now() {
+		ClockReading last = this.clock;
+		return last.time().plusNanos(System.nanoTime() - last.receivedAt());
+	}
+
+	private record ClockReading(Instant time, long receivedAt) {
+	}
+
+}

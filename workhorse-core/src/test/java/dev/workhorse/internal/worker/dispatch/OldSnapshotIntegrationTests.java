@@ -1,0 +1,255 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.worker.WorkerPool;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.ReflectionUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Polls and claims while a snapshot keeps the rows of 10,000 ended jobs. The test runs
+ * the loops itself, so no wake-up helps.
+ */
+class OldSnapshotIntegrationTests {
+
+	private static final String END_JOBS = """
+			insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
+			select cast(lpad(to_hex(i), 32, '0') as uuid), 'default', 'ended', '1', i % 2 * 5, '{}',
+			  now() - interval '1 hour' + i * interval '5 milliseconds'
+			from generate_series(1, 10000) as i;
+			insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
+			select id, queue, type, 'scheduled', priority, created_at from workhorse.job where type = 'ended';
+			update workhorse.job_run set state = 'ready' where type = 'ended';
+			update workhorse.job_run
+			set state = 'running', attempt = 1, worker = job_id, started_at = run_at, lease_until = run_at
+			where type = 'ended';
+			delete from workhorse.job_run where type = 'ended';
+			delete from workhorse.job where type = 'ended'""";
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private static HikariDataSource session;
+
+	private static Connection report;
+
+	private static long blocksWithoutSnapshot;
+
+	@BeforeAll
+	static void holdSnapshot() throws SQLException {
+		// A session can flush only its own statistics, so the nodes share one.
+		session = database.database().newDataSource((config) -> {
+			config.setMaximumPoolSize(1);
+			config.setConnectionInitSql("set enable_seqscan = off; set enable_bitmapscan = off; set jit = off;"
+					+ " set plan_cache_mode = force_generic_plan");
+		});
+		new JdbcTemplate(session).execute("alter table workhorse.job_run set (autovacuum_enabled = off);"
+				+ " alter table workhorse.job set (autovacuum_enabled = off)");
+		try (Node node = new Node()) {
+			blocksWithoutSnapshot = node.blocksPerJob();
+			assertThat(node.snapshot().exists()).isFalse();
+		}
+		report = database.database().newConnection();
+		report.setAutoCommit(false);
+		report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+		try (Statement statement = report.createStatement()) {
+			statement.execute("select 1");
+		}
+		new JdbcTemplate(session).execute(END_JOBS);
+	}
+
+	@AfterAll
+	static void releaseSnapshot() throws SQLException {
+		report.close();
+		try (Node node = new Node()) {
+			Polling.await("strict order").until(() -> {
+				node.poll();
+				return !node.snapshot().exists();
+			});
+		}
+		session.close();
+	}
+
+	@Test
+	void jobWithItsPollReadsAtMostThreeTimesTheBlocks() {
+		try (Node node = new Node()) {
+			long blocks = node.blocksPerJob();
+			System.out.printf("Blocks per job: %d, and %d under an old snapshot%n", blocksWithoutSnapshot, blocks);
+			assertThat(blocks).isPositive().isLessThanOrEqualTo(3 * blocksWithoutSnapshot);
+		}
+	}
+
+	@Test
+	void higherPriorityStartsFirstWhetherItIsKnownOrNew() {
+		try (Node node = new Node().withoutSweeps()) {
+			UUID known = enqueue(options().priority(5));
+			assertThat(node.claim(10)).containsExactly(known);
+			UUID low = enqueue(options());
+			UUID high = enqueue(options().priority(5));
+			UUID between = enqueue(options().priority(3));
+			UUID highest = enqueue(options().priority(9));
+			assertThat(List.of(node.claim(1), node.claim(2), node.claim(2))).containsExactly(List.of(highest),
+					List.of(high, between), List.of(low));
+		}
+	}
+
+	@Test
+	void lateCommitIsFoundWithoutASweep() {
+		try (Node node = new Node().withoutSweeps()) {
+			node.awaitClaim(enqueue(options().runAt(Instant.now().minusSeconds(5))));
+		}
+	}
+
+	@Test
+	void jobFarBehindTheCursorWaitsForASweep() {
+		try (Node node = new Node().withoutSweeps()) {
+			UUID old = enqueue(options().runAt(Instant.now().minusSeconds(7_200)));
+			assertThat(node.claim(10)).isEmpty();
+			node.snapshot().onCount(10_000);
+			node.awaitClaim(old);
+		}
+	}
+
+	@Test
+	void delayedJobIsPromotedAndClaimedWithoutASweep() {
+		try (Node node = new Node().withoutSweeps()) {
+			node.awaitClaim(enqueue(options().delay(Duration.ofMillis(300))));
+		}
+	}
+
+	@Test
+	void jobOfADeadNodeIsRecoveredWithoutASweep() {
+		try (Node node = new Node().withoutSweeps(); Node dying = new Node()) {
+			UUID job = enqueue(options().runAt(Instant.now().minusSeconds(7_200)));
+			dying.awaitClaim(job);
+			database.jdbc().update("""
+					with expired as (
+					  update workhorse.job_run set lease_until = now() where job_id = ? returning worker
+					)
+					update workhorse.worker set alive_until = now() where id = (select worker from expired)""", job);
+			node.awaitClaim(job);
+			// for the length of a lease, its death would make every poll read all leases
+			database.jdbc().update("delete from workhorse.worker where alive_until < now()");
+		}
+	}
+
+	private static EnqueueOptions.Schedulable options() {
+		return EnqueueOptions.defaults().queue("default");
+	}
+
+	private static UUID enqueue(EnqueueOptions options) {
+		return database.queue().enqueue("work", 1, options);
+	}
+
+	private static final class Node implements AutoCloseable {
+
+		private final Workhorse workhorse = Workhorse.builder(session)
+			.manual()
+			.lease(Duration.ofMinutes(30))
+			.handler(HandlerDefinition.of("work", Integer.class, (payload, context) -> null))
+			.build();
+
+		private final List<Loop> loops;
+
+		Node() {
+			this.workhorse.start();
+			Object stores = field(this.workhorse, "stores");
+			Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
+			current.setAccessible(true);
+			Object pool = field(ReflectionUtils.invokeMethod(current, stores), "pool");
+			this.loops = ((WorkerPool) pool).loops();
+			Loop heartbeat = (Loop) field(pool, "heartbeat");
+			heartbeat.runOnce();
+			// as after a real start, the node may recover leases at once
+			new DirectFieldAccessor(heartbeat).setPropertyValue("steadySince",
+					System.nanoTime() - Duration.ofDays(1).toNanos());
+			poll();
+		}
+
+		/** Put off the next sweep for a minute, as after a million jobs. */
+		Node withoutSweeps() {
+			assertThat(snapshot().exists()).isTrue();
+			assertThat(claim(10)).isEmpty();
+			snapshot().onCount(Integer.MAX_VALUE);
+			return this;
+		}
+
+		OldSnapshot snapshot() {
+			return (OldSnapshot) field(loop(JobPromoter.class), "snapshot");
+		}
+
+		void poll() {
+			JobPromoter promoter = loop(JobPromoter.class);
+			new DirectFieldAccessor(promoter).setPropertyValue("nextPoll", System.nanoTime());
+			promoter.runOnce();
+		}
+
+		List<UUID> claim(int slots) {
+			JobClaimer claimer = (JobClaimer) field(loop(QueueDispatcher.class), "claimer");
+			return claimer.forFreeSlots(slots).jobs().stream().map((job) -> job.lease().jobId()).toList();
+		}
+
+		void awaitClaim(UUID job) {
+			Polling.await("the claim of " + job).atMost(Duration.ofSeconds(20)).until(() -> {
+				poll();
+				return claim(10).contains(job);
+			});
+		}
+
+		/** The median leaves out the sweeps, whose share depends on the machine. */
+		long blocksPerJob() {
+			return LongStream.range(0, 15).map((i) -> {
+				long before = blocks();
+				UUID job = this.workhorse.queue().enqueue("work", 1, options().priority((int) i % 2 * 5));
+				poll();
+				assertThat(claim(10)).containsExactly(job);
+				return blocks() - before;
+			}).sorted().toArray()[7];
+		}
+
+		private static long blocks() {
+			JdbcTemplate jdbc = new JdbcTemplate(session);
+			jdbc.execute("select pg_stat_force_next_flush()");
+			return jdbc.queryForObject("select sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read)"
+					+ " from pg_statio_user_tables", Long.class);
+		}
+
+		private <T extends Loop> T loop(Class<T> type) {
+			return this.loops.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+		}
+
+		private static Object field(Object owner, String name) {
+			return new DirectFieldAccessor(owner).getPropertyValue(name);
+		}
+
+		@Override
+		public void close() {
+			this.workhorse.stop(Duration.ZERO);
+		}
+
+	}
+
+}
