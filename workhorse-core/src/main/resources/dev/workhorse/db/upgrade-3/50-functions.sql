@@ -38,6 +38,30 @@ begin
 end
 $$;
 
+create or replace function ${schema}.count_dead_attempts(at_least integer) returns bigint
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+declare
+  running_index oid := to_regclass(format('%I.job_run_running_idx', '${schema}'));
+  read_before bigint;
+  live bigint;
+  dead bigint;
+begin
+  for scan in 1..2 loop
+    read_before := pg_stat_get_xact_tuples_returned(running_index);
+    select count(job_run.lease_until) into live from ${schema}.job_run where job_run.state = 'running';
+    dead := coalesce(pg_stat_get_xact_tuples_returned(running_index) - read_before - live, 0);
+    if dead < at_least then
+      return 0;
+    end if;
+  end loop;
+  return dead;
+end
+$$;
+
 create or replace function ${schema}.check_each_waiter(waiters ${schema}.job_waiter[], moment timestamptz, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql
