@@ -14,7 +14,7 @@ final class Time {
 
 	static final long NEVER = Long.MAX_VALUE;
 
-	private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("mm:ss.SSSSSS")
+	private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS")
 		.withZone(ZoneOffset.UTC);
 
 	private Time() {
