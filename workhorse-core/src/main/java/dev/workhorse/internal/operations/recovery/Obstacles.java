@@ -1,25 +1,19 @@
 package dev.workhorse.internal.operations.recovery;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.Arrays;
 
 import dev.workhorse.operations.RecoveryObstacle;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the obstacle that a retry or a redrive has met.
+ * Names the obstacle that a retry or a redrive by id has met. Bulk recovery has further
+ * obstacles, and only skips their jobs.
  */
 final class Obstacles {
 
 	private Obstacles() {
 	}
 
-	static @Nullable RecoveryObstacle read(ResultSet row) throws SQLException {
-		String label = row.getString("obstacle");
-		if (label == null) {
-			return null;
-		}
+	static RecoveryObstacle of(String label) {
 		return Arrays.stream(RecoveryObstacle.values())
 			.filter((obstacle) -> obstacle.label().equals(label))
 			.findFirst()

@@ -24,7 +24,6 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.NotADeadLetterException;
-import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Redrive;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,7 @@ public final class Redrives {
 				throw new NotADeadLetterException(jobId, answer.newer());
 			}
 			if (answer.obstacle() != null) {
-				throw new NotADeadLetterException(answer.obstacle(), jobId);
+				throw new NotADeadLetterException(Obstacles.of(answer.obstacle()), jobId);
 			}
 			if (!answer.wanted()) {
 				throw new NotADeadLetterException(jobId);
@@ -142,12 +141,12 @@ public final class Redrives {
 	 * @param obstacle what else prevents the redrive
 	 */
 	private record Answer(UUID letter, @Nullable UUID job, @Nullable String queue, UUID redriveOf, boolean wanted,
-			@Nullable UUID newer, @Nullable RecoveryObstacle obstacle) {
+			@Nullable UUID newer, @Nullable String obstacle) {
 
 		static Answer read(ResultSet row, int index) throws SQLException {
 			return new Answer(JobIds.read(row, index), row.getObject("job_id", UUID.class), row.getString("queue"),
 					row.getObject("redrive_of", UUID.class), row.getBoolean("wanted"),
-					row.getObject("successor_id", UUID.class), Obstacles.read(row));
+					row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}
 
 		boolean created() {

@@ -21,7 +21,6 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.NotADeadLetterException;
-import dev.workhorse.operations.RecoveryObstacle;
 import dev.workhorse.operations.Retry;
 import org.jspecify.annotations.Nullable;
 
@@ -159,11 +158,11 @@ public final class Retries {
 	}
 
 	private record State(UUID id, boolean dead, boolean dismissed, boolean repeated, @Nullable UUID successor,
-			@Nullable RecoveryObstacle obstacle) {
+			@Nullable String obstacle) {
 
 		static State read(ResultSet row, int index) throws SQLException {
 			return new State(JobIds.read(row, index), row.getBoolean("dead"), row.getBoolean("dismissed"),
-					row.getBoolean("repeated"), row.getObject("successor_id", UUID.class), Obstacles.read(row));
+					row.getBoolean("repeated"), row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}
 
 		boolean isOpen() {
@@ -178,7 +177,7 @@ public final class Retries {
 				throw new NotADeadLetterException(this.id);
 			}
 			if (this.obstacle != null) {
-				throw new NotADeadLetterException(this.obstacle, this.id);
+				throw new NotADeadLetterException(Obstacles.of(this.obstacle), this.id);
 			}
 		}
 

@@ -179,6 +179,24 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		assertReplaced(recovery, old, this.node.queue().enqueue("call", "new", EnqueueOptions.idempotencyKey("key")));
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void bulkRecoverySkipsALetterThatIsSentAgainAfterItWasListed(Recovery recovery) {
+		UUID old = this.node.queue().enqueue("call", "old", EnqueueOptions.idempotencyKey("key"));
+		runDue();
+		CompletableFuture<Long> recovered = database.transaction().execute((status) -> {
+			this.jobs.releaseKeyOf(old, ADA);
+			this.node.queue().enqueue("call", "again", EnqueueOptions.idempotencyKey("key"));
+			CompletableFuture<Long> waiting = CompletableFuture.supplyAsync(() -> (recovery == Recovery.RETRY)
+					? this.jobs.retryAll(ALL, "ticket", ADA, false) : this.jobs.redriveAll(ALL, "ticket", ADA, false));
+			database.awaitLockWaiters(1);
+			return waiting;
+		});
+		assertThat(recovered.join()).isZero();
+		repairAndRun();
+		assertThat(this.effects).containsExactly("again");
+	}
+
 	@Test
 	void requestThatWaitedForARetrySupersedesTheRetriedJob() {
 		UUID old = invoke("old", InvokeOptions.latest("key"));
