@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.workhorse.internal.operations.bulk.BulkSlices;
 import dev.workhorse.racing.Feature.Move;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
@@ -51,12 +52,14 @@ class RacingIntegrationTests {
 	private final Map<String, String> violations = new LinkedHashMap<>();
 
 	@BeforeEach
-	void mute() {
+	void muteAndShrinkSlices() {
+		BulkSlices.resize(Round.SLICE);
 		MUTED.setLevel(Level.ERROR);
 	}
 
 	@AfterEach
-	void unmute() {
+	void restore() {
+		BulkSlices.resize(BulkSlices.DEFAULT_SIZE);
 		MUTED.setLevel(null);
 	}
 
