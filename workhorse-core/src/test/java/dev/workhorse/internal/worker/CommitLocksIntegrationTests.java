@@ -3,11 +3,13 @@ package dev.workhorse.internal.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests that the commit of a transactional handler never deadlocks a caller. */
+/** Tests that commits of handlers and cancellations never deadlock a caller. */
 class CommitLocksIntegrationTests {
 
 	@RegisterExtension
@@ -58,8 +60,30 @@ class CommitLocksIntegrationTests {
 			this.callerHasRun.countDown();
 			database.jdbc().update("update account set balance = balance + 10");
 		});
-		assertThat(this.nodes.await(job, JobState.SUCCEEDED).errors()).isEmpty();
-		Polling.await("the follow-up has run").until(() -> database.count("account where balance = 12") == 1);
+		assertThat(this.nodes.await(job, JobState.SUCCEEDED).errors()).singleElement()
+			.satisfies((entry) -> assertThat(entry.kind()).isEqualTo("attempt-released"));
+		Polling.await("the follow-up has run")
+			.until(() -> database.jdbc().queryForObject("select balance = 12 from account", Boolean.class));
+	}
+
+	@Test
+	void cancellingAFollowUpLocksTheStartedJobBeforeItsRun() {
+		UUID running = invoke("cancelled", "d");
+		start(HandlerDefinition.of("cancelled", String.class, (payload, context) -> {
+			awaitCaller();
+			return null;
+		}));
+		UUID followUp = invoke("cancelled", "d");
+		Audit audit = new Audit("operator", "test");
+		CompletableFuture<?> cancelled = database.transaction().execute((status) -> {
+			database.jdbc().queryForList("select from workhorse.job where id = ? for no key update", running);
+			CompletableFuture<?> call = CompletableFuture.supplyAsync(() -> database.jobs().cancel(followUp, audit));
+			database.awaitLockWaiters(1);
+			database.jobs().cancel(running, audit);
+			return call;
+		});
+		assertThat(cancelled).succeedsWithin(Polling.TIMEOUT);
+		this.callerHasRun.countDown();
 	}
 
 	private void start(HandlerDefinition handler) {
