@@ -58,3 +58,11 @@ groups:
         annotations:
           summary: "The number of held {{ $labels.mode }} keys has doubled within a day to {{ $value | humanize }}"
           description: "Each key keeps its job stored. Shorten the ttl, or plan for the space."
+
+      - alert: WorkhorseVacuumHeldBack
+        expr: max(workhorse_vacuum_held_seconds) > 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "Vacuum has been held back for {{ $value | humanizeDuration }}, so the job tables grow"
+          description: "/actuator/workhorse names the session, standby or slot. End it, or let it finish."

@@ -444,6 +444,15 @@ public interface Jobs {
 	}
 
 	/**
+	 * Find what has held back PostgreSQL's vacuum for more than five minutes, while jobs
+	 * were accepted or run.
+	 * @return the oldest such session, standby, slot or prepared transaction
+	 */
+	default Optional<VacuumBlocker> vacuumBlocker() {
+		throw notImplemented("vacuumBlocker");
+	}
+
+	/**
 	 * List the handlers on live nodes that still run although their attempt has ended.
 	 * @return the handlers, oldest first
 	 */

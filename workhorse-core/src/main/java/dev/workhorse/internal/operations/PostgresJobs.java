@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -23,6 +24,7 @@ import dev.workhorse.internal.operations.query.DeadLetters;
 import dev.workhorse.internal.operations.query.JobCounts;
 import dev.workhorse.internal.operations.query.JobQueries;
 import dev.workhorse.internal.operations.query.KeyQueries;
+import dev.workhorse.internal.operations.query.VacuumBlockers;
 import dev.workhorse.internal.operations.recovery.Dismissals;
 import dev.workhorse.internal.operations.recovery.Redrives;
 import dev.workhorse.internal.operations.recovery.Retries;
@@ -54,6 +56,7 @@ import dev.workhorse.operations.Redrive;
 import dev.workhorse.operations.Retry;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.operations.VacuumBlocker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +92,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final JobCounts counts;
 
+	private final VacuumBlockers vacuumBlockers;
+
 	private final PostgresActivity activity;
 
 	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity) {
@@ -107,6 +112,7 @@ public final class PostgresJobs extends JobQueries {
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
 		this.lingeringHandlers = new LingeringHandlerControl(transaction, wakeUps);
 		this.counts = new JobCounts(transaction);
+		this.vacuumBlockers = new VacuumBlockers(transaction);
 		this.activity = activity;
 	}
 
@@ -257,6 +263,11 @@ public final class PostgresJobs extends JobQueries {
 	@Override
 	public boolean resume(String queue) {
 		return this.queueControl.resume(queue);
+	}
+
+	@Override
+	public Optional<VacuumBlocker> vacuumBlocker() {
+		return this.vacuumBlockers.findOldest();
 	}
 
 	@Override

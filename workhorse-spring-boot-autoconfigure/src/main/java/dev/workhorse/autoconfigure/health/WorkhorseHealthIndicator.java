@@ -32,6 +32,8 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 
 	private final RecentAnswer<?> troubledRecurringJobs;
 
+	private final RecentAnswer<?> vacuumBlockers;
+
 	private final List<String> propertyWarnings;
 
 	WorkhorseHealthIndicator(Workhorse workhorse) {
@@ -50,6 +52,9 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 					.stream()
 					.map(WorkhorseHealthIndicator::describe)
 					.toList(),
+				(store, text) -> store + ": " + text);
+		this.vacuumBlockers = recent(workhorse,
+				() -> workhorse.jobs().vacuumBlocker().map((blocker) -> blocker.description() + " since " + blocker.since()).stream().toList(),
 				(store, text) -> store + ": " + text);
 	}
 
@@ -100,7 +105,8 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("unreadablePayloads", new TreeMap<>(status.unreadable()));
 		if (status.working()) {
 			builder.withDetail("unhandledTypes", this.unhandledTypes.get())
-				.withDetail("recurringJobs", this.troubledRecurringJobs.get());
+				.withDetail("recurringJobs", this.troubledRecurringJobs.get())
+.withDetail("vacuumHeldBackBy", this.vacuumBlockers.get());
 		}
 	}
 

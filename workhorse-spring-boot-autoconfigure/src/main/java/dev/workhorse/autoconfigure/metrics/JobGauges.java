@@ -45,6 +45,8 @@ final class JobGauges {
 
 	private final Gauge nodes;
 
+	private final Gauge vacuumHeld;
+
 	private final Gauge capped;
 
 	private final Gauge freeSlots;
@@ -78,6 +80,9 @@ final class JobGauges {
 		this.nodes = new Gauge(
 				MultiGauge.builder("workhorse.nodes").description("Live nodes that run jobs").baseUnit("nodes"),
 				registry);
+		this.vacuumHeld = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
+			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
+			.baseUnit("seconds"), registry);
 		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
 			.description("How many more jobs this node could run at once"), registry);
 	}
@@ -96,6 +101,7 @@ final class JobGauges {
 		Map<Tags, Double> deadLetters = new HashMap<>();
 		Map<Tags, Double> retrying = new HashMap<>();
 		Map<Tags, Double> nodes = new HashMap<>();
+		Map<Tags, Double> vacuumHeld = new HashMap<>();
 		Map<Tags, Double> flags = new HashMap<>();
 		for (Count store : stores) {
 			JobStatistics statistics = store.statistics();
@@ -116,6 +122,7 @@ final class JobGauges {
 			store.retrying()
 				.forEach((type, jobs) -> retrying.merge(store.tags().and("type", type), (double) jobs, Double::sum));
 			nodes.merge(store.tags(), (double) statistics.nodes(), Math::max);
+			vacuumHeld.merge(store.tags(), (double) store.vacuumHeld().toSeconds(), Math::max);
 			capped(statistics.jobs(), store.deadLettersCapped())
 				.forEach((tags, flag) -> flags.merge(tags, flag, Math::max));
 		}
@@ -129,6 +136,7 @@ final class JobGauges {
 		this.deadLetters.update(deadLetters);
 		this.retrying.update(retrying);
 		this.nodes.update(nodes);
+		this.vacuumHeld.update(vacuumHeld);
 		this.freeSlots.update(slots);
 		this.capped.update(flags);
 	}
@@ -202,12 +210,13 @@ final class JobGauges {
 	 * @param statistics its jobs and keys
 	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
+	 * @param vacuumHeld how long its vacuum has been held back
 	 * @param tags stores with the same tags are added up
 	 */
-	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Tags tags) {
+	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Duration vacuumHeld, Tags tags) {
 
 		Count of(String store) {
-			return new Count(this.statistics, this.retrying, this.deadLettersCapped, Tags.of("store", store));
+			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld, Tags.of("store", store));
 		}
 
 	}

@@ -107,8 +107,13 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	private JobGauges.Count count() {
 		// slightly less than the interval, or this node's own last count would be reused
 		JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
+		Duration vacuumHeld = this.workhorse.jobs()
+			.vacuumBlocker()
+			.filter((blocker) -> blocker.since().isBefore(statistics.takenAt()))
+			.map((blocker) -> Duration.between(blocker.since(), statistics.takenAt()))
+			.orElse(Duration.ZERO);
 		return new JobGauges.Count(statistics, this.workhorse.jobs().countRetrying(this.interval),
-				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), Tags.empty());
+				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), vacuumHeld, Tags.empty());
 	}
 
 	@Override

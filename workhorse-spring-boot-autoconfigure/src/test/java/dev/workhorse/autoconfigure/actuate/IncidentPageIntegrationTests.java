@@ -2,12 +2,16 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
@@ -25,6 +29,7 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,6 +93,30 @@ class IncidentPageIntegrationTests {
 				Long.class))
 			.isEqualTo(300);
 		assertThat(this.jobs.find(tomorrow).orElseThrow().attempt()).isZero();
+	}
+
+	@Test
+	void oldSnapshotShowsOnTheOverviewInHealthAndInAMeter() throws Exception {
+		try (Connection report = page.bean(DataSource.class).getConnection();
+				Statement statement = report.createStatement()) {
+			statement.execute("begin isolation level repeatable read; set local application_name = report; select 1");
+			this.jdbc.update("""
+					insert into workhorse.activity (minute, queue, kind, count)
+					values (date_trunc('minute', now()) - interval '10 minutes', 'default', 'attempt.succeeded', 1)
+					""");
+			Browser browser = page.open("overview");
+			assertThat(browser.awaitText("Vacuum is held back")).contains("application report", "pg_terminate_backend");
+			page.inspect("vacuum");
+			HealthIndicator health = page.context().getBean("workhorseHealthContributor", HealthIndicator.class);
+			Polling.await("the health details")
+				.untilAsserted(() -> assertThat(health.health().getDetails().get("vacuumHeldBackBy")).asString()
+					.contains("application report"));
+			Gauge held = page.bean(MeterRegistry.class).get("workhorse.vacuum.held").gauge();
+			Polling.await("the gauge").until(() -> held.value() > 0);
+
+			statement.execute("commit");
+			Polling.await("the gauge").until(() -> held.value() == 0);
+		}
 	}
 
 	private static void awaitRetryingGauge(double jobs) {

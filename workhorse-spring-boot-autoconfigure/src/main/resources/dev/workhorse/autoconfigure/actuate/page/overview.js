@@ -9,12 +9,14 @@ import { HowToAct } from './question.js';
 import { Table } from './parts.js';
 import { OccasionalRetries, incidents } from './retrying.js';
 import { Concerns, concerns } from './concerns.js';
+import { vacuumHeldBack } from './vacuum.js';
 
 export const title = () => 'Overview';
 
 export async function load() {
-  const [queues, failures, handlers, activity, retrying, limits] = await Promise.all([
-    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits')]);
+  const [queues, failures, handlers, activity, retrying, limits, blockers] = await Promise.all([
+    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits'),
+    get('vacuum-blockers')]);
   return {
     queues: queues.items.map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
     queuesCapped: queues.capped,
@@ -22,11 +24,12 @@ export async function load() {
     handlers: handlers.items,
     activity,
     retrying,
+    blockers: blockers.items,
   };
 }
 
-export function View({ data: { queues, queuesCapped, failures, handlers, activity, retrying } }) {
-  const found = [...incidents(retrying), ...concerns(queues, failures, handlers)];
+export function View({ data: { queues, queuesCapped, failures, handlers, activity, retrying, blockers } }) {
+  const found = [...incidents(retrying), ...concerns(queues, failures, handlers), ...blockers.map(vacuumHeldBack)];
   const finished = sum(activity.total.succeeded);
   return html`
     <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>

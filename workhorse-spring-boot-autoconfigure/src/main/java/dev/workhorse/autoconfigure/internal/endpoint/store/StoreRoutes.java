@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import dev.workhorse.autoconfigure.actuate.ActivityDescriptor;
 import dev.workhorse.autoconfigure.actuate.CountDescriptor;
 import dev.workhorse.autoconfigure.actuate.JobStoreDescriptor;
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.queue.QueueView;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
@@ -46,7 +47,12 @@ public final class StoreRoutes {
 				Route.get("stores")
 					.lenient()
 					.to((request) -> (this.workhorse.hasStores()) ? this.stores.obtain().list() : null),
-				Route.get("activity").to((request) -> activity()));
+				Route.get("activity").to((request) -> activity()),
+				Route.get("vacuum-blockers").to((request) -> vacuumBlockers()));
+	}
+
+	private PageDescriptor<VacuumBlockerDescriptor> vacuumBlockers() {
+		return Descriptors.onlyPage(this.jobs.vacuumBlocker().map(VacuumBlockerDescriptor::of).stream().toList());
 	}
 
 	private JobStoreDescriptor jobStore() {

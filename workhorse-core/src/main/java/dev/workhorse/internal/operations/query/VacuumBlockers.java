@@ -1,0 +1,40 @@
+package dev.workhorse.internal.operations.query;
+
+import java.time.Instant;
+import java.util.Optional;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.VacuumBlocker;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds what holds vacuum back.
+ */
+public final class VacuumBlockers {
+
+	private static final SqlStatement FIND_VACUUM_BLOCKER = SqlStatement.load(VacuumBlockers.class,
+			"find-vacuum-blocker.sql");
+
+	private final CallerTransaction transaction;
+
+	public VacuumBlockers(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	public Optional<VacuumBlocker> findOldest() {
+		return this.transaction
+			.<VacuumBlocker>query(FIND_VACUUM_BLOCKER, new MapSqlParameterSource(),
+					(row, index) -> new Found(row.getString("kind"), PrintableText.of(row.getString("description")),
+							SqlValues.instant(row, "since")))
+			.stream()
+			.findFirst();
+	}
+
+	private record Found(String kind, String description, Instant since) implements VacuumBlocker {
+	}
+
+}

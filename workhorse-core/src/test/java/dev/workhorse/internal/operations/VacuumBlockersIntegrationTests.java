@@ -1,0 +1,168 @@
+package dev.workhorse.internal.operations;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.VacuumBlocker;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+/**
+ * Runs on a server of its own, because any open transaction of a server can be the
+ * answer.
+ */
+class VacuumBlockersIntegrationTests {
+
+	private static final String SNAPSHOT = "begin isolation level repeatable read; select 1";
+
+	private static OwnPostgresServer primary;
+
+	private static OwnPostgresServer standby;
+
+	private static TestDatabase database;
+
+	private static JdbcTemplate jdbc;
+
+	private static Jobs jobs;
+
+	@BeforeAll
+	static void start() {
+		primary = PostgresServer.startOwn(Map.of("max_prepared_transactions", "1", "hot_standby_feedback", "on",
+				"wal_receiver_status_interval", "1s", "autovacuum", "off"));
+		standby = primary.startStandby();
+		database = TestDatabase.createOn(primary.server(), "vacuum",
+				(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
+		jdbc = new JdbcTemplate(database.dataSource());
+		jdbc.execute("create role application login in role pg_read_all_data");
+		jobs = Workhorse.builder(database.newDataSource((config) -> config
+			.setJdbcUrl(database.jdbcUrl().replace("user=postgres", "user=application")))).build().jobs();
+	}
+
+	@AfterAll
+	static void stop() {
+		database.close();
+		standby.close();
+		primary.close();
+	}
+
+	@BeforeEach
+	void beginWithoutCounts() {
+		jdbc.update("delete from workhorse.activity");
+	}
+
+	@Test
+	void snapshotOfAnotherUserIsNamedOnceItMissesCountsOfFiveMinutesAgo() throws SQLException {
+		storeCounts(30);
+		awaitNoBlocker();
+		try (Connection report = open(database.jdbcUrl() + "&ApplicationName=report", SNAPSHOT)) {
+			storeCounts(2);
+			assertThat(jobs.vacuumBlocker()).isEmpty();
+			storeCounts(20);
+			storeCounts(10);
+			VacuumBlocker blocker = awaitBlocker("session");
+			assertThat(blocker.description()).isEqualTo("session %d (user postgres, application report, database %s)",
+					pid(report), database.name());
+			assertThat(blocker.since()).isCloseTo(Instant.now().minus(Duration.ofMinutes(20)),
+					within(2, ChronoUnit.MINUTES));
+		}
+		awaitNoBlocker();
+	}
+
+	@Test
+	void otherDatabaseCountsOnlyOnceItHasWrittenAndComesBeforeTheSnapshotsThatItAges() throws SQLException {
+		try (Connection other = open(primary.server().jdbcUrl(), SNAPSHOT)) {
+			storeCounts(20);
+			awaitNoBlocker();
+			execute(other, "select pg_current_xact_id()");
+			storeCounts(10);
+			try (Connection innocent = open(database.jdbcUrl(), SNAPSHOT)) {
+				assertThat(awaitBlocker("session").description()).startsWith("session " + pid(other) + " ")
+					.doesNotStartWith("session " + pid(innocent) + " ");
+			}
+		}
+	}
+
+	@Test
+	void preparedTransactionIsNamedWithItsOwnTime() throws SQLException {
+		open(database.jdbcUrl(), "begin; prepare transaction E'forgotten\\n'").close();
+		try {
+			storeCounts(10);
+			VacuumBlocker blocker = awaitBlocker("prepared-transaction");
+			assertThat(blocker.description()).startsWith("prepared transaction forgotten").doesNotContain("\n");
+			assertThat(blocker.since()).isCloseTo(Instant.now(), within(2, ChronoUnit.MINUTES));
+		}
+		finally {
+			jdbc.execute("rollback prepared E'forgotten\\n'");
+		}
+	}
+
+	@Test
+	void standbyIsNamedAndThenItsSlot() throws SQLException {
+		try (Connection report = open(standby.server().jdbcUrl(), SNAPSHOT)) {
+			storeCounts(10);
+			assertThat(awaitBlocker("standby").description()).startsWith("standby with WAL sender ");
+			jdbc.execute("select pg_create_physical_replication_slot('reports')");
+			try (Connection admin = open(standby.server().jdbcUrl(), "alter system set primary_slot_name = reports")) {
+				execute(admin, "select pg_reload_conf()");
+			}
+			assertThat(awaitBlocker("slot").description()).isEqualTo("replication slot reports");
+			execute(report, "commit");
+			awaitNoBlocker();
+		}
+	}
+
+	private static void storeCounts(int minutesAgo) {
+		jdbc.update("""
+				insert into workhorse.activity (minute, queue, kind, count)
+				values (date_trunc('minute', now()) - ? * interval '1 minute', 'default', 'attempt.succeeded', 1)
+				""", minutesAgo);
+	}
+
+	private static VacuumBlocker awaitBlocker(String kind) {
+		return Polling.await("a " + kind)
+			.until(jobs::vacuumBlocker, (found) -> found.filter((blocker) -> blocker.kind().equals(kind)).isPresent())
+			.orElseThrow();
+	}
+
+	/** The standby reports its snapshots only once a second. */
+	private static void awaitNoBlocker() {
+		Polling.await("no blocker").until(() -> jobs.vacuumBlocker().isEmpty());
+	}
+
+	private static Connection open(String url, String sql) throws SQLException {
+		Connection connection = DriverManager.getConnection(url);
+		execute(connection, sql);
+		return connection;
+	}
+
+	private static void execute(Connection connection, String sql) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			statement.execute(sql);
+		}
+	}
+
+	private static int pid(Connection connection) throws SQLException {
+		return connection.unwrap(PGConnection.class).getBackendPID();
+	}
+
+}
