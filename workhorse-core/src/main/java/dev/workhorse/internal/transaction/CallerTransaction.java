@@ -173,6 +173,14 @@ public final class CallerTransaction {
 	}
 
 	/**
+	 * As {@link #write(String, Function)}, for a call that selects many jobs or follows
+	 * their links. It runs {@linkplain Session#withoutJit without JIT}.
+	 */
+	public <T> T writeMany(String operation, Function<Session, T> call) {
+		return write(operation, (session) -> session.withoutJit(() -> call.apply(session)));
+	}
+
+	/**
 	 * Run a call that writes, and locks only what it passes to {@link Session#hold}.
 	 */
 	public <T> T request(String operation, Function<Session, T> call) {

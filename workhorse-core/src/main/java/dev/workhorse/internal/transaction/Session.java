@@ -44,6 +44,8 @@ public final class Session {
 
 	private static final SqlStatement SET_LOCK_TIMEOUT = SqlStatement.load(Session.class, "set-lock-timeout.sql");
 
+	private static final SqlStatement SET_JIT = SqlStatement.load(Session.class, "set-jit.sql");
+
 	private final Connection connection;
 
 	private final SchemaJdbc jdbc;
@@ -185,6 +187,36 @@ public final class Session {
 
 	private String setLockTimeout(String timeout) {
 		return this.jdbc.queryOne(SET_LOCK_TIMEOUT, new MapSqlParameterSource("timeout", timeout),
+				(row, index) -> row.getString("previous"));
+	}
+
+	/**
+	 * Keep PostgreSQL from compiling statements to machine code. It does so by their
+	 * estimated cost, which is huge for a recursive query, and then takes seconds for a
+	 * handful of rows. The caller's transaction gets its own setting back.
+	 */
+	public <T> T withoutJit(Supplier<T> work) {
+		begin();
+		String previous = setJit("off");
+		if (isOwn() || previous.equals("off")) {
+			return work.get();
+		}
+		try {
+			return work.get();
+		}
+		finally {
+			try {
+				setJit(previous);
+			}
+			catch (DataAccessException ex) {
+				// the transaction has failed, and its rollback restores the setting
+				logger.debug("Could not restore the setting jit", ex);
+			}
+		}
+	}
+
+	private String setJit(String value) {
+		return this.jdbc.queryOne(SET_JIT, new MapSqlParameterSource("jit", value),
 				(row, index) -> row.getString("previous"));
 	}
 

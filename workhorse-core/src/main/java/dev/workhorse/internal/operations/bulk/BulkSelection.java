@@ -69,9 +69,9 @@ final class BulkSelection {
 		}
 		MapSqlParameterSource values = values(PreparedAction.of(request));
 		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values));
-		jobs.forEachPage((ids) -> this.transaction.write(name,
+		jobs.forEachPage((ids) -> this.transaction.writeMany(name,
 				(session) -> session.jdbc().update(SELECT_BULK_JOBS, values.addValue("ids", SqlArrays.uuid(ids)))));
-		return this.transaction.write(name, ORDER_BY_LINKS, values, PreparedAction::read).get(0);
+		return this.transaction.writeMany(name, (session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values, PreparedAction::read));
 	}
 
 	/**
@@ -80,8 +80,7 @@ final class BulkSelection {
 	PreparedAction withRelatives(PreparedAction action) {
 		BulkOperation operation = this.operations.apply(action.kind());
 		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID());
-		return this.transaction.write("prepare a bulk action", (session) -> {
-			session.begin();
+		return this.transaction.writeMany("prepare a bulk action", (session) -> {
 			if (operation.effect() == BulkOperation.Effect.RECOVERS) {
 				noteRelatives(session.jdbc(), operation, values);
 			}
@@ -119,7 +118,7 @@ final class BulkSelection {
 				.filter((id) -> !related.contains(id))
 				.toList();
 			related.addAll(uncounted);
-			related.addAll(this.transaction.execute((session) -> operation.relatives(session.jdbc(), uncounted)));
+			related.addAll(this.transaction.execute((session) -> session.withoutJit(() -> operation.relatives(session.jdbc(), uncounted))));
 		});
 		return single.get() + related.size();
 	}

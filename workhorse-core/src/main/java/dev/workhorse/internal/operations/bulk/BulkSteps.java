@@ -51,7 +51,7 @@ final class BulkSteps {
 	}
 
 	Step proceed(UUID actionId, String requestId, Audit audit, String name) {
-		IntFunction<Optional<Step>> attempt = (maxJobs) -> this.transaction.write(name,
+		IntFunction<Optional<Step>> attempt = (maxJobs) -> this.transaction.writeMany(name,
 				(session) -> step(session, lockAction(session, actionId), maxJobs, requestId, audit));
 		Step step = attempt.apply(BulkSlices.size()).or(() -> attempt.apply(1)).orElseThrow();
 		this.transaction.afterCommit(step.changes().announcement());
@@ -59,7 +59,6 @@ final class BulkSteps {
 	}
 
 	private static PreparedAction lockAction(Session session, UUID actionId) {
-		session.begin();
 		return session.jdbc()
 			.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId).addValue("own", session.isOwn()),
 					PreparedAction::read)
@@ -108,7 +107,7 @@ final class BulkSteps {
 	 */
 	void lockAll(PreparedAction action, String name) {
 		MapSqlParameterSource values = locks(action).addValue("max_jobs", Math.toIntExact(action.total()));
-		this.transaction.write(name, (session) -> session.allOrNothing(() -> {
+		this.transaction.writeMany(name, (session) -> session.allOrNothing(() -> {
 			List<UUID> busy = session.jdbc().query(TRY_LOCK_JOBS, values, BulkSteps::id);
 			while (!busy.isEmpty()) {
 				session.undo();

@@ -26,7 +26,7 @@ public final class Dismissals {
 	}
 
 	public boolean dismiss(UUID jobId, Audit audit) {
-		return this.transaction.write("dismiss a dead letter",
+		return this.transaction.writeMany("dismiss a dead letter",
 				(session) -> dismissSlice(session, List.of(jobId), audit)) > 0;
 	}
 

@@ -77,7 +77,7 @@ public final class Redrives {
 		EnqueueKey request = new EnqueueKey(SCOPE, Bounds.key("requestId", requestId));
 		KeyDigest digest = this.hasher.digest(KeySpace.REDRIVE, request);
 		MapSqlParameterSource values = values(List.of(jobId), List.of(digest), audit).addValue("in_bulk", false);
-		Answer answer = this.transaction.write("redrive a job",
+		Answer answer = this.transaction.writeMany("redrive a job",
 				(session) -> RecoveryLock.run(session, List.of(jobId), (lock) -> decide(session, jobId, values)));
 		UUID job = Objects.requireNonNull(answer.job());
 		if (!jobId.equals(answer.redriveOf())) {

@@ -62,7 +62,7 @@ public final class Retries {
 	public Retry retry(UUID jobId, String requestId, Audit audit) {
 		Request request = request(requestId, audit);
 		List<UUID> named = List.of(jobId);
-		return this.transaction.write("retry a job", (session) -> RecoveryLock.run(session, named, (lock) -> {
+		return this.transaction.writeMany("retry a job", (session) -> RecoveryLock.run(session, named, (lock) -> {
 			State state = states(session.jdbc(), named, request, false).get(0);
 			if (state.repeated()) {
 				return new Retried(List.of());

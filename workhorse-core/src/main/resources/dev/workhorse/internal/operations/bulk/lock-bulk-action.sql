@@ -5,7 +5,7 @@
 select
   bulk_action.*,
   case when :own then concat(
-    set_config('plan_cache_mode', 'force_generic_plan', true), set_config('jit', 'off', true),
+    set_config('plan_cache_mode', 'force_generic_plan', true),
     set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)
   ) end as settings
 from workhorse.bulk_action
