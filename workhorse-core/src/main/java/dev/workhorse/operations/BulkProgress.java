@@ -42,7 +42,8 @@ public interface BulkProgress {
 
 	/**
 	 * How many of the selected jobs were left alone, because they were replaced or the
-	 * action no longer applied to them.
+	 * action no longer applied to them. A purge also counts jobs here that a node had
+	 * claimed ahead, which that node removes unless they have begun.
 	 * @return the count
 	 */
 	long skipped();

@@ -92,7 +92,8 @@ final class Bulk {
 		@Override
 		public void run(World world) {
 			Job job = world.job(this.job);
-			apply(world, BulkAction.purge(), JobSearch.all().among(List.of(job.id)));
+			long applied = apply(world, BulkAction.purge(), JobSearch.all().among(List.of(job.id)));
+			Violation.expect((job.state == Job.State.PENDING) ? 1L : 0L, applied, "count of a bulk purge", job);
 			if (job.state == Job.State.PENDING) {
 				Operators.purge(world, job);
 			}

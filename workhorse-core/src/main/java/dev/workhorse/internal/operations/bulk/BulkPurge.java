@@ -9,7 +9,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
  * Removes jobs that are not running. A job that is claimed ahead is removed by its node,
- * unless its handler has begun.
+ * unless its handler has begun, so it does not count as removed here.
  *
  * @param wakeUps notifies the workers
  */
@@ -24,7 +24,8 @@ record BulkPurge(WakeUps wakeUps) implements BulkOperation {
 	public Changes apply(Session session, Slice slice) {
 		JobRemoval removal = new JobRemoval(session.jdbc(), AuditValues.json(slice.audit()).toString());
 		boolean claimed = removal.requestPurge(slice.ids());
-		return new Changes(slice.jobs().size(), removal.purge(slice.ids()), () -> announce(claimed));
+		int removed = removal.purge(slice.ids());
+		return new Changes(removed, removed, () -> announce(claimed));
 	}
 
 	private void announce(boolean claimed) {
