@@ -164,6 +164,14 @@ public final class CallerTransaction {
 	}
 
 	/**
+	 * Run a query that selects many jobs or follows their links,
+	 * {@linkplain Session#withoutJit without JIT}.
+	 */
+	public <T> List<T> queryMany(SqlStatement statement, SqlParameterSource values, RowMapper<T> row) {
+		return execute((session) -> session.withoutJit(() -> session.jdbc().query(statement, values, row)));
+	}
+
+	/**
 	 * Run a call that may write or lock any row. It fails instead of waiting forever for
 	 * a transaction that this thread has suspended.
 	 * @param operation what the call does, for messages, such as "cancel a job"

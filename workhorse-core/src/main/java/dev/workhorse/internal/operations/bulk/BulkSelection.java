@@ -108,7 +108,7 @@ final class BulkSelection {
 		AtomicLong single = new AtomicLong();
 		Set<UUID> related = new HashSet<>();
 		jobs.forEachPage((ids) -> {
-			List<Eligible> page = this.transaction.query(FIND_ELIGIBLE_JOBS,
+			List<Eligible> page = this.transaction.queryMany(FIND_ELIGIBLE_JOBS,
 					values.addValue("ids", SqlArrays.uuid(ids)),
 					(row, index) -> new Eligible(row.getObject("id", UUID.class), row.getBoolean("related")));
 			single.addAndGet(page.stream().filter((job) -> !job.related()).count());

@@ -43,7 +43,7 @@ final class OpenLetters {
 				.addValue("request", retryRequest, Types.VARCHAR)
 				.addValue("after_id", new UUID(0, 0));
 			while (true) {
-				List<UUID> page = this.transaction.query(LIST_OPEN_LETTERS, values, BulkSteps::id);
+				List<UUID> page = this.transaction.queryMany(LIST_OPEN_LETTERS, values, BulkSteps::id);
 				pages.accept(page);
 				if (page.size() < pageSize) {
 					return;
