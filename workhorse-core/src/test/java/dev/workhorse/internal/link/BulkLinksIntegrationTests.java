@@ -9,12 +9,15 @@ import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.bulk.BulkSlices;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,12 +74,36 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	void runningJobIsCancelledAfterAnOlderOneThatWaitsForItsSlot() {
+		Workhorse worker = builder().manual().handler(HandlerDefinition.of("urgent", String.class, (payload, job) -> {
+			UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
+			return this.jobs.proceedBulk(action, AUDIT).applied();
+		})).build();
+		worker.start();
+		UUID older = enqueue("older", NOW);
+		database.clock().advance(Duration.ofSeconds(1));
+		worker.run(this.queue.enqueue("urgent", "ends after the first slice", NOW.priority(9)));
+		worker.stop(Duration.ZERO);
+		assertThat(state(older)).isEqualTo(JobState.CANCELLED);
+	}
+
+	@Test
 	void callbackIsRetriedAfterItsMembers() {
 		this.broken.addAll(List.of("a", "b", "done[FAILED, FAILED]"));
 		group(NOW, request("a", LATER), request("b", LATER));
 		runLater();
 		this.broken.clear();
 		assertThat(this.jobs.retryAll(DeadLetterFilter.all(), "outage", AUDIT, true)).isEqualTo(3);
+		runBetweenSlices(BulkAction.retry(), JobSearch.all());
+		assertThat(this.ran).containsExactly("a", "b", "done[a, b]");
+	}
+
+	@Test
+	void callbackIsRetriedAfterTheLastOfMembersThatWereDueAtDifferentTimes() {
+		this.broken.addAll(List.of("a", "b", "done[FAILED, FAILED]"));
+		group(NOW, request("a", NOW), request("b", LATER));
+		runLater();
+		this.broken.clear();
 		runBetweenSlices(BulkAction.retry(), JobSearch.all());
 		assertThat(this.ran).containsExactly("a", "b", "done[a, b]");
 	}

@@ -254,6 +254,20 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		assertThat(this.ran).containsExactly("first", "open", "deposit");
 	}
 
+	@Test
+	void dependentOfAnOrderedKeyGoesBehindJobsAcceptedBeforeItsLastPrerequisiteEnded() {
+		EnqueueOptions.Schedulable account = NOW.queue("ordered").concurrencyKey("account");
+		enqueue("close", account.after(enqueue("fast", NOW), enqueue("slow", LATER)));
+		this.jobs.pause("ordered", AUDIT);
+		runDue();
+		database.clock().advance(Duration.ofSeconds(1));
+		enqueue("deposit", account);
+		runLater();
+		this.jobs.resume("ordered");
+		runDue();
+		assertThat(this.ran).containsExactly("fast", "slow", "deposit", "close");
+	}
+
 	private static void elsewhere(Runnable action) {
 		assertThat(CompletableFuture.runAsync(action)).succeedsWithin(Polling.TIMEOUT);
 	}

@@ -183,6 +183,22 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	void linkFollowsTheRedriveThatSucceededAlthoughALaterOneFailed() {
+		UUID letter = enqueueBroken("first");
+		runDue();
+		this.broken.clear();
+		this.jobs.redrive(letter, "once", AUDIT);
+		runDue();
+		this.broken.add("first");
+		UUID later = this.jobs.redrive(letter, "twice", AUDIT).jobId();
+		runDue();
+		assertThat(state(later)).isEqualTo(JobState.FAILED);
+		this.queue.enqueue("join", "join", NOW.after(letter));
+		runDue();
+		assertThat(this.ran).containsExactly("first", "join[first]");
+	}
+
+	@Test
 	void linkFollowsASupersededJobAndKeepsItsSuccessor() {
 		InvokeOptions latest = InvokeOptions.latest("k").maxAttempts(2);
 		this.broken.add("old");

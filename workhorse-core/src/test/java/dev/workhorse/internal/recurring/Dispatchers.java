@@ -118,6 +118,17 @@ public final class Dispatchers {
 				""", job);
 	}
 
+	/**
+	 * Leave a running job as a sleep does that has just ended.
+	 */
+	void suspendAndWake(UUID job) {
+		this.database.jdbc().update("""
+				update workhorse.job_run
+				set state = 'ready', suspended = true, worker = null, started_at = null, lease_until = null
+				where job_id = ?
+				""", job);
+	}
+
 	void awaitRetry(UUID job, Duration delay) {
 		this.database.jdbc().update("""
 				update workhorse.job_run

@@ -10,7 +10,9 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.OccurrenceDecided;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurrence;
@@ -219,6 +221,21 @@ class RecurringDispatcherIntegrationTests {
 				assertThat(job.skippedAt()).isEqualTo(at("01T03:00"));
 			});
 		}
+	}
+
+	@Test
+	void workflowThatWasWokenDoesNotGiveWayToTheNextOccurrence() {
+		clock.freezeAt(at("01T00:30"));
+		RecurringDispatcher node = this.dispatchers.start(Map.of("woken", HOURLY));
+		clock.freezeAt(at("01T01:00"));
+		node.round();
+		UUID first = this.dispatchers.last("woken");
+		this.dispatchers.begin(first);
+		this.dispatchers.suspendAndWake(first);
+		clock.freezeAt(at("01T02:00"));
+		node.round();
+		assertThat(database.jobs().find(first).orElseThrow().state()).isEqualTo(JobState.READY);
+		assertThat(this.dispatchers.api().find("woken").orElseThrow().skipped()).isOne();
 	}
 
 	@ParameterizedTest

@@ -17,6 +17,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -148,6 +149,26 @@ class GracefulStopIntegrationTests {
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);
 		}
+	}
+
+	@Test
+	void workflowThatIsReleasedAfterASleepContinuesItsAttempt() {
+		CountDownLatch end = new CountDownLatch(1);
+		HandlerDefinition handler = HandlerDefinition.of("nap", String.class, (payload, context) -> {
+			context.sleep("nap", Duration.ofHours(1));
+			this.waiting.incrementAndGet();
+			end.await();
+			return null;
+		});
+		Workhorse node = this.nodes.start((builder) -> builder.workOn("nap", 1).handler(handler));
+		UUID job = node.queue().enqueue("nap", "x", EnqueueOptions.defaults().queue("nap"));
+		this.nodes.await(job, JobState.WAITING);
+		node.jobs().runNow(job, new Audit("ada", "no need to wait"));
+		Polling.await("the handler continues").until(() -> this.waiting.get() == 1);
+		node.stop(Duration.ZERO);
+		end.countDown();
+		this.nodes.start((builder) -> builder.workOn("nap", 1).handler(handler));
+		assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isOne();
 	}
 
 	@Test

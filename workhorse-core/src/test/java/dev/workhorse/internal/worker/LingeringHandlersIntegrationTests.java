@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -72,6 +73,17 @@ class LingeringHandlersIntegrationTests {
 		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(attempts));
 		this.nodes.await(first, (attempts == 1) ? JobState.FAILED : JobState.SCHEDULED);
 		assertWaitsForTheFirstHandler(invoke(2, InvokeOptions.latest("thing")));
+	}
+
+	@Test
+	void redriveOfALatestJobWaitsForItsHandlerThatTimedOut() {
+		start((node) -> node);
+		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(1));
+		this.nodes.await(first, JobState.FAILED);
+		database.jobs().redrive(first, this.name, new Audit("ada", "it hangs"));
+		await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		this.gate.release(2);
+		await().until(() -> this.begun.equals(List.of(1, 1)));
 	}
 
 	@Test
