@@ -40,6 +40,19 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	void dependentThatFailsAgainBetweenTwoSlicesCountsOnce() {
+		this.broken.addAll(List.of("first", "second"));
+		enqueue("dependent", NOW.after(enqueue("first", NOW), enqueue("second", NOW.queue("ordered"))));
+		runDue();
+		this.broken.clear();
+		assertThat(this.jobs.retryAll(DeadLetterFilter.all().inQueue("default"), "outage", AUDIT, false)).isEqualTo(2);
+		runDue();
+		assertThat(this.jobs.retryAll(DeadLetterFilter.all(), "outage", AUDIT, false)).isOne();
+		runDue();
+		assertThat(this.ran).containsExactly("first", "second", "dependent");
+	}
+
+	@Test
 	void dependentGetsTheResultsInTheOrderGiven() {
 		String large = "x".repeat(10_000);
 		UUID finished = enqueue(large, NOW);

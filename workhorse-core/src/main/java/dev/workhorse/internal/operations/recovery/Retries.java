@@ -84,11 +84,18 @@ public final class Retries {
 			List<UUID> open = open(states);
 			Set<UUID> inOrder = new LinkedHashSet<>(open);
 			if (!open.isEmpty()) {
-				inOrder.addAll(lockGroup(session.jdbc(), lock, open, NO_JOB));
+				List<UUID> relatives = lockGroup(session.jdbc(), lock, open, NO_JOB).stream()
+					.filter((jobId) -> !inOrder.contains(jobId))
+					.toList();
+				// A dependent of several dead letters can fail again between their
+				// slices. It returns with each of them, and counts once.
+				Set<UUID> counted = (relatives.isEmpty()) ? Set.of()
+						: repeated(states(session.jdbc(), relatives, request, true));
+				inOrder.addAll(relatives);
 				revive(session, List.copyOf(inOrder), request);
+				inOrder.removeAll(counted);
 			}
-			return new Slice(List.copyOf(inOrder),
-					states.stream().filter(State::repeated).map(State::id).collect(Collectors.toSet()));
+			return new Slice(List.copyOf(inOrder), repeated(states));
 		});
 	}
 
@@ -106,6 +113,10 @@ public final class Retries {
 
 	private static List<UUID> open(List<State> states) {
 		return states.stream().filter(State::isOpen).map(State::id).toList();
+	}
+
+	private static Set<UUID> repeated(List<State> states) {
+		return states.stream().filter(State::repeated).map(State::id).collect(Collectors.toSet());
 	}
 
 	private static List<State> states(SchemaJdbc jdbc, List<UUID> jobIds, Request request, boolean inBulk) {
@@ -151,7 +162,8 @@ public final class Retries {
 	/**
 	 * The outcome of a retry of several jobs.
 	 *
-	 * @param retried the jobs that are live again, including relatives
+	 * @param retried the jobs that this request has now retried for the first time,
+	 * including relatives
 	 * @param repeated the given jobs that this request had retried before
 	 */
 	public record Slice(List<UUID> retried, Set<UUID> repeated) {
