@@ -54,8 +54,11 @@ class VacuumBlockersIntegrationTests {
 				(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 		jdbc = new JdbcTemplate(database.dataSource());
 		jdbc.execute("create role application login in role pg_read_all_data");
-		jobs = Workhorse.builder(database.newDataSource((config) -> config
-			.setJdbcUrl(database.jdbcUrl().replace("user=postgres", "user=application")))).build().jobs();
+		jobs = Workhorse
+			.builder(database.newDataSource(
+					(config) -> config.setJdbcUrl(database.jdbcUrl().replace("user=postgres", "user=application"))))
+			.build()
+			.jobs();
 	}
 
 	@AfterAll

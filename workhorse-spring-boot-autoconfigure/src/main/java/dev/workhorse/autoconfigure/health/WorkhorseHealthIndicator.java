@@ -54,7 +54,11 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 					.toList(),
 				(store, text) -> store + ": " + text);
 		this.vacuumBlockers = recent(workhorse,
-				() -> workhorse.jobs().vacuumBlocker().map((blocker) -> blocker.description() + " since " + blocker.since()).stream().toList(),
+				() -> workhorse.jobs()
+					.vacuumBlocker()
+					.map((blocker) -> blocker.description() + " since " + blocker.since())
+					.stream()
+					.toList(),
 				(store, text) -> store + ": " + text);
 	}
 
@@ -106,7 +110,7 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 		if (status.working()) {
 			builder.withDetail("unhandledTypes", this.unhandledTypes.get())
 				.withDetail("recurringJobs", this.troubledRecurringJobs.get())
-.withDetail("vacuumHeldBackBy", this.vacuumBlockers.get());
+				.withDetail("vacuumHeldBackBy", this.vacuumBlockers.get());
 		}
 	}
 

@@ -213,10 +213,12 @@ final class JobGauges {
 	 * @param vacuumHeld how long its vacuum has been held back
 	 * @param tags stores with the same tags are added up
 	 */
-	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Duration vacuumHeld, Tags tags) {
+	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Duration vacuumHeld,
+			Tags tags) {
 
 		Count of(String store) {
-			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld, Tags.of("store", store));
+			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld,
+					Tags.of("store", store));
 		}
 
 	}

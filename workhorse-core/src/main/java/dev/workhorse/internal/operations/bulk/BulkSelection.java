@@ -71,7 +71,8 @@ final class BulkSelection {
 		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values));
 		jobs.forEachPage((ids) -> this.transaction.writeMany(name,
 				(session) -> session.jdbc().update(SELECT_BULK_JOBS, values.addValue("ids", SqlArrays.uuid(ids)))));
-		return this.transaction.writeMany(name, (session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values, PreparedAction::read));
+		return this.transaction.writeMany(name,
+				(session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values, PreparedAction::read));
 	}
 
 	/**
@@ -118,7 +119,8 @@ final class BulkSelection {
 				.filter((id) -> !related.contains(id))
 				.toList();
 			related.addAll(uncounted);
-			related.addAll(this.transaction.execute((session) -> session.withoutJit(() -> operation.relatives(session.jdbc(), uncounted))));
+			related.addAll(this.transaction
+				.execute((session) -> session.withoutJit(() -> operation.relatives(session.jdbc(), uncounted))));
 		});
 		return single.get() + related.size();
 	}
