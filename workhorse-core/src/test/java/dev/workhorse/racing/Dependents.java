@@ -172,7 +172,10 @@ final class Dependents implements Feature {
 	}
 
 	private static void checkRelease(History history, Verdict verdict, Change release, UUID prerequisite) {
-		verdict.require(history.nextEnd(prerequisite, 0) <= release.at(), WAITS, "", release.job(), prerequisite);
+		// A call stores a job as ready, and decides only later whether to hold it.
+		long decided = (release.call() != null)
+				? Math.min(release.call().end, history.nextClaim(release.job(), release.at())) : release.at();
+		verdict.require(history.nextEnd(prerequisite, 0) <= decided, WAITS, "", release.job(), prerequisite);
 		List<UUID> line = history.line(prerequisite);
 		if (line.stream().anyMatch((job) -> history.redrives(job).size() > 1)) {
 			return;
@@ -182,7 +185,7 @@ final class Dependents implements Feature {
 			.orElse(null);
 		for (UUID job : line) {
 			for (Change recovery : history.changes(job).stream().filter(Change::isRecovery).toList()) {
-				boolean waited = history.nextEnd(job, recovery.at()) <= release.at();
+				boolean waited = history.nextEnd(job, recovery.at()) <= decided;
 				if (recovery.call().equals(recoveredBy)) {
 					verdict.require(waited, TOGETHER, "", release.job(), job);
 				}
