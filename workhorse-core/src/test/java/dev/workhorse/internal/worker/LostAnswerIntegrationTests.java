@@ -48,7 +48,7 @@ class LostAnswerIntegrationTests {
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
 
-	private final LostAnswers link = new LostAnswers(database.dataSource(), "as followed from ended");
+	private final LostAnswers link = new LostAnswers(database.dataSource(), "watched from ended");
 
 	private final CountDownLatch go = new CountDownLatch(1);
 
