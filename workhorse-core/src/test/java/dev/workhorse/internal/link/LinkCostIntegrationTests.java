@@ -71,8 +71,9 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		worker.start();
 		try {
 			Polling.await("the chain").until(() -> this.ran.size() > links);
-			// The start takes a few, and notices are cleared five times a second.
-			long others = 20 + 15 * Duration.ofNanos(System.nanoTime() - start).toMillis() / 1_000;
+			// The start takes a few. Five times a second the promoter clears notices,
+			// and may check and claim a link a second time.
+			long others = 40 + 30 * Duration.ofNanos(System.nanoTime() - start).toMillis() / 1_000;
 			assertThat((long) counter.statements()).isBetween(2L * links, 3L * links + others);
 		}
 		finally {
