@@ -65,7 +65,7 @@ final class ShardNames {
 	 * one node only.
 	 */
 	String inParameters(String parameters) {
-		return parameters.replaceAll(anyOf(this.shards.keySet()), "anyelement");
+		return parameters.replaceAll(anyOf(this.shards.keySet()), "anyelement").replace("anyelement[]", "anyarray");
 	}
 
 	String inStatement(String sql) {

@@ -17,6 +17,11 @@ final class RunLocks {
 
 	private static final SqlStatement TRY_LOCK_RUNS = SqlStatement.load(RunLocks.class, "try-lock-runs.sql");
 
+	/** Not an SQL file, since Citus would run that in another session. */
+	private static final String BLOCKS_OTHERS = """
+			select exists (select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))
+			""";
+
 	/** How long to try before giving way to a session that waits for the handler. */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -37,12 +42,12 @@ final class RunLocks {
 		long start = System.nanoTime();
 		this.jdbc.template().execute("savepoint workhorse_runs");
 		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
-			List<Missed> missed = tryLock(leases, System.nanoTime() - start > PATIENCE.toNanos());
+			List<Missed> missed = tryLock(leases);
 			if (missed.isEmpty()) {
 				return;
 			}
 			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
-			if (!lost.isEmpty() || missed.get(0).blocking()) {
+			if (!lost.isEmpty() || (System.nanoTime() - start > PATIENCE.toNanos() && blocksOthers())) {
 				throw new AttemptsRollback(lost);
 			}
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
@@ -50,12 +55,16 @@ final class RunLocks {
 		}
 	}
 
-	private List<Missed> tryLock(List<Lease> leases, boolean overdue) {
-		return this.jdbc.query(TRY_LOCK_RUNS, Lease.values(leases).addValue("overdue", overdue),
-				(row, index) -> new Missed(Lease.of(row, index), row.getBoolean("lost"), row.getBoolean("blocking")));
+	private List<Missed> tryLock(List<Lease> leases) {
+		return this.jdbc.query(TRY_LOCK_RUNS, Lease.values(leases),
+				(row, index) -> new Missed(Lease.of(row, index), row.getBoolean("lost")));
 	}
 
-	private record Missed(Lease lease, boolean lost, boolean blocking) {
+	private boolean blocksOthers() {
+		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(BLOCKS_OTHERS, Boolean.class));
+	}
+
+	private record Missed(Lease lease, boolean lost) {
 	}
 
 }

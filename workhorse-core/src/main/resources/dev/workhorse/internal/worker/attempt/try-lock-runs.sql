@@ -1,5 +1,4 @@
--- Tries to lock the runs of attempts. Returns the attempts for which it could not, whether each has lost its lease, and
--- with :overdue, whether another session waits for the current transaction.
+-- Tries to lock the runs of attempts. Returns the attempts for which it could not, and whether each has lost its lease.
 -- Locks: the runs; skips locked ones.
 -- Index: job_run_pk.
 select
@@ -7,10 +6,7 @@ select
   (
     select true
     \ir ../leased-run.part.sql
-  ) is null as lost,
-  :overdue and exists (
-    select from pg_locks where not pg_locks.granted and pg_backend_pid() = any (pg_blocking_pids(pg_locks.pid))
-  ) as blocking
+  ) is null as lost
 from unnest(cast(:job_ids as uuid[]), cast(:fences as bigint[])) as given (job_id, fence)
 where (
   select true
