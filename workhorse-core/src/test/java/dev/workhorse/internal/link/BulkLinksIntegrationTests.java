@@ -156,6 +156,24 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
 	}
 
+	@Test
+	void retryInATransactionHoldsNoJobWhileItWaitsForARelative() throws Exception {
+		this.broken.addAll(List.of("first", "second"));
+		UUID first = enqueue("first", NOW);
+		UUID relative = enqueue("relative", NOW.after(enqueue("second", NOW)).queue("other"));
+		runDue();
+		String lock = "select id from workhorse.job where id = ? for update nowait";
+		CompletableFuture<Long> retried = database.transaction().execute((status) -> {
+			database.jdbc().queryForList(lock, relative);
+			CompletableFuture<Long> retry = CompletableFuture.supplyAsync(() -> database.transaction()
+				.execute((inner) -> this.jobs.retryAll(DeadLetterFilter.all().inQueue("default"), "a", AUDIT, false)));
+			database.awaitLockWaiters(1);
+			assertThat(database.jdbc().queryForList(lock, first)).hasSize(1);
+			return retry;
+		});
+		assertThat(retried.get(1, TimeUnit.MINUTES)).isEqualTo(3);
+	}
+
 	private BulkProgress runBetweenSlices(BulkAction action, JobSearch search) {
 		BulkProgress progress = this.jobs.prepareBulk(action, search);
 		while (!progress.isDone()) {

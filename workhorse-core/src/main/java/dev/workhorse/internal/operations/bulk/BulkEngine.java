@@ -86,7 +86,7 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {
-		return this.steps.proceed(actionId, actionId.toString(), audit, "apply a bulk action").action();
+		return this.steps.proceed(actionId, BulkSlices.size(), actionId.toString(), audit, "apply a bulk action").action();
 	}
 
 	public boolean discard(UUID actionId) {
@@ -126,12 +126,17 @@ public final class BulkEngine {
 	private long run(String name, BulkAction request, JobSource jobs, @Nullable String requestId, Audit audit) {
 		PreparedAction action = this.selection.store(request, jobs, name);
 		String id = Objects.requireNonNullElse(requestId, action.id().toString());
-		if (this.transaction.isActive()) {
+		int sliceSize = BulkSlices.size();
+		if (this.transaction.isActive() && isOnDeadLetters(request)) {
+			// A later slice would wait for relatives while the caller keeps earlier locks.
+			sliceSize = Math.toIntExact(action.total());
+		}
+		else if (this.transaction.isActive()) {
 			this.steps.lockAll(action, name);
 		}
 		long changed = 0;
 		while (!action.isDone()) {
-			BulkSteps.Step step = this.steps.proceed(action.id(), id, audit, name);
+			BulkSteps.Step step = this.steps.proceed(action.id(), sliceSize, id, audit, name);
 			action = step.action();
 			changed += step.changes().changed();
 		}

@@ -50,10 +50,10 @@ final class BulkSteps {
 		this.operations = operations;
 	}
 
-	Step proceed(UUID actionId, String requestId, Audit audit, String name) {
+	Step proceed(UUID actionId, int sliceSize, String requestId, Audit audit, String name) {
 		IntFunction<Optional<Step>> attempt = (maxJobs) -> this.transaction.writeMany(name,
 				(session) -> step(session, lockAction(session, actionId), maxJobs, requestId, audit));
-		Step step = attempt.apply(BulkSlices.size()).or(() -> attempt.apply(1)).orElseThrow();
+		Step step = attempt.apply(sliceSize).or(() -> attempt.apply(1)).orElseThrow();
 		this.transaction.afterCommit(step.changes().announcement());
 		return step;
 	}
