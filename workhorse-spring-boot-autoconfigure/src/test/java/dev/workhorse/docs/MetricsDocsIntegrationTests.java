@@ -78,7 +78,7 @@ class MetricsDocsIntegrationTests {
 			context.getBean(Shop.class).end.countDown();
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
-			assertThat(alerts).hasSize(6);
+			assertThat(alerts).hasSize(7);
 			Polling.await("what the alerts ask for").until(() -> missing(alerts, registry.scrape()), List::isEmpty);
 			List<String> queries = dashboard();
 			assertThat(queries).hasSizeGreaterThan(10);
