@@ -86,7 +86,8 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {
-		return this.steps.proceed(actionId, BulkSlices.size(), actionId.toString(), audit, "apply a bulk action").action();
+		return this.steps.proceed(actionId, BulkSlices.size(), actionId.toString(), audit, "apply a bulk action")
+			.action();
 	}
 
 	public boolean discard(UUID actionId) {
@@ -128,7 +129,7 @@ public final class BulkEngine {
 		String id = Objects.requireNonNullElse(requestId, action.id().toString());
 		int sliceSize = BulkSlices.size();
 		if (this.transaction.isActive() && isOnDeadLetters(request)) {
-			// A later slice would wait for relatives while the caller keeps earlier locks.
+			// A later slice would wait while the caller keeps the earlier locks.
 			sliceSize = Math.toIntExact(action.total());
 		}
 		else if (this.transaction.isActive()) {
