@@ -107,7 +107,7 @@ abstract class AbstractGrowthTests {
 
 	final void poll() {
 		JobPromoter promoter = loop(JobPromoter.class);
-		new DirectFieldAccessor(promoter).setPropertyValue("nextPoll", System.nanoTime());
+		new DirectFieldAccessor(promoter).setPropertyValue("polls.nextPoll", System.nanoTime());
 		promoter.runOnce();
 	}
 

@@ -119,7 +119,7 @@ final class SteppedWorker {
 	/** Promote due jobs, cancel children and recover expired leases. */
 	void poll() {
 		JobPromoter promoter = part(this.pool, JobPromoter.class);
-		set(promoter, "nextPoll", System.nanoTime());
+		set(get(promoter, "polls"), "nextPoll", System.nanoTime());
 		promoter.runOnce();
 	}
 

@@ -198,12 +198,12 @@ class OldSnapshotIntegrationTests {
 		}
 
 		OldSnapshot snapshot() {
-			return (OldSnapshot) field(loop(JobPromoter.class), "snapshot");
+			return (OldSnapshot) field(loop(JobPromoter.class), "promotions.snapshot");
 		}
 
 		void poll() {
 			JobPromoter promoter = loop(JobPromoter.class);
-			new DirectFieldAccessor(promoter).setPropertyValue("nextPoll", System.nanoTime());
+			new DirectFieldAccessor(promoter).setPropertyValue("polls.nextPoll", System.nanoTime());
 			promoter.runOnce();
 		}
 
