@@ -24,7 +24,6 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.attempt.HeldAttempts;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.attempt.ProgressWriter;
-import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.Claim;
@@ -78,7 +77,7 @@ final class Attempts {
 
 	/** The attempts of a claim for free slots. */
 	static List<Attempt> claim(CoreDatabase database, String queue, HandlerDefinition handler) {
-		ClaimRequest request = new ClaimRequest(queue, List.of(handler.type()), null, 20, ClaimCursor.START);
+		ClaimRequest request = new ClaimRequest(queue, List.of(handler.type()), null, 20, ClaimRequest.FROM_START);
 		return claim(database, UUID.randomUUID(), request).jobs()
 			.stream()
 			.map((job) -> of(database, job, handler))

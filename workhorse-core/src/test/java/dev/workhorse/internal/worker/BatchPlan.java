@@ -112,7 +112,7 @@ final class BatchPlan {
 			.addValue("min_dead_attempts", 2_000)
 			.addValue("leases_were_expired", false)
 			.addValue("after_ranks", SqlArrays.bigint(List.of((long) ClaimCursor.START.rank())), Types.ARRAY)
-			.addValue("after_run_ats", SqlArrays.text(List.of(ClaimCursor.START.runAt())), Types.ARRAY)
+			.addValue("after_run_ats", SqlArrays.text(List.of("-infinity")), Types.ARRAY)
 			.addValue("after_ids", SqlArrays.uuid(List.of(ClaimCursor.START.jobId())), Types.ARRAY)
 			.addValue("end_ranks", SqlArrays.bigint(List.of((long) Short.MAX_VALUE)), Types.ARRAY)
 			.addValue("lease_ms", 30_000L)

@@ -144,7 +144,7 @@ class ClaimIntegrationTests {
 	}
 
 	private static ClaimRequest behind(ClaimCursor place, int most) {
-		return new ClaimRequest("place", List.of("place"), null, most, place);
+		return new ClaimRequest("place", List.of("place"), null, most, List.of(place));
 	}
 
 	private static List<UUID> ids(Claim claim) {

@@ -20,7 +20,6 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
-import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.runtime.Workhorse;
@@ -119,7 +118,7 @@ class CostBudgetIntegrationTests {
 		workhorse.conductor()
 			.invokeAll(running.stream().map((key) -> new InvokeRequest("running", PAYLOAD, key)).toList());
 		new PostgresClaims(worker, UUID.randomUUID(), Duration.ofMinutes(1), 10_000)
-			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimCursor.START));
+			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimRequest.FROM_START));
 		Conductor other = Workhorse.builder(database.dataSource()).build().conductor();
 		Iterator<InvokeOptions> next = running.iterator();
 		assertThat(ofEach(() -> other.invoke("running", PAYLOAD, next.next())).statements()).isEqualTo(2);
@@ -151,7 +150,7 @@ class CostBudgetIntegrationTests {
 
 	private List<ClaimedJob> claimAhead() {
 		List<ClaimedJob> jobs = new PostgresClaims(worker, UUID.randomUUID(), Duration.ofMinutes(1), 10_000)
-			.claim(new ClaimRequest("default", List.of("cost"), List.of("cost"), JOBS, ClaimCursor.START))
+			.claim(new ClaimRequest("default", List.of("cost"), List.of("cost"), JOBS, ClaimRequest.FROM_START))
 			.jobs();
 		assertThat(jobs).hasSize(JOBS);
 		return jobs;

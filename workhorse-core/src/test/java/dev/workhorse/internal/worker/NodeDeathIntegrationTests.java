@@ -18,7 +18,6 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
@@ -177,7 +176,8 @@ class NodeDeathIntegrationTests {
 	}
 
 	private List<ClaimedJob> claim(@Nullable Collection<String> ahead) {
-		return Attempts.claim(database, this.worker, new ClaimRequest("default", TYPES, ahead, 10, ClaimCursor.START))
+		return Attempts
+			.claim(database, this.worker, new ClaimRequest("default", TYPES, ahead, 10, ClaimRequest.FROM_START))
 			.jobs();
 	}
 

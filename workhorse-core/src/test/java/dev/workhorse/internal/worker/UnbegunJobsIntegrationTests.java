@@ -13,7 +13,6 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.dispatch.ClaimCursor;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
@@ -106,7 +105,8 @@ class UnbegunJobsIntegrationTests {
 
 	private Attempt claimAhead() {
 		database.queue().enqueue("work", 1, this.keyed);
-		ClaimRequest request = new ClaimRequest(this.queue, List.of("work"), List.of("work"), 1, ClaimCursor.START);
+		ClaimRequest request = new ClaimRequest(this.queue, List.of("work"), List.of("work"), 1,
+				ClaimRequest.FROM_START);
 		return Attempts.of(database, Attempts.claim(database, UUID.randomUUID(), request).jobs().get(0),
 				Nodes.handling("work", Integer.class, (payload, job) -> null));
 	}

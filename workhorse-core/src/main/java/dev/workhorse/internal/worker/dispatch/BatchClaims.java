@@ -131,7 +131,7 @@ public final class BatchClaims {
 	}
 
 	private ClaimRequest request(String type, int maxJobs) {
-		return new ClaimRequest(this.queue, List.of(type), null, maxJobs, ClaimCursor.START);
+		return new ClaimRequest(this.queue, List.of(type), null, maxJobs, ClaimRequest.FROM_START);
 	}
 
 }

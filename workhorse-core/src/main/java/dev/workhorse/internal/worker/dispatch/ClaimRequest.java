@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
 		List<ClaimCursor> after) {
 
-	public ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
-			ClaimCursor after) {
-		this(queue, types, ahead, maxJobs, List.of(after));
-	}
+	/** The cursors of a claim that reads the whole queue. */
+	public static final List<ClaimCursor> FROM_START = List.of(ClaimCursor.START);
 
 }

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Collection;
-import java.util.UUID;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -48,7 +47,7 @@ final class CrowdedQueue {
 					.addValue("since", this.since)
 					.addValue("after_keyless", this.afterKeyless)
 					.addValue("after_rank", this.after.rank())
-					.addValue("after_run_at", this.after.runAt())
+					.addValue("after_run_at", Lookback.text(this.after.runAt()))
 					.addValue("after_id", this.after.jobId())
 					.addValue("max_jobs", SLICE),
 				this::advance);
@@ -64,9 +63,7 @@ final class CrowdedQueue {
 		}
 		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);
 		this.afterKeyless = row.getBoolean("keyless");
-		UUID last = row.getObject("job_id", UUID.class);
-		this.after = (last != null) ? new ClaimCursor(row.getInt("rank"), row.getString("run_at"), last)
-				: ClaimCursor.START;
+		this.after = (row.getObject("job_id") != null) ? ClaimCursor.of(row, "run_at") : ClaimCursor.START;
 		return false;
 	}
 

@@ -2,7 +2,6 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,10 +25,10 @@ public final class JobClaimer {
 	private static final int LARGE_CLAIM = 100;
 
 	/**
-	 * How long large claims continue behind one another before the next begins at the
-	 * start, where a higher priority, a retry or a row that was locked may have come in.
+	 * How long large claims continue from the cursors, which skips the index entries that
+	 * await vacuum. A sweep then finds the jobs that have appeared behind them.
 	 */
-	private static final Duration LONGEST_PASS = Duration.ofMillis(200);
+	private static final Duration LARGE_CLAIMS_SWEEP = Duration.ofMillis(200);
 
 	private final String queue;
 
@@ -53,12 +52,7 @@ public final class JobClaimer {
 
 	private final Lookback lookback;
 
-	private final QueueCursors cursors;
-
-	/** Where the next large claim begins, without an old snapshot. */
-	private ClaimCursor resumesFrom = ClaimCursor.START;
-
-	private long passBegan = System.nanoTime();
+	private final QueueCursors cursors = new QueueCursors();
 
 	private boolean mayGoAhead;
 
@@ -66,7 +60,6 @@ public final class JobClaimer {
 			Map<String, HandlerDefinition> handlers, OldSnapshot snapshot) {
 		this.snapshot = snapshot;
 		this.lookback = new Lookback(snapshot);
-		this.cursors = new QueueCursors(this.lookback);
 		this.queue = queue;
 		this.claims = claims;
 		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
@@ -145,7 +138,7 @@ public final class JobClaimer {
 			return claimable.adjust(SlotClaim.NOTHING);
 		}
 		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
-		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, this.cursors.begin());
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, cursors(Duration.ZERO));
 		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
 				: new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
@@ -163,8 +156,8 @@ public final class JobClaimer {
 		return claim;
 	}
 
-	private ClaimRequest request(int maxJobs, @Nullable Collection<String> ahead) {
-		return new ClaimRequest(this.queue, this.types, ahead, maxJobs, ClaimCursor.START);
+	private List<ClaimCursor> cursors(Duration minSweepInterval) {
+		return this.cursors.begin(this.lookback.begin(minSweepInterval));
 	}
 
 	/**
@@ -178,33 +171,14 @@ public final class JobClaimer {
 	 * Claim jobs ahead of free slots. If there are fewer, the rest, if any, has to wait
 	 * for a free slot.
 	 */
-	List<ClaimedJob> ahead(int maxJobs) {
-		if (this.limited != null) {
-			int possible = this.limited.maxJobs(maxJobs);
-			List<ClaimedJob> jobs = this.limited.claim(request(possible, this.repeatable)).jobs();
-			this.mayGoAhead = jobs.size() == possible;
-			return jobs;
-		}
-		if (this.snapshot.exists()) {
-			List<ClaimedJob> jobs = claimAndAdvance(
-					new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs, this.cursors.begin()))
-				.jobs();
-			this.mayGoAhead = jobs.size() == maxJobs;
-			return jobs;
-		}
-		long now = System.nanoTime();
-		boolean resumes = !this.resumesFrom.equals(ClaimCursor.START) && maxJobs >= LARGE_CLAIM
-				&& now - this.passBegan < LONGEST_PASS.toNanos();
-		if (!resumes) {
-			this.resumesFrom = ClaimCursor.START;
-			this.passBegan = now;
-		}
-		Claim claim = this.claims
-			.claim(new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs, this.resumesFrom));
-		boolean full = claim.jobs().size() == maxJobs;
-		this.resumesFrom = (full) ? claim.last() : ClaimCursor.START;
-		this.mayGoAhead = full || resumes;
-		return claim.jobs();
+	List<ClaimedJob> ahead(int capacity) {
+		int maxJobs = (this.limited != null) ? this.limited.maxJobs(capacity) : capacity;
+		ClaimRequest request = new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs,
+				cursors((maxJobs >= LARGE_CLAIM) ? LARGE_CLAIMS_SWEEP : Duration.ZERO));
+		List<ClaimedJob> jobs = (this.limited != null) ? this.limited.claim(request).jobs()
+				: claimAndAdvance(request).jobs();
+		this.mayGoAhead = jobs.size() == maxJobs;
+		return jobs;
 	}
 
 	private boolean isRepeatable(ClaimedJob job) {

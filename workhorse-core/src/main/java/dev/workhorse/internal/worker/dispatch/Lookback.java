@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /**
- * Decides how far back a repeated scan of a time-ordered index begins. Without an old
- * snapshot, every scan is a sweep: it begins at the start. With one, a scan overlaps the
- * previous one, so it finds rows that were committed shortly after their time. Once a
- * second the overlap is long, and occasional sweeps find the rest.
+ * Decides how far back a repeated scan of a time-ordered index begins. A sweep begins at
+ * the start, and without an old snapshot nearly every scan is one. Any other scan
+ * overlaps the previous one, so it finds rows that were committed shortly after their
+ * time. Once a second the overlap is long, and occasional sweeps find the rest.
  */
 final class Lookback {
 
@@ -42,7 +42,7 @@ final class Lookback {
 	 * @param scan is given the time from which to read
 	 */
 	<T> T scan(Function<Instant, T> scan) {
-		Instant since = begin();
+		Instant since = begin(Duration.ZERO);
 		try {
 			return scan.apply(since);
 		}
@@ -54,12 +54,14 @@ final class Lookback {
 
 	/**
 	 * Begin a scan.
+	 * @param minSweepInterval how long the caller can do without a sweep, even without an
+	 * old snapshot
 	 * @return the time from which it must read
 	 */
-	synchronized Instant begin() {
+	synchronized Instant begin(Duration minSweepInterval) {
 		long nanos = System.nanoTime();
 		Instant now = this.snapshot.now();
-		if (nanos - this.sweptAt >= this.snapshot.sweepInterval().toNanos()) {
+		if (nanos - this.sweptAt >= Math.max(minSweepInterval.toNanos(), this.snapshot.sweepInterval().toNanos())) {
 			moveBack(START);
 			this.sweptAt = nanos;
 		}
@@ -85,10 +87,11 @@ final class Lookback {
 	}
 
 	/**
-	 * Write a time as a parameter.
+	 * Write a time as a parameter. Requests allow no due time before 1970, and PostgreSQL
+	 * cannot read Java's form of every earlier one, so these stand for the start.
 	 */
 	static String text(Instant since) {
-		return (since.equals(START)) ? "-infinity" : since.toString();
+		return (since.isBefore(Instant.EPOCH)) ? "-infinity" : since.toString();
 	}
 
 }

@@ -79,7 +79,8 @@ public final class PostgresClaims {
 		List<Long> endRanks = new ArrayList<>(ranks.subList(1, ranks.size()));
 		endRanks.add((long) Short.MAX_VALUE);
 		MapSqlParameterSource values = values(request).addValue("after_ranks", SqlArrays.bigint(ranks))
-			.addValue("after_run_ats", SqlArrays.text(after.stream().map(ClaimCursor::runAt).toList()))
+			.addValue("after_run_ats",
+					SqlArrays.text(after.stream().map(ClaimCursor::runAt).map(Lookback::text).toList()))
 			.addValue("after_ids", SqlArrays.uuid(after.stream().map(ClaimCursor::jobId).toList()))
 			.addValue("end_ranks", SqlArrays.bigint(endRanks));
 		return this.jdbc.extract(CLAIM_JOBS, values, (rows) -> Claim.read(rows, request));
@@ -103,7 +104,7 @@ public final class PostgresClaims {
 			UUID id = row.getObject("job_id", UUID.class);
 			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
-					new ClaimCursor(row.getInt("rank"), row.getString("run_at"), before));
+					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)));
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
@@ -182,9 +183,8 @@ public final class PostgresClaims {
 			while (rows.next()) {
 				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
 				ranks.add(rows.getInt("rank"));
-				Instant runAt = SqlValues.instantOrNull(rows, "last_run_at");
-				if (runAt != null) {
-					last = new ClaimCursor(rows.getInt("rank"), runAt.toString(), rows.getObject("job_id", UUID.class));
+				if (rows.getObject("last_run_at") != null) {
+					last = ClaimCursor.of(rows, "last_run_at");
 				}
 			}
 			return new Claim(List.copyOf(byPosition.values()), ranks, last);

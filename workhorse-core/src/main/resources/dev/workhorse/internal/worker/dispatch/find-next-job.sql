@@ -3,7 +3,7 @@
 -- key can be next, and only while no job of that key runs.
 -- Locks: none; the claim that follows locks the run.
 -- Reads the whole table, which is small in a test.
-select job_run.queue, -job_run.priority as rank, cast(job_run.run_at as text) as run_at, job_run.job_id
+select job_run.queue, -job_run.priority as rank, job_run.run_at, job_run.job_id
 from workhorse.job_run
 where job_run.state = 'ready'
   and job_run.type = any (:types)

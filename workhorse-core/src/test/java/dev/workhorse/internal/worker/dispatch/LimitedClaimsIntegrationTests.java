@@ -187,7 +187,7 @@ class LimitedClaimsIntegrationTests {
 	}
 
 	private LimitedClaim claim(QueueSettings settings, @Nullable Collection<String> ahead, int most) {
-		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimCursor.START),
+		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimRequest.FROM_START),
 				settings, Turn.FIRST, List.of());
 	}
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -130,6 +132,17 @@ class OldSnapshotIntegrationTests {
 			assertThat(node.claim(10)).isEmpty();
 			node.snapshot().onCount(10_000);
 			node.awaitClaim(old);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1970-01-01 00:00Z", "0044-03-15 00:00Z BC" })
+	void claimsContinueBehindTheEarliestDueTimes(String runAt) {
+		try (Node node = new Node()) {
+			List<UUID> jobs = List.of(enqueue(options()), enqueue(options()));
+			database.jdbc().update("update workhorse.job_run set run_at = cast(? as timestamptz)", runAt);
+			node.snapshot().onCount(Integer.MAX_VALUE);
+			assertThat(List.of(node.claim(1), node.claim(1))).containsExactly(jobs.subList(0, 1), jobs.subList(1, 2));
 		}
 	}
 

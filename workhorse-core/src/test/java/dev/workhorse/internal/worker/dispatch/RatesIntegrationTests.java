@@ -108,7 +108,7 @@ class RatesIntegrationTests {
 		PostgresClaims claims = new PostgresClaims(new SchemaJdbc(database.dataSource(), "workhorse"),
 				UUID.randomUUID(), HOUR, 10_000);
 		return new LimitedClaims(claims, settings)
-			.claim(new ClaimRequest(this.queue, List.of("work"), null, 50, ClaimCursor.START));
+			.claim(new ClaimRequest(this.queue, List.of("work"), null, 50, ClaimRequest.FROM_START));
 	}
 
 }
