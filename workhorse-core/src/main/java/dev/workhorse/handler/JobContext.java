@@ -66,6 +66,16 @@ public interface JobContext {
 	int maxAttempts();
 
 	/**
+	 * Return how often the job was {@linkplain RetryLaterException#withoutAttempt
+	 * postponed without using an attempt}. Each call reads the database.
+	 * @return the number of postponements since it was accepted, or last retried by an
+	 * operator
+	 */
+	default long postponements() {
+		return 0;
+	}
+
+	/**
 	 * Whether this attempt has lost its lease to another one, for example because this
 	 * node could not reach the database for too long. Its result will be refused, so a
 	 * long handler may stop early. Updated by the next heartbeat at the latest.

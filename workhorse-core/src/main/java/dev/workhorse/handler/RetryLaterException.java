@@ -1,28 +1,77 @@
 package dev.workhorse.handler;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.WorkhorseException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown by a handler to fail this attempt and choose the delay before the next one
- * itself, for example because a provider said when to come back. The attempt counts:
- * after the last one, the job fails.
+ * Thrown by a handler to choose when its job runs again, for example because a provider
+ * said when to come back. With the constructor the attempt counts, so the job fails after
+ * its last one. {@link #withoutAttempt} and {@link #pausingQueue} use no attempt.
  */
 public class RetryLaterException extends WorkhorseException {
 
 	/** The delay before the next attempt. */
 	private final Duration delay;
 
+	/** Whether the attempt is not counted. */
+	private final boolean withoutAttempt;
+
+	/** Whether the queue is paused for the delay. */
+	private final boolean pausingQueue;
+
 	/**
-	 * Create the exception.
+	 * Fail this attempt, and choose the delay before the next one.
 	 * @param message why the attempt failed
 	 * @param delay the delay before the next attempt, 1 ms to 365 days
 	 */
 	public RetryLaterException(String message, Duration delay) {
+		this(message, Bounds.window("delay", delay), false, false);
+	}
+
+	private RetryLaterException(String message, Duration delay, boolean withoutAttempt, boolean pausingQueue) {
 		super(message);
-		this.delay = Bounds.window("delay", delay);
+		this.delay = delay;
+		this.withoutAttempt = withoutAttempt;
+		this.pausingQueue = pausingQueue;
+	}
+
+	/**
+	 * Postpone the job without using an attempt. It still fails if the delay would miss
+	 * its deadline. After seven days of postponements
+	 * ({@code workhorse.worker.max-postponement}), they count as attempts.
+	 * @param message why the job is postponed
+	 * @param delay how long to wait, 0 to 365 days; rounded up to whole milliseconds
+	 * @return the exception to throw
+	 * @throws InvalidRequestException if the delay is out of bounds
+	 */
+	public static RetryLaterException withoutAttempt(String message, Duration delay) {
+		return new RetryLaterException(message, roundUp(delay), true, false);
+	}
+
+	/**
+	 * Postpone the job as {@link #withoutAttempt} does, and pause its queue on all nodes
+	 * for the same time. This never shortens a pause that exists, and does not depend on
+	 * the transaction of the handler.
+	 * @param message why the job is postponed
+	 * @param delay how long to wait, 0 to 365 days; rounded up to whole milliseconds
+	 * @return the exception to throw
+	 * @throws InvalidRequestException if the delay is out of bounds
+	 */
+	public static RetryLaterException pausingQueue(String message, Duration delay) {
+		return new RetryLaterException(message, roundUp(delay), true, true);
+	}
+
+	// A provider may answer with Retry-After: 0, or with a date.
+	private static Duration roundUp(@Nullable Duration delay) {
+		if (delay == null || delay.isNegative() || delay.compareTo(Bounds.MAX_WINDOW) > 0) {
+			throw new InvalidRequestException("delay", "0 to 365 days", String.valueOf(delay));
+		}
+		return delay.plusMillis(1).minusNanos(1).truncatedTo(ChronoUnit.MILLIS);
 	}
 
 	/**
@@ -31,6 +80,22 @@ public class RetryLaterException extends WorkhorseException {
 	 */
 	public Duration delay() {
 		return this.delay;
+	}
+
+	/**
+	 * Return whether the attempt counts.
+	 * @return {@code false} for {@link #withoutAttempt} and {@link #pausingQueue}
+	 */
+	public final boolean usesAttempt() {
+		return !this.withoutAttempt;
+	}
+
+	/**
+	 * Return whether the queue is paused for the delay.
+	 * @return {@code true} for {@link #pausingQueue}
+	 */
+	public final boolean pausesQueue() {
+		return this.pausingQueue;
 	}
 
 }

@@ -26,6 +26,9 @@ public enum AttemptOutcome implements Labeled {
 	SUSPENDED,
 
 	/** The job was released to be run by another node. */
-	RELEASED
+	RELEASED,
+
+	/** The job runs again later, and this attempt is not counted. */
+	POSTPONED
 
 }

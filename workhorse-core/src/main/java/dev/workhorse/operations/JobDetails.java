@@ -19,6 +19,15 @@ public interface JobDetails extends JobSummary {
 	int maxAttempts();
 
 	/**
+	 * Return how often the job was postponed without using an attempt.
+	 * @return the number of postponements since it was accepted, or last retried by an
+	 * operator
+	 */
+	default long postponements() {
+		return 0;
+	}
+
+	/**
 	 * When the last attempt started.
 	 * @return the time, {@code null} before the first one
 	 */

@@ -27,6 +27,7 @@ import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.WorkerSettings;
+import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.dispatch.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
@@ -100,6 +101,8 @@ public final class WorkhorseBuilder {
 	private Duration lease = Duration.ofSeconds(30);
 
 	private Duration pollInterval = Duration.ofSeconds(1);
+
+	private Duration maxPostponement = PostgresAttempts.DEFAULT_MAX_POSTPONEMENT;
 
 	RetentionSettings retention = RetentionSettings.DEFAULTS;
 
@@ -477,6 +480,17 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
+	 * Set how long a job can be postponed before its postponements count as attempts. The
+	 * time begins again when the job stores a step. Defaults to seven days.
+	 * @param maxPostponement the time, 1 ms to 365 days
+	 * @return this builder
+	 */
+	public WorkhorseBuilder maxPostponement(Duration maxPostponement) {
+		this.maxPostponement = maxPostponement;
+		return this;
+	}
+
+	/**
 	 * Set how long to keep finished jobs. A job that still holds a key is kept longer.
 	 * @param succeeded how long succeeded jobs are kept; default 1 day
 	 * @param failed how long failed jobs are kept; default 14 days
@@ -540,7 +554,8 @@ public final class WorkhorseBuilder {
 	WorkerSettings workerSettings() {
 		Map<String, QueueSettings> working = new LinkedHashMap<>(this.queues);
 		working.values().removeIf((queue) -> queue.concurrency() == 0);
-		return new WorkerSettings(this.name, working, this.lease, this.pollInterval, this.handlerThreads);
+		return new WorkerSettings(this.name, working, this.lease, this.pollInterval, this.maxPostponement,
+				this.handlerThreads);
 	}
 
 	Map<String, HandlerDefinition> knownHandlers() {

@@ -237,6 +237,7 @@ public final class WorkhorseAutoConfiguration {
 			builder.workerEnabled(properties.enabled())
 				.lease(properties.lease())
 				.pollInterval(properties.pollInterval())
+				.maxPostponement(properties.maxPostponement())
 				.name((properties.name() != null) ? properties.name() : NodeName.of(environment));
 			properties.queues()
 				.forEach((name, queue) -> PropertyBounds.checkQueue(name, () -> apply(name, queue, builder)));

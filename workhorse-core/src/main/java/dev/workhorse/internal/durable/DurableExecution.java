@@ -70,6 +70,9 @@ public final class DurableExecution {
 
 	private static final SqlStatement MAY_WRITE_STEP = SqlStatement.load(DurableExecution.class, "may-write-step.sql");
 
+	private static final SqlStatement COUNT_POSTPONEMENTS = SqlStatement.load(DurableExecution.class,
+			"count-postponements.sql");
+
 	private final CallerTransaction transaction;
 
 	private final PayloadCodec codec;
@@ -225,6 +228,13 @@ public final class DurableExecution {
 		MapSqlParameterSource values = new MapSqlParameterSource("job_id", jobId).addValue("child_ids",
 				SqlArrays.of("uuid", children, (awaited) -> awaited.child().jobId()));
 		return this.transaction.query(FIND_BLOCKED_CHILD, values, BlockedChild::read).stream().findFirst();
+	}
+
+	long postponements(UUID jobId) {
+		return this.transaction
+			.query(COUNT_POSTPONEMENTS, new MapSqlParameterSource("job_id", jobId),
+					(row, index) -> row.getLong("times"))
+			.get(0);
 	}
 
 	Instant now() {

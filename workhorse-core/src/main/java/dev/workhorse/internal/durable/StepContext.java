@@ -67,6 +67,11 @@ public abstract class StepContext implements JobContext {
 		this.repeatedWaits = new RepeatedWaits(lease.jobId());
 	}
 
+	@Override
+	public final long postponements() {
+		return this.durable.postponements(this.lease.jobId());
+	}
+
 	/**
 	 * The suspension of the attempt, {@code null} if no step had to wait.
 	 */

@@ -122,7 +122,7 @@ public final class WorkerPool {
 
 		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners);
 		this.progress = new ProgressWriter(jdbc, this.held);
-		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress);
+		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress, settings.maxPostponement());
 		this.recorder = new ResultRecorder(attempts, this.held, listeners);
 		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress);
 		if (handlers.values().stream().anyMatch((handler) -> handler.batching() != null)) {

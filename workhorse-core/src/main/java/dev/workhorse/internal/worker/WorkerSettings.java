@@ -16,10 +16,11 @@ import dev.workhorse.internal.worker.dispatch.QueueSettings;
  * @param queues the queues it works on
  * @param lease how long a claim holds without a heartbeat
  * @param pollInterval how often to look for jobs that no wake-up has told of
+ * @param maxPostponement how long a job can be postponed before that counts as attempts
  * @param handlerThreads makes the threads that handlers run on
  */
 public record WorkerSettings(String name, Map<String, QueueSettings> queues, Duration lease, Duration pollInterval,
-		ThreadFactory handlerThreads) {
+		Duration maxPostponement, ThreadFactory handlerThreads) {
 
 	/** The payloads of claimed jobs take one part in so many of the heap. */
 	private static final int HEAP_PER_CLAIMED = 16;
@@ -32,6 +33,7 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 		queues.keySet().forEach((queue) -> Bounds.name("queue", queue));
 		between("lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
 		between("pollInterval", pollInterval, Duration.ofMillis(1), Duration.ofMinutes(1));
+		Bounds.window("maxPostponement", maxPostponement);
 	}
 
 	private static void between(String field, Duration value, Duration least, Duration most) {

@@ -38,6 +38,22 @@ begin
 end
 $$;
 
+create or replace function ${schema}.postponement(of_job uuid)
+returns table (event_id bigint, at timestamptz, times bigint, since timestamptz)
+language sql stable
+as $$
+  select last.id, last.at, cast(last.details ->> 'times' as bigint), cast(last.details ->> 'since' as timestamptz)
+  from (
+    select job_event.id, job_event.at, job_event.kind, job_event.details
+    from ${schema}.job_event
+    where job_event.job_id = of_job
+      and job_event.kind in ('postponed', 'retried')
+    order by job_event.id desc
+    limit 1
+  ) as last
+  where last.kind = 'postponed'
+$$;
+
 create or replace function ${schema}.count_dead_attempts(at_least integer) returns bigint
 language plpgsql volatile
 set enable_seqscan = off

@@ -2,6 +2,7 @@
 --
 --   reason     when                       state                   the next claim
 --   retried    the attempt failed         scheduled until run_at  begins a new attempt
+--   postponed  the job is to run later    scheduled until run_at  begins this attempt again
 --   lost       the lease expired          ready                   begins a new attempt
 --   released   the node stopped it        ready                   does what this claim did
 --   unbegun    its handler never began    ready                   does what this claim did, which is not counted
@@ -13,12 +14,16 @@
 update workhorse.job_run
 set state = case
       when putting_back.reason = 'suspended' then 'waiting'
-      when putting_back.reason = 'retried' and putting_back.run_at > (select moment.at from moment) then 'scheduled'
+      when putting_back.reason in ('retried', 'postponed') and putting_back.run_at > (select moment.at from moment)
+      then 'scheduled'
       else 'ready'
     end,
     run_at = putting_back.run_at,
     attempt = putting_back.attempt
-      - case when putting_back.reason = 'unbegun' and not job_run.suspended then 1 else 0 end,
+      - case
+        when putting_back.reason = 'postponed' or (putting_back.reason = 'unbegun' and not job_run.suspended) then 1
+        else 0
+      end,
     suspended = putting_back.reason = 'suspended'
       or (putting_back.reason in ('released', 'unbegun') and job_run.suspended),
     ahead = putting_back.reason = 'unbegun' or (putting_back.reason = 'suspended' and job_run.ahead),

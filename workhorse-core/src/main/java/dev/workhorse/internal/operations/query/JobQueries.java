@@ -204,7 +204,8 @@ public abstract class JobQueries implements Jobs {
 			int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
 			@Nullable Instant finishedAt, String payload, @Nullable String result, @Nullable UUID redriveOf,
 			List<UUID> redrivenAs, @Nullable UUID newerJob, @Nullable LiveKey key, @Nullable UUID parentId,
-			@Nullable String progress, boolean isDismissed, List<AttemptError> errors) implements JobDetails {
+			@Nullable String progress, long postponements, boolean isDismissed,
+			List<AttemptError> errors) implements JobDetails {
 
 		static FoundJob read(ResultSet row, List<AttemptError> errors) throws SQLException {
 			return new FoundJob(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"),
@@ -215,8 +216,8 @@ public abstract class JobQueries implements Jobs {
 					row.getObject("redrive_of", UUID.class), DeadLetters.redrivenAs(row),
 					row.getObject("newer_id", UUID.class),
 					(row.getObject("key_hash") != null) ? KeyQueries.liveKey(row, 0) : null,
-					row.getObject("parent_id", UUID.class), row.getString("progress"), row.getBoolean("dismissed"),
-					errors);
+					row.getObject("parent_id", UUID.class), row.getString("progress"), row.getLong("postponements"),
+					row.getBoolean("dismissed"), errors);
 		}
 
 	}

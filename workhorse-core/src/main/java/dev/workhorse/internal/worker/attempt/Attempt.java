@@ -66,6 +66,10 @@ public final class Attempt extends StepContext {
 
 	private volatile boolean returned;
 
+	private volatile boolean probe;
+
+	private volatile boolean unreadablePayload;
+
 	private Runnable onHandlerCall = () -> {
 	};
 
@@ -383,6 +387,25 @@ public final class Attempt extends StepContext {
 
 	boolean isFollowed() {
 		return this.followed;
+	}
+
+	/**
+	 * Let this attempt probe its queue for the breaker. Call it before it begins.
+	 */
+	public void markAsProbe() {
+		this.probe = true;
+	}
+
+	public boolean isProbe() {
+		return this.probe;
+	}
+
+	void markPayloadAsUnreadable() {
+		this.unreadablePayload = true;
+	}
+
+	boolean hasUnreadablePayload() {
+		return this.unreadablePayload;
 	}
 
 	void fail(Throwable error) {

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.time.Duration;
+import java.util.Objects;
 
 import dev.workhorse.Labeled;
 import dev.workhorse.internal.durable.WaitRequest;
@@ -18,9 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long the handler ran, {@code null} if that does not count as an
  * attempt
  * @param waitsFor what a suspended attempt waits for as JSON text, otherwise {@code null}
+ * @param setback what a failure that may pass means, otherwise {@code null}
  */
 public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable String result, @Nullable String error,
-		Duration delay, @Nullable Duration duration, @Nullable String waitsFor) {
+		Duration delay, @Nullable Duration duration, @Nullable String waitsFor, @Nullable Setback setback) {
+
+	private AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable String result, @Nullable String error,
+			Duration delay, @Nullable Duration duration, @Nullable String waitsFor) {
+		this(attempt, outcome, result, error, delay, duration, waitsFor, null);
+	}
 
 	public static AttemptResult succeeded(Attempt attempt, @Nullable String result, Duration duration) {
 		return new AttemptResult(attempt, AttemptOutcome.SUCCEEDED, result, null, Duration.ZERO, duration, null);
@@ -53,8 +60,24 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * have decided otherwise, and so may a commit that was not confirmed.
 	 */
 	AttemptResult recordedAs(String label) {
-		return (label.equals(this.outcome.label())) ? this : new AttemptResult(this.attempt,
-				Labeled.of(AttemptOutcome.class, label), null, null, Duration.ZERO, this.duration, null);
+		if (label.equals(this.outcome.label())) {
+			return this;
+		}
+		return new AttemptResult(this.attempt, Labeled.of(AttemptOutcome.class, label), null, null,
+				Objects.requireNonNullElse(postponement(), Duration.ZERO), this.duration, null);
+	}
+
+	AttemptResult with(@Nullable Setback setback) {
+		return new AttemptResult(this.attempt, this.outcome, this.result, this.error, this.delay, this.duration,
+				this.waitsFor, setback);
+	}
+
+	/**
+	 * How long to postpone the job, {@code null} if it is not to be postponed. The
+	 * outcome applies if the database declines.
+	 */
+	@Nullable Duration postponement() {
+		return (this.setback != null) ? this.setback.postponement() : null;
 	}
 
 	/**

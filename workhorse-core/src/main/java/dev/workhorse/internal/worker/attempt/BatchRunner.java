@@ -125,7 +125,7 @@ public final class BatchRunner {
 				timeoutTask.cancel(false);
 			}
 		}
-		call.end().forEach(this.recorder::record);
+		this.recorder.recordTogether(call.end());
 		// also reports the return of attempts that were cut short
 		this.recorder.wake();
 		if (timeout != null) {

@@ -131,6 +131,7 @@ public final class HandlerRunner {
 		catch (RuntimeException ex) {
 			// logged at the first attempt: only another version of the handler can help
 			logger.warn("The payload cannot be read: {}: {}", attempt, ex.getMessage());
+			attempt.markPayloadAsUnreadable();
 			this.unreadable.put(attempt.type(), attempt.jobId());
 			throw ex;
 		}

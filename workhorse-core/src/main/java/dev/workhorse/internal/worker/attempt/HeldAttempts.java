@@ -112,7 +112,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 
 	private void wake(Attempt attempt, AttemptResult result) {
 		AttemptOutcome outcome = result.outcome();
-		boolean runsAgain = outcome == AttemptOutcome.RETRIED || outcome == AttemptOutcome.RELEASED;
+		boolean runsAgain = outcome == AttemptOutcome.RETRIED || outcome == AttemptOutcome.POSTPONED
+				|| outcome == AttemptOutcome.RELEASED;
 		if (runsAgain) {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());

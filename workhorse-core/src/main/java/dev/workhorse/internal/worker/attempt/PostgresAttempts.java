@@ -50,6 +50,9 @@ public final class PostgresAttempts {
 	private static final SqlStatement REMOVE_LINGERING = SqlStatement.load(PostgresAttempts.class,
 			"remove-lingering.sql");
 
+	/** How long a job can be postponed before its postponements count as attempts. */
+	public static final Duration DEFAULT_MAX_POSTPONEMENT = Duration.ofDays(7);
+
 	/** The ending of an attempt whose lease was taken back before it was recorded. */
 	static final String LOST = "lost";
 
@@ -59,7 +62,14 @@ public final class PostgresAttempts {
 
 	private final AttemptTransactions transactions;
 
+	private final Postponements postponements;
+
 	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress) {
+		this(jdbc, progress, DEFAULT_MAX_POSTPONEMENT);
+	}
+
+	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress, Duration maxPostponement) {
+		this.postponements = new Postponements(jdbc, maxPostponement);
 		this.jdbc = jdbc;
 		this.progress = progress;
 		this.transactions = new AttemptTransactions(jdbc);
@@ -119,8 +129,9 @@ public final class PostgresAttempts {
 	 */
 	private static boolean isPlain(AttemptResult result) {
 		Attempt attempt = result.attempt();
-		return result.outcome() != AttemptOutcome.SUSPENDED && !result.isUnbegun() && !attempt.wasCutShort()
-				&& attempt.job().origin().parentId() == null && attempt.unstoredProgress().get() == null;
+		return result.outcome() != AttemptOutcome.SUSPENDED && result.postponement() == null && !result.isUnbegun()
+				&& !attempt.wasCutShort() && attempt.job().origin().parentId() == null
+				&& attempt.unstoredProgress().get() == null;
 	}
 
 	/**
@@ -180,7 +191,7 @@ public final class PostgresAttempts {
 		// an attempt that is to be cancelled is not suspended but ends
 		List<AttemptResult> left = new ArrayList<>(batch);
 		left.removeIf((result) -> recorded.containsKey(result.attempt().lease()));
-		recorded.putAll(end(left));
+		recorded.putAll(end(this.postponements.postpone(left, recorded)));
 		List<UUID> parents = batch.stream()
 			.map((result) -> result.attempt().job().origin().parentId())
 			.filter(Objects::nonNull)

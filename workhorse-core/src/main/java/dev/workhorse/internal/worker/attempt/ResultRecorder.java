@@ -47,6 +47,9 @@ public final class ResultRecorder extends Loop {
 
 	private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
 
+	/** Keeps a batch from being taken while the results of one call are added. */
+	private final Object together = new Object();
+
 	private final AtomicInteger unrecorded = new AtomicInteger();
 
 	private final AtomicLong unrecordedBytes = new AtomicLong();
@@ -65,6 +68,16 @@ public final class ResultRecorder extends Loop {
 		this.unrecordedBytes.addAndGet(pending.bytes());
 		this.waiting.add(pending);
 		wake();
+	}
+
+	/**
+	 * Record the results of one call of a batch handler. Its postponed jobs get one due
+	 * time, so that they run as one batch again.
+	 */
+	void recordTogether(List<AttemptResult> results) {
+		synchronized (this.together) {
+			results.forEach(this::record);
+		}
 	}
 
 	/**
@@ -93,7 +106,10 @@ public final class ResultRecorder extends Loop {
 
 	@Override
 	protected Duration round() {
-		Map<Lease, Pending> left = takeBatch();
+		Map<Lease, Pending> left;
+		synchronized (this.together) {
+			left = takeBatch();
+		}
 		int taken = left.size();
 		try {
 			record(left.values().stream().map(Pending::result).toList(), left);
@@ -121,10 +137,11 @@ public final class ResultRecorder extends Loop {
 	private Map<Lease, Pending> takeBatch() {
 		Map<Lease, Pending> batch = new LinkedHashMap<>();
 		long bytes = 0;
-		while (batch.size() < MOST && !this.waiting.isEmpty()) {
+		while (!this.waiting.isEmpty()) {
 			Pending next = this.waiting.element();
 			bytes += next.bytes();
-			if (bytes > HeapShare.STATEMENT && !batch.isEmpty()) {
+			int max = (next.result().postponement() != null) ? MOST_UNRECORDED : MOST;
+			if (batch.size() >= max || (bytes > HeapShare.STATEMENT && !batch.isEmpty())) {
 				break;
 			}
 			batch.put(next.result().attempt().lease(), this.waiting.remove());

@@ -16,6 +16,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.observation.Causes;
 import dev.workhorse.internal.observation.Repeats;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -44,13 +45,41 @@ final class RetryDecision {
 			log(Level.WARN, "Failed permanently", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
+		Setback setback = setback(decisive, attempt);
 		Duration delay = delay(decisive, attempt);
-		if (attempt.isOverdueIn(delay)) {
-			log(Level.WARN, "Failed permanently, because the next attempt would miss the deadline", error, attempt);
-			return AttemptResult.failed(attempt, json, duration);
+		boolean last = attempt.attempt() >= attempt.maxAttempts();
+		boolean retried = !last && !attempt.isOverdueIn(delay);
+		if (setback != null && setback.postponement() != null) {
+			log(Level.INFO, "Postponing for " + setback.postponement(), error, attempt);
 		}
-		log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);
-		return AttemptResult.retried(attempt, json, delay, duration);
+		else if (retried) {
+			log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);
+		}
+		else {
+			log(Level.WARN, "Failed permanently" + ((last) ? "" : ", because the next attempt would miss the deadline"),
+					error, attempt);
+		}
+		return ((retried) ? AttemptResult.retried(attempt, json, delay, duration)
+				: AttemptResult.failed(attempt, json, duration))
+			.with(setback);
+	}
+
+	private static @Nullable Setback setback(Throwable decisive, Attempt attempt) {
+		String errorType = decisive.getClass().getName();
+		if (decisive instanceof RetryLaterException later && !later.usesAttempt()) {
+			return new Setback(errorType, false, unlessOverdue(later.delay(), attempt),
+					(later.pausesQueue()) ? later.delay() : null);
+		}
+		if (attempt.hasUnreadablePayload() || attempt.isCancelled() || attempt.isLeaseLost()) {
+			return null;
+		}
+		// A probe is due again at once, because its queue stays paused.
+		Duration delay = (decisive instanceof RetryLaterException later) ? later.delay() : Duration.ZERO;
+		return new Setback(errorType, true, (attempt.isProbe()) ? unlessOverdue(delay, attempt) : null, null);
+	}
+
+	private static @Nullable Duration unlessOverdue(Duration delay, Attempt attempt) {
+		return (attempt.isOverdueIn(delay)) ? null : delay;
 	}
 
 	/**
@@ -70,7 +99,6 @@ final class RetryDecision {
 		// after a swallowed wait, every attempt would repeat what should have come after
 		// it
 		return decisive instanceof PermanentFailureException || error instanceof SwallowedSuspensionException
-				|| attempt.attempt() >= attempt.maxAttempts()
 				|| attempt.definition()
 					.noRetryFor()
 					.stream()

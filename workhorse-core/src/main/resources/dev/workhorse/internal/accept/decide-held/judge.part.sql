@@ -57,6 +57,7 @@ run as materialized (
         or replaceable.retry_fence is not null
         or (replaceable.forced and job_run.fence > 0 and not job_run.ahead)
         or (select true from workhorse.checkpoint where checkpoint.job_id = job_run.job_id limit 1)
+        or (job_run.fence > 0 and (select true from workhorse.postponement(job_run.job_id)))
       then 'retried'
       else 'new'
     end as stage

@@ -25,6 +25,7 @@ due as (
   from moved
   where job.id = :id
     and moved.attempt = 0
+    and (select true from workhorse.postponement(:id)) is null
 )
 insert into workhorse.job_event (job_id, at, kind, details)
 select moved.job_id, workhorse.clock(), 'rescheduled', cast(:details as jsonb)

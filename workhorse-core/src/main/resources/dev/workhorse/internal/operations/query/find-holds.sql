@@ -31,6 +31,7 @@ hold (kind, name, filter, job_id, until) as (
   select 'debounce', null, null, null, run_at
   from run
   where state = 'scheduled' and attempt = 0 and (select key_mode like '%debounce%' from workhorse.job where id = :id)
+    and (select true from workhorse.postponement(:id)) is null
   union all
   select 'lingering-handler', null, null, null, null from run where job_id = any (workhorse.held_back_jobs())
   union all

@@ -23,6 +23,7 @@ select
   end as max_attempts,
   coalesce(job_run.state, job_outcome.state) as state,
   coalesce(job_run.attempt, job_outcome.attempt) as attempt,
+  coalesce((select times from workhorse.postponement(job.id)), 0) as postponements,
   job_run.run_at,
   coalesce(job_run.started_at, job_outcome.started_at) as started_at,
   job_outcome.finished_at,

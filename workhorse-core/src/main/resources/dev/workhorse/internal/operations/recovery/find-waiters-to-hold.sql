@@ -37,6 +37,7 @@ cross join lateral (
   where job_run.job_id = job.id
     and concat(job_run.state) in ('scheduled', 'ready')
     and job_run.attempt = 0
+    and (select true from workhorse.postponement(job_run.job_id)) is null
     and not job_run.suspended
     and not job_run.holds_key
   for no key update skip locked

@@ -18,6 +18,14 @@ select
     when given.fence <= (select job.retry_fence from workhorse.job where job.id = given.job_id) then 'lost'
     else coalesce(
       (
+        select 'postponed'
+        from workhorse.job_event
+        where job_event.job_id = given.job_id
+          and job_event.kind = 'postponed'
+          and cast(job_event.details ->> 'fence' as bigint) = given.fence
+        limit 1
+      ),
+      (
         -- an attempt that never ran is not counted
         select job_outcome.state
         from workhorse.job_outcome

@@ -31,6 +31,8 @@ public final class PropertyBounds {
 		add("maxPayloadBytes", "workhorse.payload.max-size", (properties) -> properties.payload().maxSize());
 		add("lease", "workhorse.worker.lease", (properties) -> properties.worker().lease());
 		add("pollInterval", "workhorse.worker.poll-interval", (properties) -> properties.worker().pollInterval());
+		add("maxPostponement", "workhorse.worker.max-postponement",
+				(properties) -> properties.worker().maxPostponement());
 		add("queue", "workhorse.worker.queues", (properties) -> properties.worker().queues().keySet());
 		add("retention.succeeded", "workhorse.retention.succeeded", (properties) -> properties.retention().succeeded());
 		add("retention.failed", "workhorse.retention.failed", (properties) -> properties.retention().failed());

@@ -50,10 +50,12 @@ export const View = ({ data: job }) => html`
 
 const hasOwnSection = ({ kind }, job) => kind === 'prerequisites' || (kind === 'signal' && job.signalWait);
 
-function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
+function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed, timeline }) {
+  const last = timeline.findLast(({ kind }) => kind === 'postponed' || kind === 'attempt-failed' || kind === 'retried');
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
-    case 'scheduled': return html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
+    case 'scheduled': return last?.kind === 'postponed' ? html`It was postponed until <${Time} at=${runAt} />.`
+      : html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
     case 'ready': return `It has been due for ${since(runAt)}${holds.length ? '' : ' and is waiting for its turn'}.`;
     case 'running': return `Attempt ${attempt} of ${maxAttempts} has been running for ${since(startedAt)}${node ? ` on ${node}` : ''}.`;
     case 'waiting': return 'It does not occupy a worker while waiting.';
@@ -129,6 +131,7 @@ function Facts({ job }) {
     tags: job.tags.length > 0 && html`<${Tags} tags=${job.tags} />`,
     key: job.key && html`<${Key} ...${job.key} />`,
     attempts: `${job.attempt} of ${job.maxAttempts}`,
+    postponed: job.postponements > 0 && many(job.postponements, 'time'),
     node: job.node,
     priority: job.priority,
     accepted: html`<${Time} at=${job.createdAt} />`,

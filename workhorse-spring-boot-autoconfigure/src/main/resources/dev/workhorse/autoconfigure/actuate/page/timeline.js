@@ -11,6 +11,7 @@ const SENTENCES = {
   'attempt-failed': ({ attempt, last }) => (last ? `Attempts ${attempt} to ${last} failed the same way`
     : attempt ? `Attempt ${attempt} failed` : 'Could not start'),
   'attempt-released': ({ attempt }) => `Attempt ${attempt} was released`,
+  postponed: () => 'Postponed without using an attempt',
   'lease-expired': ({ attempt }) => `Attempt ${attempt} lost its node`,
   'run-now': () => 'Asked to run now',
   rescheduled: () => 'Rescheduled',
@@ -64,6 +65,7 @@ const Entry = ({ entry, lastFailure }) => html`
     <strong>${(SENTENCES[entry.kind] ?? (() => entry.kind))(entry)}</strong>
     ${' '}<span class="details"><${Time} at=${entry.at} />${entry.until && html` to <${Time} at=${entry.until} />`}
     ${nodes(entry) && ` on ${nodes(entry)}`}${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
+    ${entry.kind === 'postponed' && entry.reason && html`<p class="details">${entry.reason}</p>`}
     ${entry.error?.type && html`<${AttemptError} ...${entry.error} />`}
     ${entry.failures.map((failure) => html`<${AttemptLog} key=${failure.at} ...${failure} open=${failure === lastFailure} />`)}
   </li>`;

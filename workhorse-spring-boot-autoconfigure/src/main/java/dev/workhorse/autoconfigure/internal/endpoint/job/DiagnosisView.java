@@ -37,6 +37,7 @@ final class DiagnosisView {
 		return new Extended(JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(),
 				MAX_ERRORS, values))
 			.with("dismissed", job.isDismissed())
+			.with("postponements", job.postponements())
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())
 			.with("errorsCapped", job.errors().size() > MAX_ERRORS)

@@ -64,6 +64,7 @@ public final class JobRoutes {
 				.with("timelineCapped", timeline.capped())
 				.with("errorsCapped", job.errors().size() > Bounds.MAX_PAGE)
 				.with("dismissed", job.isDismissed())
+				.with("postponements", job.postponements())
 				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
 		}).orElse(null);
 	}

@@ -1,0 +1,20 @@
+package dev.workhorse.internal.worker.attempt;
+
+import java.time.Duration;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a failure that may pass means besides another attempt. Permanent failures,
+ * unreadable payloads and cancelled attempts have none.
+ *
+ * @param errorType the class of the exception
+ * @param isFailure whether the breaker counts it, which it does not if the handler asked
+ * for a postponement
+ * @param postponement how long to postpone the job instead of counting the attempt,
+ * {@code null} to count it
+ * @param pause how long to pause the queue, {@code null} for no pause
+ */
+record Setback(String errorType, boolean isFailure, @Nullable Duration postponement, @Nullable Duration pause) {
+
+}

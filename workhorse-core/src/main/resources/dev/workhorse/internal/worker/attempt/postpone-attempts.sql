@@ -1,0 +1,67 @@
+-- Postpones jobs without counting their attempts, and counts the postponement in one entry of each job's history.
+-- Returns the runs that it locked, and whether it postponed each. The caller records the others as failed attempts in
+-- the same transaction: those that are to be cancelled, have a newer job behind them, or have been postponed for
+-- :max_ms without storing a step.
+-- Locks: the runs; skips locked ones.
+-- Indexes: job_run_pk, job_event_pk, checkpoint_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+held as materialized (
+  select
+    given.*, run.*, earlier.event_id, earlier.times, coalesce(earlier.since, moment.at) as since, moment.at,
+    coalesce(earlier.since, moment.at) + cast(:max_ms as bigint) * interval '1 millisecond' <= moment.at as exhausted
+  from unnest(
+    cast(:job_ids as uuid[]), cast(:fences as bigint[]), cast(:delays_ms as bigint[]), cast(:errors as text[])
+  ) as given (job_id, fence, delay_ms, error)
+  cross join moment
+  cross join lateral (
+    select job_run.ctid as row_id, job_run.attempt, job_run.cancel_request, job_run.next_id
+    \ir ../leased-run.part.sql
+    for update skip locked
+  ) as run
+  left join lateral (
+    select
+      last.event_id, last.times,
+      case
+        when (
+          select true from workhorse.checkpoint where job_id = given.job_id and stored_at > last.at limit 1
+        ) is null
+        then last.since
+      end as since
+    from workhorse.postponement(given.job_id) as last
+  ) as earlier on true
+),
+putting_back as materialized (
+  select held.*, 'postponed' as reason, held.at + held.delay_ms * interval '1 millisecond' as run_at
+  from held
+  where held.cancel_request is null
+    and held.next_id is null
+    and not held.exhausted
+),
+postponed as (
+  \ir ../../state/put-back.part.sql
+  from putting_back
+  where job_run.ctid = putting_back.row_id
+  returning job_run.job_id, job_run.watched
+),
+replaced as (
+  delete from workhorse.job_event
+  where job_event.ctid = any (array(
+    select (select entry.ctid from workhorse.job_event as entry where (job_id, id) = (given.job_id, given.event_id))
+    from putting_back as given
+  ))
+),
+event as (
+  insert into workhorse.job_event (job_id, at, kind, attempt, details)
+  select
+    job_id, at, 'postponed', attempt,
+    jsonb_build_object(
+      'times', coalesce(times, 0) + 1, 'since', since, 'fence', fence, 'message', cast(error as jsonb) -> 'message'
+    )
+  from putting_back
+)
+select held.job_id, held.fence, held.exhausted, postponed.job_id is not null as postponed, postponed.watched
+from held
+-- A full join is never a nested loop.
+full join postponed on postponed.job_id = held.job_id
