@@ -33,7 +33,7 @@ public final class Invariants {
 				where job_event.kind <> 'purged'
 				  and not exists (select from workhorse.job where job.id = job_event.job_id)
 				""");
-		VIOLATIONS.put("no checkpoint, wait or progress without its job", """
+		VIOLATIONS.put("no checkpoint, wait, progress or failure without its job", """
 				select step.job_id
 				from (
 				  select job_id from workhorse.checkpoint
@@ -41,8 +41,24 @@ public final class Invariants {
 				  select job_id from workhorse.job_wait
 				  union all
 				  select job_id from workhorse.job_progress
+				  union all
+				  select job_id from workhorse.job_failure
 				) as step
 				where not exists (select from workhorse.job where job.id = step.job_id)
+				""");
+		VIOLATIONS.put("a live failure job is the current one of a job that is still a dead letter", """
+				select job.id
+				from workhorse.job
+				join workhorse.job_run on job_run.job_id = job.id
+				where job.options ->> 'failureOf' is not null
+				  and not exists (
+				    select
+				    from workhorse.job_failure as failure
+				    join workhorse.job_outcome as letter using (job_id)
+				    where failure.job_id = cast(job.options ->> 'failureOf' as uuid)
+				      and failure.failure_job_id = job.id
+				      and letter.state = 'failed'
+				  )
 				""");
 		VIOLATIONS.put("a running job has a lease, and no other has", """
 				select job_id

@@ -29,6 +29,8 @@ import org.springframework.core.ParameterizedTypeReference;
 @SuppressWarnings("InlineMeSuggester")
 public final class HandlerDefinition {
 
+	private static final String FAILURE_SUFFIX = ":failure";
+
 	private final String type;
 
 	private final Type payloadType;
@@ -54,6 +56,8 @@ public final class HandlerDefinition {
 	private List<Subscription> subscriptions = List.of();
 
 	private Map<String, Recurrence> recurrences = Map.of();
+
+	private @Nullable String failedType;
 
 	@SuppressWarnings("unchecked")
 	private HandlerDefinition(String type, Type payloadType, Handler<?> handler) {
@@ -199,6 +203,7 @@ public final class HandlerDefinition {
 		copy.retention = this.retention;
 		copy.subscriptions = this.subscriptions;
 		copy.recurrences = this.recurrences;
+		copy.failedType = this.failedType;
 		change.accept(copy);
 		return copy;
 	}
@@ -303,11 +308,30 @@ public final class HandlerDefinition {
 	}
 
 	/**
+	 * Run the handler for each job of the type that has become a dead letter, instead of
+	 * for the jobs themselves, see {@link JobFailureHandler}. It finds the dead letter in
+	 * {@link JobContext#failure()}. Register the type's own handler, too.
+	 * @return a copy that handles the failure jobs of the type
+	 */
+	public HandlerDefinition asFailureHandler() {
+		Bounds.name("type with the suffix '" + FAILURE_SUFFIX + "'", this.type + FAILURE_SUFFIX);
+		return with((copy) -> copy.failedType = this.type);
+	}
+
+	/**
 	 * The job type.
-	 * @return the type
+	 * @return the type; {@code <type>:failure} for a failure handler
 	 */
 	public String type() {
-		return this.type;
+		return (this.failedType != null) ? this.failedType + FAILURE_SUFFIX : this.type;
+	}
+
+	/**
+	 * The type whose dead letters a failure handler runs for.
+	 * @return the type, {@code null} for any other handler
+	 */
+	public @Nullable String failedType() {
+		return this.failedType;
 	}
 
 	/**
@@ -427,7 +451,7 @@ public final class HandlerDefinition {
 
 	@Override
 	public String toString() {
-		return "%s for job type '%s'".formatted(this.handler, this.type);
+		return "%s for job type '%s'".formatted(this.handler, type());
 	}
 
 }

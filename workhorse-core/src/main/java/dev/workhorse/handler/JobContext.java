@@ -335,4 +335,13 @@ public interface JobContext {
 	 */
 	@Nullable Occurrence occurrence();
 
+	/**
+	 * The dead letter that the job was created for.
+	 * @return the failure; {@code null} unless the handler is a
+	 * {@linkplain JobFailureHandler failure handler}
+	 */
+	default @Nullable JobFailure failure() {
+		return null;
+	}
+
 }

@@ -80,6 +80,30 @@ public interface JobDetails extends JobSummary {
 	}
 
 	/**
+	 * The job that runs the failure handler for the latest final failure of this job.
+	 * @return its id, {@code null} if there is none or retention has removed it
+	 */
+	default @Nullable UUID failureJob() {
+		return null;
+	}
+
+	/**
+	 * The dead letter whose failure handler this job runs.
+	 * @return its id, {@code null} if this is not a failure job
+	 */
+	default @Nullable UUID failureOf() {
+		return null;
+	}
+
+	/**
+	 * Return whether a failure handler has undone steps of this dead letter.
+	 * @return {@code true} if the job can only start over
+	 */
+	default boolean isCompensated() {
+		return false;
+	}
+
+	/**
 	 * The key that the job holds.
 	 * @return the key's metadata, {@code null} for none
 	 */

@@ -21,7 +21,19 @@ public enum RecoveryObstacle implements Labeled {
 
 	/** It needs a child that was cancelled, removed or redriven. */
 	CHILD_LOST("it needs a child that was cancelled, removed or redriven; "
-			+ "dismiss it, or redrive it, which repeats all steps and children");
+			+ "dismiss it, or redrive it, which repeats all steps and children"),
+
+	/** It, or a relative, has a failure job that is live or has failed. */
+	FAILURE_JOB_OPEN("its failure job, or that of a relative, has not finished; "
+			+ "wait for that job or cancel it, and if it has failed, retry or dismiss it"),
+
+	/** It is a failure job that was dismissed or redriven. */
+	FAILURE_JOB_CLOSED("it is a failure job that was dismissed or redriven, so its dead letter may have run again; "
+			+ "finish its work by hand"),
+
+	/** A failure handler has undone steps of it, or of a relative. */
+	COMPENSATED("a failure handler has undone its steps, or those of a relative; "
+			+ "dismiss it, or redrive it or its topmost failed parent, which repeats all steps");
 
 	private final String advice;
 

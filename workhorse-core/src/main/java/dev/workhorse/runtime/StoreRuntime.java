@@ -22,6 +22,7 @@ import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.event.PostgresSubscriptions;
+import dev.workhorse.internal.failure.FailureHandlers;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.key.KeyHasher;
@@ -111,6 +112,8 @@ final class StoreRuntime {
 
 	private final PostgresSubscriptions subscriptions;
 
+	private final FailureHandlers failureHandlers;
+
 	private final StoreDatabase database;
 
 	private final @Nullable String name;
@@ -179,10 +182,14 @@ final class StoreRuntime {
 				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 
+		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
 		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
 			database.guard.prepare();
 			this.keySecret.forgetIfReplaced();
+			if (this.workerEnabled) {
+				this.failureHandlers.review(this.handlers.values());
+			}
 			unhandled.run();
 		});
 		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
@@ -242,7 +249,8 @@ final class StoreRuntime {
 
 	void start(NodeWorker node) {
 		// A database that is down delays the start by one timeout, not two.
-		if (this.schema.validateIfPresent()) {
+		boolean reachable = this.schema.validateIfPresent();
+		if (reachable) {
 			if (this.schemaMode != SchemaMode.NONE && this.schema.isAbsent()) {
 				prepareSchema();
 			}
@@ -254,6 +262,7 @@ final class StoreRuntime {
 		this.subscriptions.declare(node.handlers().values());
 		WorkerPool started = this.newPool.apply(node);
 		if (this.workerEnabled || this.manual) {
+			declareFailureHandlers(reachable);
 			declareRecurringJobs(started);
 		}
 		this.pool = started;
@@ -281,6 +290,14 @@ final class StoreRuntime {
 		loops.host(this.activity, this.database.work);
 		loops.host(this.maintenance, this.database.maintenance);
 		loops.slowDown(this.maintenance, this.maintenanceInterval, StoreLoops.IDLE_FACTOR);
+	}
+
+	// Not left to the background: a job that failed meanwhile would get no failure job.
+	private void declareFailureHandlers(boolean reachable) {
+		if (!FailureHandlers.among(this.handlers.values()).isEmpty()
+				|| (reachable && this.schemaMode != SchemaMode.NONE)) {
+			this.failureHandlers.declare(this.handlers.values());
+		}
 	}
 
 	private void declareRecurringJobs(WorkerPool worker) {

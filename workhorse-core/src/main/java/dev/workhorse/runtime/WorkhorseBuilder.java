@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ import dev.workhorse.JobOptions;
 import dev.workhorse.KeyOrigin;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.failure.FailureHandlers;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
@@ -568,7 +570,9 @@ public final class WorkhorseBuilder {
 		return () -> {
 			List<HandlerDefinition> all = new ArrayList<>(known);
 			sources.forEach((source) -> all.addAll(source.get()));
-			return byType(all);
+			Map<String, HandlerDefinition> byType = byType(all);
+			FailureHandlers.check(byType);
+			return byType;
 		};
 	}
 
@@ -576,8 +580,9 @@ public final class WorkhorseBuilder {
 		Map<String, HandlerDefinition> byType = new LinkedHashMap<>();
 		for (HandlerDefinition handler : handlers) {
 			if (byType.put(handler.type(), handler) != null) {
-				throw new IllegalStateException(
-						"Two handlers for job type '%s'; keep one of them".formatted(handler.type()));
+				throw new IllegalStateException("Two %s for job type '%s'; keep one of them".formatted(
+						(handler.failedType() != null) ? "failure handlers" : "handlers",
+						Objects.requireNonNullElse(handler.failedType(), handler.type())));
 			}
 		}
 		return Collections.unmodifiableMap(byType);

@@ -59,7 +59,7 @@ final class TestJobStore implements DisposableBean {
 			from pg_class
 			where relnamespace = to_regnamespace(?)
 			  and relkind = 'r'
-			  and relname not in ('key_secret', 'subscription', 'recurring_job', 'test_clock')
+			  and relname not in ('key_secret', 'subscription', 'failure_handler', 'recurring_job', 'test_clock')
 			""";
 
 	private static final String MOVE_CLOCK = """
@@ -203,9 +203,13 @@ final class TestJobStore implements DisposableBean {
 	}
 
 	/**
-	 * Remove every trace of a job.
+	 * Remove every trace of a job, including its failure job.
 	 */
 	void forget(UUID jobId) {
+		this.jdbc
+			.queryForList(in("delete from ${schema}.job_failure where job_id = ? returning failure_job_id"), UUID.class,
+					jobId)
+			.forEach(this::forget);
 		for (String table : List.of("job_run", "job_outcome", "job_event", "checkpoint", "job_wait", "job_progress",
 				"test_start")) {
 			this.jdbc.update("delete from %s.%s where job_id = ?".formatted(this.schema, table), jobId);

@@ -15,6 +15,7 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.EventMatch;
+import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.accept.Children;
@@ -252,6 +253,13 @@ public final class DurableExecution {
 				throw new LeaseLostException("event '%s'".formatted(event));
 			}
 		});
+	}
+
+	/**
+	 * The dead letter that the attempt of a failure job runs for.
+	 */
+	public JobFailure failure(Lease lease, UUID letterId) {
+		return new StoredFailure(this, this.transaction, lease, letterId);
 	}
 
 	Children children() {

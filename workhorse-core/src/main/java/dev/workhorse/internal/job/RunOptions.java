@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -190,6 +191,14 @@ public final class RunOptions {
 	 */
 	public @Nullable String resource() {
 		return this.options.path(RESOURCE).textValue();
+	}
+
+	/**
+	 * The dead letter that a failure job was created for, {@code null} for any other job.
+	 */
+	public @Nullable UUID failureOf() {
+		String id = this.options.path("failureOf").textValue();
+		return (id != null) ? UUID.fromString(id) : null;
 	}
 
 	/**

@@ -104,7 +104,8 @@ public final class LinkChecker {
 			String verdict = row.getString("verdict");
 			return switch (verdict) {
 				case "released" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.RELEASED));
-				case "failed" -> new Check(verdict, null, decided(row, DependentOutcome.FAILED));
+				// it may have a failure job
+				case "failed" -> new Check(verdict, row.getString("queue"), decided(row, DependentOutcome.FAILED));
 				case "cancelled" -> new Check(verdict, null, decided(row, DependentOutcome.CANCELLED));
 				default -> new Check(verdict, row.getString("wake_queue"), null);
 			};
@@ -115,7 +116,7 @@ public final class LinkChecker {
 		}
 
 		String releasedType() {
-			return (this.decided != null) ? this.decided.type() : "";
+			return (this.decided != null && is("released")) ? this.decided.type() : "";
 		}
 
 		private static Decided decided(ResultSet row, DependentOutcome outcome) throws SQLException {

@@ -4,7 +4,8 @@
 -- - a child whose parent is live or has failed;
 -- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
 -- - the last job of a recurring job;
--- - a job that a dependent or a callback still needs.
+-- - a job that a dependent or a callback still needs;
+-- - a dead letter whose failure job is open.
 -- Locks: the jobs, then the children that outlive them; skips locked ones.
 -- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, and the primary keys of
 -- the other tables.
@@ -23,12 +24,13 @@ expired as materialized (
   )
 ),
 locked as materialized (
-  select job.id, expired.state
+  select job.id, job.retry_fence, expired.state
   from expired
   cross join lateral (
-    select job.id
+    select job.id, job.retry_fence
     from workhorse.job
     where job.id = expired.id
+      and (expired.state <> 'failed' or workhorse.failure_state(job.id) is distinct from 'failure-job-open')
       and (
         job.key_hash is null
         or job.key_scope is null
@@ -93,6 +95,10 @@ signal as (
 progress as (
   delete from workhorse.job_progress
   where job_progress.job_id = any (array(select old.id from old))
+),
+failure as (
+  delete from workhorse.job_failure
+  where job_failure.job_id = any (array(select old.id from old where old.state = 'failed' or old.retry_fence > 0))
 ),
 event as (
   delete from workhorse.job_event

@@ -50,6 +50,10 @@ progress as (
   using removed
   where job_progress.job_id = removed.job_id
 ),
+failure as (
+  delete from workhorse.job_failure
+  where job_failure.job_id = any (array(select removed.job_id from removed))
+),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)
   select purging.parent_id, 'wake'

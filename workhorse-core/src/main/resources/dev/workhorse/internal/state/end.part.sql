@@ -1,5 +1,6 @@
 -- Ends jobs: replaces each run by an outcome, writes the history, and requests the follow-ups. Every job that fails, is
--- cancelled or is superseded ends here. Deleting the run takes the lease from a handler that still runs.
+-- cancelled or is superseded ends here. Deleting the run takes the lease from a handler that still runs. A job that
+-- fails gets a failure job, if its type has a failure handler.
 -- Statements that record only successes include just its core, store-outcome.part.sql.
 --
 -- Expects ending, with one row for each run, which the statement has locked:

@@ -1,4 +1,5 @@
 -- The core of end.part.sql: replaces runs by outcomes, and requests a wake-up for the job that waits behind each.
+-- A job that fails gets its failure job. Where state is a constant other than failed, the planner drops that call.
 -- Include it directly only if every job succeeds. end.part.sql describes the input and the result.
 ended as (
   delete from workhorse.job_run
@@ -26,7 +27,10 @@ ended as (
       then jsonb_build_object('type', 'superseded', 'message', 'superseded by ' || given.superseded_by)
       else given.error
     end as error,
-    given.parent_id, given.newer_id, given.in_history
+    given.parent_id, given.newer_id, given.in_history,
+    case
+      when given.state = 'failed' then workhorse.start_failure_job(job_run.job_id, job_run.type, given.at)
+    end as failure_job_id
 ),
 outcome as (
   insert into workhorse.job_outcome (job_id, state, attempt, result, error, started_at, finished_at, keep_until)

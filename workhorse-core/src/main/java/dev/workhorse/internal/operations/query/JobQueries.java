@@ -193,6 +193,7 @@ public abstract class JobQueries implements Jobs {
 					row.getInt("attempt"), SqlValues.texts(row, "tags"), SqlValues.instant(row, "created_at"),
 					SqlValues.instantOrNull(row, "run_at"), SqlValues.instantOrNull(row, "finished_at"));
 			return Listed.of(row, job, job.createdAt(), job.id());
+
 		}
 
 	}
@@ -204,8 +205,8 @@ public abstract class JobQueries implements Jobs {
 			int maxAttempts, List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt,
 			@Nullable Instant finishedAt, String payload, @Nullable String result, @Nullable UUID redriveOf,
 			List<UUID> redrivenAs, @Nullable UUID newerJob, @Nullable LiveKey key, @Nullable UUID parentId,
-			@Nullable String progress, long postponements, boolean isDismissed,
-			List<AttemptError> errors) implements JobDetails {
+			@Nullable String progress, long postponements, boolean isDismissed, @Nullable UUID failureJob,
+			@Nullable UUID failureOf, boolean isCompensated, List<AttemptError> errors) implements JobDetails {
 
 		static FoundJob read(ResultSet row, List<AttemptError> errors) throws SQLException {
 			return new FoundJob(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"),
@@ -217,7 +218,8 @@ public abstract class JobQueries implements Jobs {
 					row.getObject("newer_id", UUID.class),
 					(row.getObject("key_hash") != null) ? KeyQueries.liveKey(row, 0) : null,
 					row.getObject("parent_id", UUID.class), row.getString("progress"), row.getLong("postponements"),
-					row.getBoolean("dismissed"), errors);
+					row.getBoolean("dismissed"), row.getObject("failure_job_id", UUID.class),
+					row.getObject("failure_of", UUID.class), row.getBoolean("compensated"), errors);
 		}
 
 	}

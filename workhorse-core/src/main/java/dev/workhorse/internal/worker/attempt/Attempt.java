@@ -14,6 +14,7 @@ import dev.workhorse.JobField;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobFailure;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
@@ -52,6 +53,8 @@ public final class Attempt extends StepContext {
 
 	private final AtomicReference<@Nullable String> unstoredProgress = new AtomicReference<>();
 
+	private final @Nullable JobFailure failure;
+
 	private final AttemptNotes notes = new AttemptNotes();
 
 	private final AtomicBoolean leaseLost = new AtomicBoolean();
@@ -85,6 +88,8 @@ public final class Attempt extends StepContext {
 		this.definition = definition;
 		this.durable = durable;
 		this.recorder = recorder;
+		UUID letter = job.options().failureOf();
+		this.failure = (letter != null) ? durable.failure(job.lease(), letter) : null;
 	}
 
 	public Lease lease() {
@@ -156,6 +161,11 @@ public final class Attempt extends StepContext {
 	@Override
 	public @Nullable Occurrence occurrence() {
 		return this.job.origin().occurrence();
+	}
+
+	@Override
+	public @Nullable JobFailure failure() {
+		return this.failure;
 	}
 
 	@Override

@@ -65,10 +65,15 @@ public final class HandlerRunner {
 	}
 
 	/**
-	 * Refuse to start a job that has no attempt or no time left.
+	 * Refuse to start a job that has no attempt or no time left, or that was enqueued for
+	 * a failure handler.
 	 */
 	static @Nullable AttemptResult refuse(Attempt attempt) {
 		int started = attempt.attempt() - 1;
+		if (attempt.definition().failedType() != null && attempt.failure() == null) {
+			return notRun(attempt, "not-a-failure",
+					"Only Workhorse creates jobs for a failure handler; enqueue a job of another type");
+		}
 		if (attempt.job().crashes() >= ClaimedJob.MAX_CRASHES) {
 			return notRun(attempt, "node-died",
 					("The node died %d times while it had this job; check whether the job crashes it, for "

@@ -118,6 +118,10 @@ public final class HeldAttempts implements WakeUps.Listener {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());
 		}
+		if (outcome == AttemptOutcome.FAILED) {
+			// for its failure job, which another node may have declared
+			this.wakeUps.accepted(attempt.queue(), 0);
+		}
 		ClaimedJob.Limited limited = attempt.job().limited();
 		if (limited != null && limited.holdsBackOthers()) {
 			freed(attempt);

@@ -1,7 +1,8 @@
 -- Reads one job, live or finished. max_attempts is taken from the request, then the handler on the newest node, then
 -- the default that was stored with the job.
 -- Locks: none.
--- Indexes: job_pk, job_run_pk, job_outcome_pk, job_progress_pk, job_event_pk; it scans worker, which is small.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_progress_pk, job_event_pk, job_failure_pk; it scans worker, which is
+-- small.
 select
   job.id, job.queue, job.type, job.payload, job.priority, job.tags, job.created_at,
   case
@@ -44,9 +45,12 @@ select
   ) as redriven_as,
   case when job.key_mode not like 'released-%' then job.key_hash end as key_hash,
   job.key_scope, job.key_preview, job.key_mode, job.key_expires_at,
-  cast(job_progress.value as text) as progress
+  cast(job_progress.value as text) as progress,
+  cast(job.options ->> 'failureOf' as uuid) as failure_of, job_failure.compensated_at is not null as compensated,
+  (select stored.id from workhorse.job as stored where stored.id = job_failure.failure_job_id) as failure_job_id
 from workhorse.job
 left join workhorse.job_run on job_run.job_id = job.id
 left join workhorse.job_outcome on job_outcome.job_id = job.id
 left join workhorse.job_progress on job_progress.job_id = job.id
+left join workhorse.job_failure on job_failure.job_id = job.id
 where job.id = :id

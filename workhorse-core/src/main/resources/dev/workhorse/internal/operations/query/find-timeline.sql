@@ -1,7 +1,8 @@
 -- Lists the latest :max_rows entries of a job's history, oldest first. job_event has only the unusual entries; the
 -- others are derived from the job, its steps, signals and children, and its run or outcome.
 -- Locks: none.
--- Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk, job_wait_pk, job_child_uq, event_job_idx.
+-- Indexes: job_pk, job_event_pk, job_run_pk, job_outcome_pk, checkpoint_pk, job_wait_pk, job_child_uq, event_job_idx,
+-- job_failure_pk.
 with entry as (
   select 0 as sort_key, job.created_at as at, 'accepted' as kind, cast(null as smallint) as attempt,
     job.occurrence ->> 'by' as by,
@@ -51,13 +52,18 @@ with entry as (
   where child.parent_id = :id
     and :with_children
   union all
-  select cast(9223372036854775806 as bigint), job_run.started_at, 'running', job_run.attempt, null, null
+  select cast(9223372036854775807 as bigint), job_failure.compensated_at, 'compensated', null, null, null
+  from workhorse.job_failure
+  where job_failure.job_id = :id
+    and job_failure.compensated_at is not null
+  union all
+  select cast(9223372036854775805 as bigint), job_run.started_at, 'running', job_run.attempt, null, null
   from workhorse.job_run
   where job_run.job_id = :id
     and job_run.state = 'running'
   union all
   select
-    cast(9223372036854775807 as bigint), job_outcome.finished_at,
+    cast(9223372036854775806 as bigint), job_outcome.finished_at,
     case job_outcome.state when 'superseded' then 'failed' else job_outcome.state end, job_outcome.attempt, null, null
   from workhorse.job_outcome
   where job_outcome.job_id = :id

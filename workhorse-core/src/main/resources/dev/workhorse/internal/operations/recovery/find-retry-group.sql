@@ -1,7 +1,8 @@
 -- Lists the given dead letters and those that are retried together with them:
 -- - the ancestors that failed because of them and can continue;
 -- - the failed descendants that any of these needs;
--- - the dependents that failed because of any of these, at any depth, unless another job has taken over their work.
+-- - the dependents that failed because of any of these, at any depth, unless another job has taken over their work
+--   or their failure handler is in the way.
 -- It leaves out dismissed jobs, except :named_id and the descendants that it needs. That is the dismissed job which an
 -- operator has named, or else the nil UUID.
 -- Each job is visited once, however many of its relatives are given. "(... in ...) is true" keeps a lookup hashed.
@@ -77,6 +78,7 @@ member (id) as (
   cross join lateral workhorse.links_to(member.id) as link
   where case when link.kind = 'after' then (
     select error_type = 'prerequisite-failed' and not dismissed and workhorse.successor(job_id) is null
+      and workhorse.failure_state(job_id) is null
     from workhorse.job_outcome
     where job_id = link.waiter_id
   ) end

@@ -5,7 +5,7 @@
 -- returns the one that has taken over.
 -- Locks: the caller has locked the jobs and their ancestors. Waits for their recurring jobs, in name order, and for an
 -- open transaction with the same request.
--- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk.
+-- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk, job_failure_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -51,7 +51,8 @@ new_job as (
 accepted as (
   \ir ../../state/insert-job.part.sql
   on conflict (redrive_request) where redrive_request is not null do nothing
-  returning id, queue, type, priority, concurrency_key, run_at, created_at as at, redrive_of, occurrence
+  returning id, queue, type, priority, concurrency_key, run_at, created_at as at, redrive_of, occurrence,
+    cast(options ->> 'failureOf' as uuid) as failure_of
 ),
 new_run as (
   select
@@ -86,6 +87,14 @@ recurring as (
   set last_job_id = schedule.id
   from schedule
   where recurring_job.name = schedule.name
+),
+-- A redriven failure job takes over from the old one.
+failure as (
+  update workhorse.job_failure
+  set failure_job_id = accepted.id
+  from accepted
+  where job_failure.job_id = accepted.failure_of
+    and job_failure.job_id = any (array(select failure_of from accepted where failure_of is not null))
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)

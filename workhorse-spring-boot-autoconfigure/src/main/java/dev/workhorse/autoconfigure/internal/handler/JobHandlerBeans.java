@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -138,8 +139,10 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 			HandlerDefinition definition = define(handler, beanClass, method, annotation);
 			HandlerDefinition other = this.found.putIfAbsent(definition.type(), definition);
 			if (other != null) {
-				throw new StartupException("Two handlers for job type '%s': %s and %s".formatted(definition.type(),
-						other.handler(), definition.handler()), "keep one of them or give it another type", null);
+				throw new StartupException("Two %s for job type '%s': %s and %s".formatted(
+						(other.failedType() != null) ? "failure handlers" : "handlers",
+						Objects.requireNonNullElse(other.failedType(), other.type()), other.handler(),
+						definition.handler()), "keep one of them or give it another type", null);
 			}
 		});
 	}
@@ -185,6 +188,7 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 
 	private HandlerDefinition define(JobHandlerMethod handler, Class<?> beanClass, Method method, JobHandler written) {
 		try {
+			FailureHandlerMethods.check(method, handler);
 			JobHandler annotation = this.values.resolve(written, JobHandler.class);
 			PayloadType payload = PayloadType.of(ResolvableType.forType(handler.payloadType()).toClass());
 			if (annotation.transactional()) {
@@ -223,6 +227,9 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		if (executionTimeout != null) {
 			definition = definition.executionTimeout(executionTimeout);
 		}
+		if (handler.isFailureHandler()) {
+			definition = definition.asFailureHandler();
+		}
 		return (annotation.transactional()) ? definition.inTransaction() : definition;
 	}
 
@@ -235,11 +242,14 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		String type = annotation.value();
 		if (type.isEmpty() && ofPayload == null) {
 			throw new StartupException(handler + " names no job type",
-					"name it with @JobHandler(\"…\"), or annotate the class of its payload with @JobType", null);
+					"name it with @%s(\"…\"), or annotate the class of its payload with @JobType"
+						.formatted((handler.isFailureHandler()) ? "JobFailureHandler" : "JobHandler"),
+					null);
 		}
 		// a subclass may serve another job type than the one that it inherits
+		// (a failure handler is compared with the handler of its type at the start)
 		if (!type.isEmpty() && payload.isAnnotationPresent(JobType.class) && !type.equals(ofPayload)
-				&& annotation.event().length == 0) {
+				&& annotation.event().length == 0 && !handler.isFailureHandler()) {
 			throw new StartupException("%s is for job type '%s', but %s belongs to '%s'".formatted(handler, type,
 					payload.getName(), ofPayload), "leave the name out of @JobHandler, or use another payload class",
 					null);

@@ -14,6 +14,7 @@ import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailureHandler;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
@@ -65,8 +66,12 @@ final class JobHandlerMethod implements Handler<Object> {
 		return BatchHandlerMethod.itemType(this.signature.payloadType()) != null;
 	}
 
-	boolean takesEvent() {
-		return this.signature.takesEvent();
+	boolean takes(Class<?> parameter) {
+		return this.signature.takes(parameter);
+	}
+
+	boolean isFailureHandler() {
+		return AnnotatedElementUtils.hasAnnotation(this.method, JobFailureHandler.class);
 	}
 
 	/**
@@ -147,7 +152,8 @@ final class JobHandlerMethod implements Handler<Object> {
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(", "));
 		boolean listener = AnnotatedElementUtils.hasAnnotation(this.method, DurableEventListener.class);
-		return "@%s method %s.%s(%s) of bean '%s'".formatted((listener) ? "DurableEventListener" : "JobHandler",
+		String annotation = (listener) ? "DurableEventListener" : "JobHandler";
+		return "@%s method %s.%s(%s) of bean '%s'".formatted((isFailureHandler()) ? "JobFailureHandler" : annotation,
 				this.method.getDeclaringClass().getName(), this.method.getName(), parameters, this.beanName);
 	}
 

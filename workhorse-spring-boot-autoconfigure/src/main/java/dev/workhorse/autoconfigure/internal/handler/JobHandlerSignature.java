@@ -16,6 +16,7 @@ import java.util.function.Function;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailure;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 
 	/** What a method may take besides the payload. */
 	private static final Map<Class<?>, Function<JobContext, @Nullable Object>> FROM_CONTEXT = Map.of(JobContext.class,
-			(context) -> context, EventMetadata.class, JobContext::event, Occurrence.class, JobContext::occurrence);
+			(context) -> context, EventMetadata.class, JobContext::event, Occurrence.class, JobContext::occurrence,
+			JobFailure.class, JobContext::failure);
 
 	private static final String[] ASYNCHRONOUS = { "java.util.concurrent.CompletionStage",
 			"org.reactivestreams.Publisher", "kotlinx.coroutines.flow.Flow", "kotlinx.coroutines.Job" };
@@ -75,7 +77,7 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 				continue;
 			}
 			reject(payloadIndex >= 0, description + " takes more than one payload",
-					"declare at most one payload, JobContext, EventMetadata and Occurrence; combine several "
+					"declare at most one payload, JobContext, EventMetadata, Occurrence and JobFailure; combine several "
 							+ "values in one record");
 			payloadIndex = i;
 			payloadType = payloadType(method, i, beanClass, description);
@@ -178,8 +180,8 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		}
 	}
 
-	boolean takesEvent() {
-		return this.parameters.contains(EventMetadata.class);
+	boolean takes(Class<?> parameter) {
+		return this.parameters.contains(parameter);
 	}
 
 	@Nullable Object[] arguments(@Nullable Object payload, JobContext context) {

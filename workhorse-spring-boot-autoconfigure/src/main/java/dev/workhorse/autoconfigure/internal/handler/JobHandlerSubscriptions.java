@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.internal.handler;
 import java.util.Arrays;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.Subscription;
 
@@ -21,7 +22,7 @@ final class JobHandlerSubscriptions {
 			reject(annotation.filter().length > 0, handler, "has a filter");
 			reject(annotation.payloadFields().length > 0, handler, "names payload fields");
 			reject(StringUtils.hasLength(annotation.eventQueue()), handler, "has an event queue");
-			reject(handler.takesEvent(), handler, "takes EventMetadata");
+			reject(handler.takes(EventMetadata.class), handler, "takes EventMetadata");
 		}
 		return Arrays.stream(annotation.event())
 			.map((event) -> subscription(event, annotation))

@@ -9,6 +9,7 @@ import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Children } from './children.js';
 import { Concerns } from './concerns.js';
 import { errorLabel } from './error.js';
+import { Failure, awaitsFailureJob, withFailure } from './failure.js';
 import { Holds } from './holds.js';
 import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
@@ -22,11 +23,12 @@ const MASKED = '******';
 
 export const title = ({ name }) => `Job ${name}`;
 
-export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering);
+export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering).then(withFailure);
 
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} /></h1>
   <p class="lead">${stands(job)}</p>
+  <${Failure} job=${job} />
   <${Concerns} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
   <${AwaitedPrerequisites} job=${job} />
@@ -78,6 +80,9 @@ const OUTCOMES = {
   'schedule-changed': 'The job cannot run again: its recurring job has changed. Run the recurring job instead.',
   'child-dismissed': 'The job needs a child that was dismissed. Run that child again.',
   'child-lost': 'The job needs a child that was cancelled, removed or started over. Start the job over, or dismiss it.',
+  'failure-job-open': 'The job cannot run again until its failure job, or that of a relative, has finished or was dismissed.',
+  'failure-job-closed': 'This failure job was dismissed or started over, so it cannot run again.',
+  compensated: 'A failure handler has undone steps of this job or a relative. Start the job or its topmost failed parent over.',
   cancelled: 'The job was cancelled.',
   requested: 'Cancellation requested. The handler will be notified within seconds.',
   'already-finished': 'The job has already finished.',
@@ -87,7 +92,8 @@ const OUTCOMES = {
   'not-a-dead-letter': 'The job has not failed permanently.',
 };
 
-function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, errors, failedAttempts } }) {
+function Actions({ job }) {
+  const { id, type, state, newerJob, redrivenAs, dismissed, compensated, failureOf, errors, failedAttempts } = job;
   const run = (action, options) => async (audit) => {
     const { outcome, jobId, jobs } = await post(`jobs/${id}`, { action, ...options, ...audit });
     if (outcome === 'retried') {
@@ -99,12 +105,14 @@ function Actions({ job: { id, type, state, newerJob, redrivenAs, dismissed, erro
   /** @type {import('./recover.js').Run} */
   const recover = (action, audit) => run(action)(audit);
   const isOpen = state === 'failed' && !newerJob && redrivenAs.length === 0;
+  const mayRun = isOpen && !awaitsFailureJob(job) && !(failureOf && dismissed);
   const errorType = errors.at(-1)?.type && errorLabel({ errorType: errors.at(-1).type, cause: failedAttempts.at(-1)?.cause });
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
   return html`
     <div class="buttons">
-      ${isOpen && html`<${RunAgain} run=${recover} /><${StartOver} run=${recover} />`}
-      ${isOpen && !dismissed && html`<${Dismiss} run=${recover} />`}
+      ${mayRun && !compensated && html`<${RunAgain} run=${recover} />`}
+      ${mayRun && html`<${StartOver} run=${recover} />`}
+      ${isOpen && !dismissed && html`<${Dismiss} run=${recover} final=${Boolean(failureOf)} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="Skips its delay or sleep. It still has to wait for events, signals, other jobs and queue limits." run=${run('run-now')} />`}
       ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"

@@ -23,10 +23,11 @@ export const StartOver = ({ run }) => html`
     warning="Payments, emails and other effects can happen twice. To continue at the failed step, choose “Run again”."
     run=${(/** @type {Audit} */ audit) => run('redrive', audit)} />`;
 
-/** @param {{ run: Run }} props */
-export const Dismiss = ({ run }) => html`
+/** @param {{ run: Run, final?: boolean }} props */
+export const Dismiss = ({ run, final }) => html`
   <${Act} label="Dismiss…" title="Dismiss the job?" confirm="Dismiss"
-    text="A dismissed job stays failed but no longer needs attention. You can still find it under Jobs and run it again."
+    text=${final ? 'A dismissed failure job cannot run again. Its failed job can then run again, so check what the handler has undone.'
+      : 'A dismissed job stays failed but no longer needs attention. You can still find it under Jobs and run it again.'}
     run=${(/** @type {Audit} */ audit) => run('dismiss', audit)} />`;
 
 /**

@@ -21,6 +21,7 @@ const SENTENCES = {
   retried: () => 'Run again',
   redriven: () => 'Started over as a new job',
   'handler-released': () => 'Slot of its lingering handler freed',
+  compensated: () => 'Steps undone by its failure handler',
   dismissed: () => 'Dismissed',
   purged: () => 'Purged',
   superseded: () => 'Superseded by a newer request',

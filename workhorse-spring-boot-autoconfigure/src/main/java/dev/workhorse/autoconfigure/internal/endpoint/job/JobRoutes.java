@@ -65,6 +65,9 @@ public final class JobRoutes {
 				.with("errorsCapped", job.errors().size() > Bounds.MAX_PAGE)
 				.with("dismissed", job.isDismissed())
 				.with("postponements", job.postponements())
+				.with("failureJob", job.failureJob())
+				.with("failureOf", job.failureOf())
+				.with("compensated", job.isCompensated())
 				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
 		}).orElse(null);
 	}

@@ -1,0 +1,71 @@
+package dev.workhorse.handler;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dead letter that a {@linkplain JobFailureHandler failure handler} runs for. Valid
+ * until the handler returns. Do not implement this interface: later versions may add
+ * methods.
+ */
+public interface JobFailure {
+
+	/**
+	 * The job that has failed. {@link JobContext#jobId()} is the id of the failure job.
+	 * @return the id of the dead letter
+	 */
+	UUID jobId();
+
+	/**
+	 * The class name of the last exception. A job that failed without one has
+	 * {@code deadline-passed}, {@code prerequisite-failed}, {@code attempts-exhausted} or
+	 * {@code node-died}.
+	 * @return the type of the error
+	 */
+	String errorType();
+
+	/**
+	 * The message of the error, cut at 2,000 characters.
+	 * @return the message, {@code null} for none
+	 */
+	@Nullable String errorMessage();
+
+	/**
+	 * How many attempts the job has used since it was accepted or last retried by an
+	 * operator.
+	 * @return the number of attempts, 0 if it never started
+	 */
+	int attempts();
+
+	/**
+	 * The steps that the job has finished: its checkpoints and the waits that received an
+	 * event or signal, in the order in which it reached them, then the children that have
+	 * succeeded. A checkpoint whose work threw or lost its node is not among them,
+	 * although it may have had an effect.
+	 * @return their names
+	 */
+	List<String> steps();
+
+	/**
+	 * Read the value of a finished step.
+	 * @param <T> the type of the value
+	 * @param name the name of the step
+	 * @param type the type to read the stored JSON as
+	 * @return the value; empty if the step has not finished or its value is {@code null}
+	 * @throws CheckpointReadException if the stored value does not fit the type
+	 */
+	<T> Optional<T> step(String name, Class<T> type);
+
+	/**
+	 * Record that steps were undone. From then on the dead letter can only start over,
+	 * because a retry would treat them as done. Joins any transaction on the job store's
+	 * {@code DataSource}, including that of a transactional handler. Repeating the call
+	 * changes nothing.
+	 * @throws LeaseLostException if the attempt has lost its lease
+	 */
+	void compensated();
+
+}

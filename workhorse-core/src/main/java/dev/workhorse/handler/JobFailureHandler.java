@@ -1,0 +1,64 @@
+package dev.workhorse.handler;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+import org.springframework.core.annotation.AliasFor;
+
+/**
+ * Marks the method that runs when a job has become a dead letter, for example to refund a
+ * payment. The method takes the job's payload, the {@link JobFailure} and a
+ * {@link JobContext}. All are optional and may come in any order.
+ * <p>
+ * Each final failure creates exactly one failure job, in the same transaction. It has the
+ * type {@code <type>:failure}, its own attempts and steps, and no failure handler. Like
+ * any job, it runs at least once. Cancelled and superseded jobs get none.
+ */
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@JobHandler
+public @interface JobFailureHandler {
+
+	/**
+	 * The type of the jobs that fail. The application must have a handler for it, and at
+	 * most one failure handler.
+	 * @return the job type; empty means the one that the payload's class names with
+	 * {@link dev.workhorse.JobType}
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	String value() default "";
+
+	/**
+	 * The number of attempts of the failure job, 1 to 100.
+	 * @return the number of attempts; 0 means {@code workhorse.enqueue.max-attempts}
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	int maxAttempts() default 0;
+
+	/**
+	 * The delay between its attempts, see {@link JobHandler#retryPolicy()}.
+	 * @return the retry policy; empty means {@code workhorse.enqueue.retry-policy}
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	String retryPolicy() default "";
+
+	/**
+	 * How long one attempt may take, see {@link JobHandler#executionTimeout()}.
+	 * @return the timeout, such as {@code PT5M}; empty means none
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	String executionTimeout() default "";
+
+	/**
+	 * Whether the method's writes commit together with the success of the failure job,
+	 * see {@link JobHandler#transactional()}.
+	 * @return whether the method is transactional
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	boolean transactional() default false;
+
+}

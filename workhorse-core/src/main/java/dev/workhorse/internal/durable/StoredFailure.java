@@ -1,0 +1,148 @@
+package dev.workhorse.internal.durable;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import dev.workhorse.handler.JobFailure;
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobState;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * The dead letter of a failure job, read on demand. It can neither be retried nor removed
+ * while that job is live.
+ */
+final class StoredFailure implements JobFailure {
+
+	private static final SqlStatement FIND_FAILURE = SqlStatement.load(StoredFailure.class, "find-failure.sql");
+
+	private static final SqlStatement MARK_COMPENSATED = SqlStatement.load(StoredFailure.class, "mark-compensated.sql");
+
+	private final DurableExecution durable;
+
+	private final CallerTransaction transaction;
+
+	private final Lease lease;
+
+	private final UUID jobId;
+
+	private @Nullable Ending ending;
+
+	private @Nullable Map<String, Step> finished;
+
+	private Map<String, AwaitedChild> children = Map.of();
+
+	StoredFailure(DurableExecution durable, CallerTransaction transaction, Lease lease, UUID jobId) {
+		this.durable = durable;
+		this.transaction = transaction;
+		this.lease = lease;
+		this.jobId = jobId;
+	}
+
+	@Override
+	public UUID jobId() {
+		return this.jobId;
+	}
+
+	@Override
+	public String errorType() {
+		return ending().errorType();
+	}
+
+	@Override
+	public @Nullable String errorMessage() {
+		return ending().errorMessage();
+	}
+
+	@Override
+	public int attempts() {
+		return ending().attempts();
+	}
+
+	private Ending ending() {
+		if (this.ending == null) {
+			this.ending = this.transaction
+				.query(FIND_FAILURE, new MapSqlParameterSource("letter_id", this.jobId),
+						(row, index) -> new Ending(row.getInt("attempt"), row.getString("error_type"),
+								row.getString("error_message")))
+				.stream()
+				.findFirst()
+				.orElseThrow(() -> new LeaseLostException("Reading the failure"));
+		}
+		return this.ending;
+	}
+
+	@Override
+	public List<String> steps() {
+		return List.copyOf(finished().keySet());
+	}
+
+	@Override
+	public <T> Optional<T> step(String name, Class<T> type) {
+		Step step = finished().get(name);
+		if (step == null) {
+			return Optional.empty();
+		}
+		String what = "step '%s' of job %s".formatted(name, this.jobId);
+		AwaitedChild child = this.children.get(name);
+		Object value = (child != null) ? this.durable.read(what, this.durable.result(this.jobId, child), type)
+				: this.durable.readCheckpoint(what, this.jobId, step, type);
+		// not Class.cast, which refuses the box of a primitive type
+		@SuppressWarnings("unchecked")
+		Optional<T> read = Optional.ofNullable((T) value);
+		return read;
+	}
+
+	private Map<String, Step> finished() {
+		if (this.finished == null) {
+			List<Step> steps = this.durable.findSteps(this.jobId, 0);
+			this.children = succeededChildren(steps);
+			Map<String, Step> found = new LinkedHashMap<>();
+			// children have no stored position among the other steps
+			steps.stream()
+				.filter(this::hasFinished)
+				.sorted(Comparator.comparing((step) -> step.kind() == StepKind.CHILD))
+				.forEach((step) -> found.put(step.name(), step));
+			this.finished = found;
+		}
+		return this.finished;
+	}
+
+	private Map<String, AwaitedChild> succeededChildren(List<Step> steps) {
+		List<String> names = steps.stream().filter((step) -> step.kind() == StepKind.CHILD).map(Step::name).toList();
+		return (names.isEmpty()) ? Map.of()
+				: this.durable.findChildren(this.jobId, names, 0)
+					.stream()
+					.filter((each) -> Objects.equals(each.child().end(), JobState.SUCCEEDED.label()))
+					.collect(Collectors.toMap((each) -> each.child().name(), (each) -> each));
+	}
+
+	private boolean hasFinished(Step step) {
+		return step.kind() == StepKind.CHECKPOINT || step.event() != null || this.children.containsKey(step.name());
+	}
+
+	@Override
+	public void compensated() {
+		this.durable.write(this.lease, "the compensation", MARK_COMPENSATED,
+				this.lease.values().addValue("letter_id", this.jobId), (row, index) -> true);
+	}
+
+	@Override
+	public String toString() {
+		return "failure of job " + this.jobId;
+	}
+
+	private record Ending(int attempts, String errorType, @Nullable String errorMessage) {
+	}
+
+}

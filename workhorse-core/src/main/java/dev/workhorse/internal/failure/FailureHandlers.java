@@ -1,0 +1,134 @@
+package dev.workhorse.internal.failure;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import dev.workhorse.JobType;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.job.RunOptions;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Stores which job types have a failure handler, so that a dead letter gets its failure
+ * job whichever node records it.
+ */
+public final class FailureHandlers {
+
+	private static final Logger logger = LoggerFactory.getLogger(FailureHandlers.class);
+
+	private static final SqlStatement DECLARE_FAILURE_HANDLERS = SqlStatement.load(FailureHandlers.class,
+			"declare-failure-handlers.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private final EnqueueSettings defaults;
+
+	public FailureHandlers(SchemaJdbc jdbc, EnqueueSettings defaults) {
+		this.jdbc = jdbc;
+		this.defaults = defaults;
+	}
+
+	/**
+	 * Refuse failure handlers that could never run as declared.
+	 */
+	public static void check(Map<String, HandlerDefinition> handlers) {
+		for (HandlerDefinition handler : among(handlers.values())) {
+			HandlerDefinition failing = handlers.get(handler.failedType());
+			if (failing == null || failing.failedType() != null) {
+				throw new IllegalStateException(((failing != null)
+						? "A failure job has no failure handler, so remove the one for job type '%s'"
+						: "Job type '%s' has a failure handler but no handler; correct the type, or add its handler")
+					.formatted(handler.failedType()));
+			}
+			checkPayload(handler, failing);
+			if (handler.batching() != null || !handler.subscriptions().isEmpty() || !handler.recurrences().isEmpty()) {
+				throw new IllegalStateException(("The failure handler for job type '%s' takes batches, subscribes to "
+						+ "events or recurs; leave that to the type's own handler")
+					.formatted(handler.failedType()));
+			}
+		}
+	}
+
+	private static void checkPayload(HandlerDefinition handler, HandlerDefinition failing) {
+		Class<?> payload = ResolvableType.forType(handler.payloadType()).toClass();
+		JobType named = payload.getAnnotation(JobType.class);
+		if (named != null && !named.value().equals(failing.type()) && !payload.equals(failing.payloadType())) {
+			throw new IllegalStateException(
+					"The failure handler for job type '%s' takes %s, which belongs to '%s'; correct one of them"
+						.formatted(failing.type(), payload.getName(), named.value()));
+		}
+	}
+
+	/**
+	 * Select the failure handlers.
+	 */
+	public static List<HandlerDefinition> among(Collection<HandlerDefinition> handlers) {
+		return handlers.stream().filter((handler) -> handler.failedType() != null).toList();
+	}
+
+	/**
+	 * Declare the failure handlers of a node before it runs its first job.
+	 */
+	public void declare(Collection<HandlerDefinition> handlers) {
+		String oldNode = store(handlers, true);
+		if (oldNode != null) {
+			throw new IllegalStateException("Cannot declare failure handlers while a node of an older version runs "
+					+ "their job types, because it creates no failure jobs; deploy them after you have upgraded "
+					+ "or stopped " + oldNode);
+		}
+	}
+
+	/**
+	 * Withdraw the failure handlers that a finished deployment has removed, and restore
+	 * those of this node.
+	 */
+	public void review(Collection<HandlerDefinition> handlers) {
+		store(handlers, false);
+	}
+
+	private @Nullable String store(Collection<HandlerDefinition> handlers, boolean starting) {
+		if (handlers.isEmpty()) {
+			return null;
+		}
+		List<HandlerDefinition> own = among(handlers);
+		Set<String> others = new HashSet<>();
+		handlers.forEach((handler) -> others.add(handler.type()));
+		own.forEach((handler) -> others.remove(handler.failedType()));
+		MapSqlParameterSource values = new MapSqlParameterSource("starting", starting)
+			.addValue("types", SqlArrays.of("text", own, HandlerDefinition::failedType))
+			.addValue("failure_types", SqlArrays.of("text", own, HandlerDefinition::type))
+			.addValue("options", SqlArrays.of("text", own, this::options))
+			.addValue("other_types", SqlArrays.text(others));
+		Answer answer = this.jdbc.queryOne(DECLARE_FAILURE_HANDLERS, values,
+				(row, index) -> new Answer(row.getString("old_node"), SqlValues.texts(row, "withdrawn")));
+		answer.withdrawn()
+			.forEach((type) -> logger.info("Dead letters of type '{}' no longer get a failure job, because no node "
+					+ "has its failure handler", type));
+		return answer.oldNode();
+	}
+
+	private String options(HandlerDefinition handler) {
+		return RunOptions
+			.of(Objects.requireNonNullElse(handler.maxAttempts(), this.defaults.maxAttempts()),
+					Objects.requireNonNullElse(handler.retryPolicy(), this.defaults.retryPolicy()))
+			.json();
+	}
+
+	private record Answer(@Nullable String oldNode, List<String> withdrawn) {
+	}
+
+}

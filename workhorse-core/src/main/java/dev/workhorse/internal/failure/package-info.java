@@ -1,0 +1,7 @@
+/**
+ * Declares which job types have a failure handler.
+ */
+@NullMarked
+package dev.workhorse.internal.failure;
+
+import org.jspecify.annotations.NullMarked;

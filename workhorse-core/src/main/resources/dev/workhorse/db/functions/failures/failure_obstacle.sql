@@ -1,0 +1,51 @@
+-- Returns why failure handlers keep a dead letter from being retried or redriven, or null.
+-- failure-job-closed: it is a failure job that was dismissed or redriven, so its own dead letter may have run again.
+-- failure-job-open: the job, an ancestor or a failed descendant has an open failure job.
+-- compensated: an ancestor's steps were undone. The job's own compensation prevents only a retry: see child_obstacle.
+-- Locks nothing. Indexes: job_pk, job_outcome_pk, job_failure_pk, job_child_uq.
+-- A function because it is one rule of recovery_obstacle, and recursive.
+create function workhorse.failure_obstacle(of_job uuid) returns text
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+declare
+  own record;
+begin
+  select cast(options ->> 'failureOf' as uuid) as letter_id, parent_id, redrive_of into own
+  from workhorse.job
+  where id = of_job;
+  if own.letter_id is not null and (
+    (select dismissed from workhorse.job_outcome where job_id = of_job)
+    or (select failure_job_id from workhorse.job_failure where job_id = own.letter_id) is distinct from of_job
+  ) then
+    return 'failure-job-closed';
+  elsif (select true from workhorse.job_failure order by job_id limit 1) is null then
+    return null;
+  end if;
+  return (
+    with recursive failed (id) as (
+      select of_job
+      union all
+      select child.id
+      from failed
+      cross join lateral (
+        select job.id
+        from workhorse.job
+        where job.parent_id = failed.id
+          and (select state = 'failed' from workhorse.job_outcome where job_id = job.id)
+        offset 0
+      ) as child
+    )
+    select obstacle.name
+    from (
+      select nullif(workhorse.failure_state(failed.id), 'compensated') from failed
+      union all
+      select workhorse.failure_state(line.id)
+      from (select workhorse.served_parent(own.parent_id, own.redrive_of) as id offset 0) as parent
+      cross join lateral workhorse.lineage(parent.id) as line
+    ) as obstacle (name)
+    where obstacle.name is not null
+    limit 1
+  );
+end
+$$;
