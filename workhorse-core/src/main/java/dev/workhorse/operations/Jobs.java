@@ -160,7 +160,8 @@ public interface Jobs {
 
 	/**
 	 * Apply a prepared action to all its remaining jobs. Call this outside a transaction,
-	 * so that each step commits and releases its locks.
+	 * so that each step commits and releases its locks. Inside one, it locks all the jobs
+	 * at once, and keeps them locked until you commit.
 	 * @param actionId the id from {@link #prepareBulk}
 	 * @param audit the actor and the reason, kept in the timeline of each job
 	 * @return the progress

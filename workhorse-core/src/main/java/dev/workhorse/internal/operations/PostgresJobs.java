@@ -231,6 +231,11 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
+	public BulkProgress completeBulk(UUID actionId, Audit audit) {
+		return this.bulk.complete(actionId, audit);
+	}
+
+	@Override
 	public boolean discardBulk(UUID actionId) {
 		return this.bulk.discard(actionId);
 	}

@@ -2,7 +2,7 @@
 -- A job that is not running ends at once. If it never started, its key is freed, unless that is a dedupe key or a
 -- group's. If it waited behind a started job, the key returns to that job.
 -- A running job gets a request to stop. A second request keeps the first reason, but can add the interrupt.
--- Locks: the job, then its run, then the job that it waited behind and its run. Waits for each.
+-- Locks: the job, then its run; waits for both. If it waits behind another job, the caller has locked the two.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -33,16 +33,10 @@ ending as (
 removed as (
   select run.* from run join ended on ended.job_id = run.job_id
 ),
-job_before as materialized (
-  select job.id
-  from workhorse.job
-  where job.id = (select removed.after_id from removed where removed.after_id <> removed.job_id)
-  for no key update
-),
 before as (
   update workhorse.job_run
   set next_id = null
-  where job_run.job_id = (select job_before.id from job_before)
+  where job_run.job_id = (select removed.after_id from removed where removed.after_id <> removed.job_id)
   returning job_run.job_id
 ),
 asked as (

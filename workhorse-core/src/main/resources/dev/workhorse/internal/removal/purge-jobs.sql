@@ -1,7 +1,7 @@
 -- Removes those of the given jobs that are not running, with their keys, steps and history. Leaves a note of who
 -- purged each and why, and returns how many it removed. Requests follow-ups for their
 -- parents, their children and the jobs behind them. If a job waited behind a started one, its key returns to that job.
--- Locks: the jobs, skipping locked ones; then their runs, and the runs and jobs that they waited behind.
+-- Locks: the jobs, skipping locked ones; then their runs. The caller has locked any job that they wait behind.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -19,7 +19,7 @@ before as (
   set next_id = null
   from removed
   where job_run.job_id = removed.after_id
-    and not exists (select from purging where purging.id = removed.after_id)
+    and not exists (select from removed as also where also.job_id = removed.after_id)
   returning job_run.job_id, removed.job_id as behind_id
 ),
 returning_key as (

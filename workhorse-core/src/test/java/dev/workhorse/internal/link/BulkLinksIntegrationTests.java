@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.operations.bulk.BulkSlices;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -71,6 +73,36 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		runDue();
 		assertThat(runBetweenSlices(BulkAction.cancel(), JobSearch.all()).applied()).isEqualTo(3);
 		assertThat(this.ran).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "work", "nap", "family" })
+	void removingARootJobStartsNoChildBehindIt(String typeOfRoot) {
+		Workhorse worker = builder().manual()
+			.workOn("ordered", 1)
+			.ordered("ordered")
+			.handler(HandlerDefinition.of("nap", String.class, (payload, job) -> nap(job)))
+			.handler(HandlerDefinition.of("family", String.class, (payload, job) -> {
+				job.invokeChild("own", "work", "own", ChildOptions.defaults().delay(Duration.ofHours(1)));
+				return nap(job);
+			}))
+			.handler(HandlerDefinition.of("parent", String.class, (payload, job) -> job.invokeChild("child", "work",
+					"child", ChildOptions.defaults().queue("ordered").concurrencyKey("account"))))
+			.build();
+		worker.start();
+		this.broken.add("root");
+		worker.run(this.queue.enqueue(typeOfRoot, "root", NOW.queue("ordered").concurrencyKey("account").maxAttempts(2)));
+		worker.run(this.queue.enqueue("parent", "ends at once"));
+		worker.stop(Duration.ZERO);
+		runDue();
+		runBetweenSlices(BulkAction.cancel(), JobSearch.all());
+		assertThat(this.ran).isEmpty();
+		assertThat(database.count("job_run")).isZero();
+	}
+
+	private static String nap(JobContext job) {
+		job.sleep("nap", Duration.ofHours(1));
+		return "rested";
 	}
 
 	@Test
@@ -138,40 +170,6 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		});
 		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
 		assertThat(database.count("job_run")).isZero();
-	}
-
-	@Test
-	void purgeInATransactionHoldsNoJobWhileItWaitsForOne() throws Exception {
-		UUID busy = enqueue("taken last", NOW);
-		UUID other = enqueue("taken first", LATER);
-		String lock = "select id from workhorse.job where id = ? for update nowait";
-		CompletableFuture<Long> purged = database.transaction().execute((status) -> {
-			database.jdbc().queryForList(lock, busy);
-			CompletableFuture<Long> purge = CompletableFuture
-				.supplyAsync(() -> database.transaction().execute((inner) -> this.jobs.purge("default", AUDIT)));
-			database.awaitLockWaiters(1);
-			assertThat(database.jdbc().queryForList(lock, other)).hasSize(1);
-			return purge;
-		});
-		assertThat(purged.get(1, TimeUnit.MINUTES)).isEqualTo(2);
-	}
-
-	@Test
-	void retryInATransactionHoldsNoJobWhileItWaitsForARelative() throws Exception {
-		this.broken.addAll(List.of("first", "second"));
-		UUID first = enqueue("first", NOW);
-		UUID relative = enqueue("relative", NOW.after(enqueue("second", NOW)).queue("other"));
-		runDue();
-		String lock = "select id from workhorse.job where id = ? for update nowait";
-		CompletableFuture<Long> retried = database.transaction().execute((status) -> {
-			database.jdbc().queryForList(lock, relative);
-			CompletableFuture<Long> retry = CompletableFuture.supplyAsync(() -> database.transaction()
-				.execute((inner) -> this.jobs.retryAll(DeadLetterFilter.all().inQueue("default"), "a", AUDIT, false)));
-			database.awaitLockWaiters(1);
-			assertThat(database.jdbc().queryForList(lock, first)).hasSize(1);
-			return retry;
-		});
-		assertThat(retried.get(1, TimeUnit.MINUTES)).isEqualTo(3);
 	}
 
 	private BulkProgress runBetweenSlices(BulkAction action, JobSearch search) {

@@ -86,8 +86,15 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {
-		return this.steps.proceed(actionId, BulkSlices.size(), actionId.toString(), audit, "apply a bulk action")
-			.action();
+		return this.steps.proceed(actionId, BulkSlices.size(), applying(actionId, audit)).action();
+	}
+
+	public BulkProgress complete(UUID actionId, Audit audit) {
+		return this.steps.complete(actionId, applying(actionId, audit)).action();
+	}
+
+	private static BulkSteps.Request applying(UUID actionId, Audit audit) {
+		return new BulkSteps.Request("apply a bulk action", actionId.toString(), audit);
 	}
 
 	public boolean discard(UUID actionId) {
@@ -127,20 +134,7 @@ public final class BulkEngine {
 	private long run(String name, BulkAction request, JobSource jobs, @Nullable String requestId, Audit audit) {
 		PreparedAction action = this.selection.store(request, jobs, name);
 		String id = Objects.requireNonNullElse(requestId, action.id().toString());
-		int sliceSize = BulkSlices.size();
-		if (this.transaction.isActive() && isOnDeadLetters(request)) {
-			// A later slice would wait while the caller keeps the earlier locks.
-			sliceSize = Math.toIntExact(action.total());
-		}
-		else if (this.transaction.isActive()) {
-			this.steps.lockAll(action, name);
-		}
-		long changed = 0;
-		while (!action.isDone()) {
-			BulkSteps.Step step = this.steps.proceed(action.id(), sliceSize, id, audit, name);
-			action = step.action();
-			changed += step.changes().changed();
-		}
+		long changed = this.steps.complete(action.id(), new BulkSteps.Request(name, id, audit)).changed();
 		this.selection.discard(action.id());
 		return changed;
 	}

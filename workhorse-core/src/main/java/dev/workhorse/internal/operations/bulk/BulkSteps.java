@@ -4,13 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -22,19 +21,13 @@ import dev.workhorse.operations.BulkAction;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Works through the jobs of a bulk action in order. A step either takes many jobs without
- * waiting for their locks, or waits for a single job while it holds no other, so that it
- * keeps the lock order.
+ * Works through the jobs of a bulk action in order, one slice in each transaction.
  */
 final class BulkSteps {
 
 	private static final SqlStatement LOCK_BULK_ACTION = SqlStatement.load(BulkSteps.class, "lock-bulk-action.sql");
 
 	private static final SqlStatement NEXT_BULK_JOBS = SqlStatement.load(BulkSteps.class, "next-bulk-jobs.sql");
-
-	private static final SqlStatement TRY_LOCK_JOBS = SqlStatement.load(BulkSteps.class, "try-lock-jobs.sql");
-
-	private static final SqlStatement LOCK_JOB = SqlStatement.load(BulkSteps.class, "lock-job.sql");
 
 	private static final SqlStatement CHECK_BULK_JOBS = SqlStatement.load(BulkSteps.class, "check-bulk-jobs.sql");
 
@@ -50,12 +43,42 @@ final class BulkSteps {
 		this.operations = operations;
 	}
 
-	Step proceed(UUID actionId, int sliceSize, String requestId, Audit audit, String name) {
-		IntFunction<Optional<Step>> attempt = (maxJobs) -> this.transaction.writeMany(name,
-				(session) -> step(session, lockAction(session, actionId), maxJobs, requestId, audit));
-		Step step = attempt.apply(sliceSize).or(() -> attempt.apply(1)).orElseThrow();
+	Step proceed(UUID actionId, int sliceSize, Request request) {
+		Step step = this.transaction.writeMany(request.name(),
+				(session) -> step(session, lockAction(session, actionId), sliceSize, request));
 		this.transaction.afterCommit(step.changes().announcement());
 		return step;
+	}
+
+	/**
+	 * Take all remaining steps of an action.
+	 */
+	Completion complete(UUID actionId, Request request) {
+		int sliceSize = (this.transaction.isActive())
+				? this.transaction.writeMany(request.name(), (session) -> joinTransaction(session, actionId))
+				: BulkSlices.size();
+		long changed = 0;
+		Step step;
+		do {
+			step = proceed(actionId, sliceSize, request);
+			changed += step.changes().changed();
+		}
+		while (!step.action().isDone());
+		return new Completion(step.action(), changed);
+	}
+
+	// The caller's transaction keeps the locks of each slice, so a later slice must not
+	// have to wait. Returns the size of the slices.
+	private int joinTransaction(Session session, UUID actionId) {
+		PreparedAction action = lockAction(session, actionId);
+		int total = Math.toIntExact(action.total());
+		BulkOperation.Effect effect = this.operations.apply(action.kind()).effect();
+		if (effect == BulkOperation.Effect.RECOVERS) {
+			// Only a recovery itself knows the relatives that it must lock.
+			return total;
+		}
+		locks(session, effect).lockAll(ids(next(session.jdbc(), action, total)));
+		return BulkSlices.size();
 	}
 
 	private static PreparedAction lockAction(Session session, UUID actionId) {
@@ -69,58 +92,35 @@ final class BulkSteps {
 					actionId.toString()));
 	}
 
-	// Returns nothing if another transaction has locked the first of several jobs.
-	private Optional<Step> step(Session session, PreparedAction action, int maxJobs, String requestId, Audit audit) {
+	private Step step(Session session, PreparedAction action, int maxJobs, Request request) {
 		if (action.isDone()) {
-			return Optional.of(new Step(action, BulkOperation.Changes.of(0)));
+			return new Step(action, BulkOperation.Changes.of(0));
 		}
 		SchemaJdbc jdbc = session.jdbc();
 		BulkOperation operation = this.operations.apply(action.kind());
-		List<Selected> next = jdbc.query(NEXT_BULK_JOBS, action.values().addValue("max_jobs", maxJobs), Selected::read);
-		List<Selected> jobs = (operation.effect() == BulkOperation.Effect.RECOVERS) ? next
-				: lockFirst(jdbc, next, locks(action));
-		if (jobs.isEmpty()) {
-			return Optional.empty();
+		List<Selected> jobs = next(jdbc, action, maxJobs);
+		if (operation.effect() != BulkOperation.Effect.RECOVERS) {
+			// The slice ends before a busy job, because later ones must not overtake it.
+			jobs = jobs.subList(0, locks(session, operation.effect()).lockFirst(ids(jobs)));
 		}
 		BulkOperation.Changes changes = operation.apply(session,
-				new BulkOperation.Slice(action, eligible(jdbc, action, jobs), requestId, audit));
+				new BulkOperation.Slice(action, eligible(jdbc, action, jobs), request.id(), request.audit()));
 		MapSqlParameterSource counts = action.values()
 			.addValue("handled", jobs.size())
 			.addValue("applied", changes.applied());
-		return Optional.of(new Step(jdbc.queryOne(ADVANCE_BULK_ACTION, counts, PreparedAction::read), changes));
+		return new Step(jdbc.queryOne(ADVANCE_BULK_ACTION, counts, PreparedAction::read), changes);
 	}
 
-	// Stops at the first busy job, because the later ones must not overtake it.
-	private static List<Selected> lockFirst(SchemaJdbc jdbc, List<Selected> next, MapSqlParameterSource values) {
-		List<Selected> together = next.stream().takeWhile((job) -> !job.alone()).toList();
-		if (together.size() <= 1) {
-			jdbc.query(LOCK_JOB, values.addValue("job_id", next.get(0).id()), BulkSteps::id);
-			return next.subList(0, 1);
-		}
-		List<UUID> busy = jdbc.query(TRY_LOCK_JOBS, values.addValue("max_jobs", together.size()), BulkSteps::id);
-		return together.stream().takeWhile((job) -> !busy.contains(job.id())).toList();
+	private static List<Selected> next(SchemaJdbc jdbc, PreparedAction action, int maxJobs) {
+		return jdbc.query(NEXT_BULK_JOBS, action.values().addValue("max_jobs", maxJobs), Selected::read);
 	}
 
-	/**
-	 * Lock all jobs of an action that runs in the caller's transaction. That keeps the
-	 * locks of each slice, so a later slice must not have to wait.
-	 */
-	void lockAll(PreparedAction action, String name) {
-		MapSqlParameterSource values = locks(action).addValue("max_jobs", Math.toIntExact(action.total()));
-		this.transaction.writeMany(name, (session) -> session.allOrNothing(() -> {
-			List<UUID> busy = session.jdbc().query(TRY_LOCK_JOBS, values, BulkSteps::id);
-			while (!busy.isEmpty()) {
-				session.undo();
-				session.jdbc().query(LOCK_JOB, values.addValue("job_id", busy.get(0)), BulkSteps::id);
-				busy = session.jdbc().query(TRY_LOCK_JOBS, values, BulkSteps::id);
-			}
-			return action;
-		}));
+	private static List<UUID> ids(List<Selected> jobs) {
+		return jobs.stream().map(Selected::id).toList();
 	}
 
-	private MapSqlParameterSource locks(PreparedAction action) {
-		return action.values()
-			.addValue("deletes", this.operations.apply(action.kind()).effect() == BulkOperation.Effect.DELETES);
+	private static JobLocks locks(Session session, BulkOperation.Effect effect) {
+		return new JobLocks(session, effect == BulkOperation.Effect.DELETES);
 	}
 
 	private static List<BulkOperation.RankedJob> eligible(SchemaJdbc jdbc, PreparedAction action, List<Selected> jobs) {
@@ -146,6 +146,25 @@ final class BulkSteps {
 	}
 
 	/**
+	 * The call for which steps are taken.
+	 *
+	 * @param name what the caller does, for messages
+	 * @param id makes a retry or a redrive safe to repeat
+	 * @param audit the actor and the reason
+	 */
+	record Request(String name, String id, Audit audit) {
+	}
+
+	/**
+	 * The outcome of all remaining steps.
+	 *
+	 * @param action the finished action
+	 * @param changed the number for methods such as {@code purge} to return
+	 */
+	record Completion(PreparedAction action, long changed) {
+	}
+
+	/**
 	 * The outcome of a step.
 	 *
 	 * @param action the action with its progress
@@ -154,10 +173,10 @@ final class BulkSteps {
 	record Step(PreparedAction action, BulkOperation.Changes changes) {
 	}
 
-	private record Selected(UUID id, int replacements, boolean postponed, boolean alone) {
+	private record Selected(UUID id, int replacements, boolean postponed) {
 		static Selected read(ResultSet row, int index) throws SQLException {
 			return new Selected(row.getObject("job_id", UUID.class), row.getInt("replacements"),
-					row.getBoolean("postponed"), row.getBoolean("alone"));
+					row.getBoolean("postponed"));
 		}
 	}
 

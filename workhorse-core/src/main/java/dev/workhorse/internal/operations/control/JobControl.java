@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.control;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -28,6 +29,7 @@ public final class JobControl {
 		String details = AuditValues.json(audit).put("interrupt", interrupt).toString();
 		CancelOutcome outcome = this.transaction.write("cancel a job", (session) -> {
 			session.begin();
+			new JobLocks(session, false).lockIfBehindAnother(jobId);
 			return new JobRemoval(session.jdbc(), details).cancel(jobId);
 		});
 		if (outcome == CancelOutcome.REQUESTED) {

@@ -1,0 +1,97 @@
+package dev.workhorse.internal.removal;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.Session;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Locks live jobs for an operator's action, each with the started job that it waits
+ * behind. It waits for a busy job only after it has released the others, so it cannot
+ * deadlock with a caller that takes them in another order.
+ */
+public final class JobLocks {
+
+	private static final SqlStatement TRY_LOCK_JOBS = SqlStatement.load(JobLocks.class, "try-lock-jobs.sql");
+
+	private static final SqlStatement LOCK_JOB = SqlStatement.load(JobLocks.class, "lock-job.sql");
+
+	private static final SqlStatement FIND_PREDECESSOR = SqlStatement.load(JobLocks.class, "find-predecessor.sql");
+
+	private final Session session;
+
+	private final boolean deletes;
+
+	/**
+	 * Create locks that last until the session's transaction ends.
+	 * @param deletes whether the action deletes the jobs, which takes a stronger lock
+	 */
+	public JobLocks(Session session, boolean deletes) {
+		this.session = session;
+		this.deletes = deletes;
+	}
+
+	/**
+	 * Lock the given jobs up to the first busy one, but at least one.
+	 * @return how many are locked
+	 */
+	public int lockFirst(List<UUID> jobIds) {
+		return lock(jobIds, 1);
+	}
+
+	public void lockAll(List<UUID> jobIds) {
+		lock(jobIds, jobIds.size());
+	}
+
+	/**
+	 * Lock a job and the one that it waits behind, if there is one. A statement can wait
+	 * for any other job by itself, which spares the caller's transaction a savepoint.
+	 */
+	public void lockIfBehindAnother(UUID jobId) {
+		if (!this.session.jdbc()
+			.query(FIND_PREDECESSOR, new MapSqlParameterSource("id", jobId), (row, index) -> true)
+			.isEmpty()) {
+			lockAll(List.of(jobId));
+		}
+	}
+
+	private int lock(List<UUID> jobIds, int minLocked) {
+		return this.session.allOrNothing(() -> {
+			Optional<Busy> busy = tryLock(jobIds);
+			while (busy.isPresent() && busy.get().lockedBefore() < minLocked) {
+				this.session.undo();
+				await(busy.get());
+				busy = tryLock(jobIds);
+			}
+			return busy.map(Busy::lockedBefore).orElse(jobIds.size());
+		});
+	}
+
+	private Optional<Busy> tryLock(List<UUID> jobIds) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds)).addValue("deletes",
+				this.deletes);
+		return this.session.jdbc().query(TRY_LOCK_JOBS, values, Busy::read).stream().findFirst();
+	}
+
+	private void await(Busy job) {
+		this.session.jdbc()
+			.query(LOCK_JOB, new MapSqlParameterSource("job_id", job.id()).addValue("deletes", job.deletes()),
+					(row, index) -> true);
+	}
+
+	private record Busy(UUID id, boolean deletes, int lockedBefore) {
+
+		static Busy read(ResultSet row, int index) throws SQLException {
+			return new Busy(row.getObject("id", UUID.class), row.getBoolean("deletes"), row.getInt("locked"));
+		}
+
+	}
+
+}

@@ -1,0 +1,28 @@
+-- Tries to lock the given jobs in order, each with the started job that it waits behind, as lock-job.sql does. Stops at
+-- the first for which another transaction holds a lock. Returns that job, and how many of the given jobs are locked.
+-- Locks: each job, then its run. Never waits.
+-- Indexes: job_pk, job_run_pk.
+select needed.id, needed.deletes, needed.ord - 1 as locked
+from (
+  select pair.id, pair.deletes, given.ord
+  from unnest(cast(:ids as uuid[])) with ordinality as given (id, ord)
+  cross join lateral (
+    select given.id, :deletes as deletes
+    union all
+    select after_id, false from workhorse.job_run where job_id = given.id and after_id <> job_id
+    offset 0
+  ) as pair
+  order by given.ord
+  offset 0
+) as needed
+where case
+  when case
+    when needed.deletes and (select worker is null from workhorse.job_run where job_id = needed.id)
+    then (select true from workhorse.job where id = needed.id for update skip locked)
+    else (select true from workhorse.job where id = needed.id for no key update skip locked)
+  end is null
+    then (select true from workhorse.job where id = needed.id)
+  when (select true from workhorse.job_run where job_id = needed.id for no key update skip locked) is null
+    then (select true from workhorse.job_run where job_id = needed.id)
+end
+limit 1
