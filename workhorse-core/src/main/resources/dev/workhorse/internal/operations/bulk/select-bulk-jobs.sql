@@ -1,11 +1,10 @@
 -- Adds those of the given jobs that a bulk action applies to, to its list. turn and place encode their order, which is
 -- that of the queue: due time, then id. A redriven job ranks as the first job of its chain. Jobs that the action
 -- postpones go newest first; otherwise later jobs of an ordered key would overtake them between two steps.
--- An action that removes jobs goes newest first too, and in stages, so that no removal starts a job that is still to
--- come: jobs that wait behind others, then parents before their children, and at each depth those that hold a key or a
--- slot last. A stage is longer than all due times.
+-- An action that removes jobs goes newest first too, within the stages of removal-stage.part.sql. A stage is longer
+-- than all due times.
 -- Locks: the action.
--- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk, job_run_order_idx, job_child_uq.
 with selected as (
   insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)
   select
@@ -46,10 +45,7 @@ with selected as (
   cross join lateral (select case when place.due_at <= :run_at or :removes then -1 else 1 end as sign) as direction
   cross join lateral (
     select coalesce((
-      select 1 + 2 * least(coalesce(job.depth, 0), 13) + cast(run.holds_key or run.worker is not null as integer)
-      from workhorse.job_run as run
-      cross join lateral (select job.depth from workhorse.job where job.id = run.job_id limit 1) as job
-      where :removes and run.job_id = given.id and run.after_id is null
+      \ir removal-stage.part.sql
     ), 0) as number
   ) as stage
   where workhorse.bulk_action_applies(:kind, given.id, :run_at)

@@ -1,0 +1,32 @@
+-- The stage in which an action removes the job given.id, or no row unless it :removes. Removing a job wakes its parent.
+-- If the job blocks others, because it has a slot or is the first of its concurrency key, it also lets them start. So
+-- the stages are:
+-- 1. jobs that wait behind another job;
+-- 2. jobs that neither block others nor descend from one that does, parents before children;
+-- 3. the other families, parents before children, and at each depth those that block last;
+-- 4. jobs that block others and have no children.
+select case
+  when run.after_id is not null then -15
+  when not family.has_blocker then family.depth - 14
+  when not family.blocks then 2 * family.depth
+  when (select true from workhorse.job where job.parent_id = given.id limit 1) then 2 * family.depth + 1
+  else 28
+end
+from workhorse.job_run as run
+cross join lateral (
+  select
+    least(max(line.distance), 13) as depth, bool_or(member.blocks) is true as has_blocker,
+    bool_or(member.blocks and line.distance = 0) is true as blocks
+  from workhorse.lineage(given.id) as line
+  left join lateral (
+    select
+      own.holds_key or own.worker is not null or (
+        own.concurrency_key is not null
+        and own.ctid = (select row_id from workhorse.first_in_order(own.queue, own.concurrency_key))
+      ) as blocks
+    from workhorse.job_run as own
+    where own.job_id = line.id
+    limit 1
+  ) as member on true
+) as family
+where :removes and run.job_id = given.id
