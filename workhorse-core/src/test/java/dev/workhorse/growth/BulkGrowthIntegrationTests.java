@@ -29,7 +29,7 @@ class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "CANCEL", "PURGE", "RETRY" })
+	@EnumSource(names = { "CANCEL", "PURGE", "RETRY", "DISMISS" })
 	void chainCostsTheSameForEachJobAtTenTimesItsLength(BulkAction.Kind kind) {
 		BulkSlices.resize(10);
 		assertFlat("blocks for each job of a chain, " + kind.label(), TestSize.of(20, 200), (size) -> {
@@ -37,12 +37,10 @@ class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 			BulkAction action = switch (kind) {
 				case CANCEL -> BulkAction.cancel();
 				case PURGE -> BulkAction.purge();
-				default -> retryAfterFailure();
+				case RETRY -> afterFailure(BulkAction.retry());
+				default -> afterFailedRedrive(BulkAction.dismiss());
 			};
-			Jobs jobs = this.node.jobs();
-			long blocks = blocks(() -> assertThat(jobs
-				.completeBulk(jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id(), AUDIT)
-				.applied()).isEqualTo(size));
+			long blocks = blocks(() -> assertThat(apply(action)).isEqualTo(size));
 			assertThat(blocks / size).isLessThan(MAX_BLOCKS_PER_JOB);
 			return blocks / size;
 		});
@@ -59,11 +57,23 @@ class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 		}
 	}
 
-	private BulkAction retryAfterFailure() {
+	private long apply(BulkAction action) {
+		Jobs jobs = this.node.jobs();
+		return jobs.completeBulk(jobs.prepareBulk(action, JobSearch.of(JobFilter.all().ofType("work"))).id(), AUDIT)
+			.applied();
+	}
+
+	// The links of a redriven chain still name the earlier jobs.
+	private BulkAction afterFailedRedrive(BulkAction action) {
+		apply(afterFailure(BulkAction.redrive()));
+		return afterFailure(action);
+	}
+
+	private BulkAction afterFailure(BulkAction action) {
 		Polling.await("the chain to fail")
 			.pollInSameThread()
 			.until(() -> this.node.runNext().isEmpty() && count("job_run") == 0);
-		return BulkAction.retry();
+		return action;
 	}
 
 }

@@ -1,6 +1,7 @@
 -- Returns those of the given jobs that a bulk action should still count as its own: it applies to them, or it may
--- already have cancelled or retried them together with a relative. Omits jobs that a request has replaced since they
--- were selected, and in a redrive those that start over with an ancestor.
+-- already have cancelled them together with a relative. A retry decides that by itself, once it has locked the jobs.
+-- Omits jobs that a request has replaced since they were selected, and in a redrive those that start over with an
+-- ancestor.
 -- Locks: none. The caller has locked the jobs.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk.
 select given.id
@@ -13,7 +14,7 @@ where (select job.replacements = given.replacements from workhorse.job where job
     )
   )
   and (
-    workhorse.bulk_action_applies(:kind, given.id, :run_at)
+    :kind = 'retry'
+    or workhorse.bulk_action_applies(:kind, given.id, :run_at)
     or (:kind = 'cancel' and (select state = 'cancelled' from workhorse.job_outcome where job_id = given.id))
-    or (:kind = 'retry' and (select state = 'failed' from workhorse.job_outcome where job_id = given.id) is not true)
   )

@@ -1,35 +1,39 @@
 -- Corrects the order of a bulk action by links, and returns the action. A job that is to be removed goes before all
 -- that it waits for, and a dead letter goes after them, at any depth and also through jobs that are not selected.
 -- Locks: the entries that it moves.
--- Indexes: bulk_action_pk, bulk_action_job_pk, bulk_action_job_id_idx, job_link_pk, job_link_job_idx, job_run_pk,
+-- Indexes: bulk_action_pk, bulk_action_job_pk, bulk_action_job_id_idx, job_link_job_idx, job_run_pk,
 -- job_outcome_pk.
-with recursive reached (job_id, turn, waits) as (
-  -- Starting only from the heads of chains keeps the work linear.
-  select selected.job_id, selected.turn, false
+with recursive direct as materialized (
+  select selected.job_id, link.waiter_id
   from workhorse.bulk_action_job as selected
+  cross join lateral workhorse.links_to(selected.job_id) as link
   where selected.action_id = :id
     and (:removes or :recovers)
-    and (select job_id from workhorse.job_waiter order by job_id limit 1) is not null
-    and (
-      select true
-      from workhorse.job_link
-      where job_link.waiter_id = selected.job_id
-        and (select true from workhorse.bulk_action_job where job_id = job_link.job_id and action_id = :id limit 1)
-      limit 1
-    ) is null
+),
+reached (job_id, turn, waits) as (
+  select
+    head.job_id, (select turn from workhorse.bulk_action_job where job_id = head.job_id and action_id = :id limit 1),
+    false
+  -- Starting only from the heads of chains keeps the work linear.
+  from (select job_id from direct except select waiter_id from direct) as head
   union
   select
     link.waiter_id,
     case when :removes then least(own.turn, reached.turn - 1) else greatest(own.turn, reached.turn + 1) end, true
   from reached
-  cross join lateral unnest(workhorse.stands_for(reached.job_id)) as linked (id)
-  cross join lateral (select waiter_id from workhorse.job_link where job_id = linked.id offset 0) as link
+  cross join lateral workhorse.links_to(reached.job_id) as link
   left join lateral (
     select turn from workhorse.bulk_action_job where job_id = link.waiter_id and action_id = :id limit 1
   ) as own on true
   where case
+    when own.turn is not null then true
     when :removes then (select true from workhorse.job_run where job_id = link.waiter_id)
-    else (select state = 'failed' from workhorse.job_outcome where job_id = link.waiter_id)
+    -- The waiters of a job that was taken over now wait for its successor.
+    else (
+      select state = 'failed' and workhorse.successor(job_id) is null
+      from workhorse.job_outcome
+      where job_id = link.waiter_id
+    )
   end
 ),
 corrected as materialized (

@@ -9,7 +9,9 @@ dead as (
   delete from workhorse.job_outcome
   where job_outcome.job_id = any (cast(:ids as uuid[]))
     and concat(job_outcome.state) = 'failed'
-  returning job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type
+  returning
+    (select ctid from workhorse.job where job.id = job_outcome.job_id) as row_id, job_outcome.finished_at,
+    job_outcome.error_type
 ),
 revived as (
   update workhorse.job
@@ -29,8 +31,7 @@ revived as (
       end - 'minAttempts'
   from dead
   cross join moment
-  where job.id = dead.job_id
-    and job.id = any (cast(:ids as uuid[]))
+  where job.ctid = dead.row_id
   returning
     job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, job.place_id, dead.error_type,
     -- A job with a concurrency key returns to its position before the later jobs of that key.
