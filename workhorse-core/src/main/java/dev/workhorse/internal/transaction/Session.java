@@ -6,19 +6,18 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * One connection for the length of one request: the caller's, whose transaction is
@@ -41,10 +40,6 @@ public final class Session {
 	private static final List<Object> KEPT_JOBS = List.of(new Object());
 
 	private static final String LOCK_NOT_AVAILABLE = "55P03";
-
-	private static final SqlStatement SET_LOCK_TIMEOUT = SqlStatement.load(Session.class, "set-lock-timeout.sql");
-
-	private static final SqlStatement SET_JIT = SqlStatement.load(Session.class, "set-jit.sql");
 
 	private final Connection connection;
 
@@ -179,26 +174,19 @@ public final class Session {
 		if (!this.undoable) {
 			return allOrNothing(() -> withLockTimeout(limit, work));
 		}
-		String before = setLockTimeout(lockTimeout(limit));
+		Settings before = new Settings(Map.of("lock_timeout", lockTimeout(limit))).apply(this.jdbc);
 		T answer = work.get();
-		setLockTimeout(before);
+		before.apply(this.jdbc);
 		return answer;
 	}
 
-	private String setLockTimeout(String timeout) {
-		return this.jdbc.queryOne(SET_LOCK_TIMEOUT, new MapSqlParameterSource("timeout", timeout),
-				(row, index) -> row.getString("previous"));
-	}
-
 	/**
-	 * Keep PostgreSQL from compiling statements to machine code. It does so by their
-	 * estimated cost, which is huge for a recursive query, and then takes seconds for a
-	 * handful of rows. The caller's transaction gets its own setting back.
+	 * Run work under other settings. The caller's transaction gets its own back.
 	 */
-	public <T> T withoutJit(Supplier<T> work) {
+	public <T> T with(Settings settings, Supplier<T> work) {
 		begin();
-		String previous = setJit("off");
-		if (isOwn() || previous.equals("off")) {
+		Settings before = settings.apply(this.jdbc);
+		if (isOwn() || before.equals(settings)) {
 			return work.get();
 		}
 		try {
@@ -206,18 +194,13 @@ public final class Session {
 		}
 		finally {
 			try {
-				setJit(previous);
+				before.apply(this.jdbc);
 			}
 			catch (DataAccessException ex) {
-				// the transaction has failed, and its rollback restores the setting
-				logger.debug("Could not restore the setting jit", ex);
+				// the transaction has failed, and its rollback restores the settings
+				logger.debug("Could not restore {}", before, ex);
 			}
 		}
-	}
-
-	private String setJit(String value) {
-		return this.jdbc.queryOne(SET_JIT, new MapSqlParameterSource("jit", value),
-				(row, index) -> row.getString("previous"));
 	}
 
 	public static boolean isLockTimeout(DataAccessException ex) {

@@ -13,6 +13,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.BulkAction;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -120,7 +121,7 @@ final class BulkSelection {
 				.toList();
 			related.addAll(uncounted);
 			related.addAll(this.transaction
-				.execute((session) -> session.withoutJit(() -> operation.relatives(session.jdbc(), uncounted))));
+				.execute((session) -> session.with(Settings.NO_JIT, () -> operation.relatives(session.jdbc(), uncounted))));
 		});
 		return single.get() + related.size();
 	}

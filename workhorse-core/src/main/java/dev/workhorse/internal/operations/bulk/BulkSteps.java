@@ -15,6 +15,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 
@@ -44,8 +45,7 @@ final class BulkSteps {
 	}
 
 	Step proceed(UUID actionId, int sliceSize, Request request) {
-		Step step = this.transaction.writeMany(request.name(),
-				(session) -> step(session, lockAction(session, actionId), sliceSize, request));
+		Step step = write(request, (session) -> step(session, lockAction(session, actionId), sliceSize, request));
 		this.transaction.afterCommit(step.changes().announcement());
 		return step;
 	}
@@ -55,7 +55,7 @@ final class BulkSteps {
 	 */
 	Completion complete(UUID actionId, Request request) {
 		int sliceSize = (this.transaction.isActive())
-				? this.transaction.writeMany(request.name(), (session) -> joinTransaction(session, actionId))
+				? write(request, (session) -> joinTransaction(session, actionId))
 				: BulkSlices.size();
 		long changed = 0;
 		Step step;
@@ -81,9 +81,14 @@ final class BulkSteps {
 		return BulkSlices.size();
 	}
 
+	private <T> T write(Request request, Function<Session, T> work) {
+		return this.transaction.write(request.name(),
+				(session) -> session.with(Settings.LIKE_WORKER, () -> work.apply(session)));
+	}
+
 	private static PreparedAction lockAction(Session session, UUID actionId) {
 		return session.jdbc()
-			.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId).addValue("own", session.isOwn()),
+			.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId),
 					PreparedAction::read)
 			.stream()
 			.findFirst()

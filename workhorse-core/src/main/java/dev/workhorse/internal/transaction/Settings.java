@@ -1,0 +1,51 @@
+package dev.workhorse.internal.transaction;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Settings of PostgreSQL that a call changes {@linkplain Session#with while it runs}.
+ *
+ * @param values the value of each setting, by name
+ */
+public record Settings(Map<String, String> values) {
+
+	/**
+	 * Keeps PostgreSQL from compiling statements to machine code. It does so by their
+	 * estimated cost, which is huge for a recursive query, and then takes seconds for a
+	 * handful of rows.
+	 */
+	public static final Settings NO_JIT = new Settings(Map.of("jit", "off"));
+
+	/**
+	 * Plans statements as on the worker's connections, where planning would cost more
+	 * than changing a job.
+	 */
+	public static final Settings LIKE_WORKER = new Settings(Map.of("jit", "off", "plan_cache_mode",
+			"force_generic_plan", "enable_seqscan", "off", "enable_bitmapscan", "off"));
+
+	private static final SqlStatement CHANGE_SETTINGS = SqlStatement.load(Settings.class, "change-settings.sql");
+
+	/**
+	 * Apply the settings until the transaction ends.
+	 * @return the values that they had before
+	 */
+	Settings apply(SchemaJdbc jdbc) {
+		List<Map.Entry<String, String>> entries = List.copyOf(this.values.entrySet());
+		MapSqlParameterSource arrays = new MapSqlParameterSource("names",
+				SqlArrays.of("text", entries, Map.Entry::getKey))
+			.addValue("settings", SqlArrays.of("text", entries, Map.Entry::getValue));
+		return new Settings(
+				jdbc.query(CHANGE_SETTINGS, arrays, (row, index) -> Map.entry(row.getString("name"), row.getString("previous")))
+					.stream()
+					.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+	}
+
+}

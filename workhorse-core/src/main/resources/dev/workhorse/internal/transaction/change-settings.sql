@@ -1,0 +1,8 @@
+-- Changes settings until the transaction ends, and returns the previous value of each.
+-- Locks: none.
+select setting.name, setting.previous, set_config(setting.name, setting.value, true)
+from (
+  select given.name, given.value, current_setting(given.name) as previous
+  from unnest(cast(:names as text[]), cast(:settings as text[])) as given (name, value)
+  offset 0
+) as setting
