@@ -1,5 +1,5 @@
 -- Groups the dead letters that match a filter by job type, exception class and, with :by_cause, root cause. It skips
--- dismissed, redriven and replaced ones, and scans only the latest :max_scanned. Each "limit 1" keeps the planner from
+-- dismissed, redriven and replaced ones, and scans only the latest :max_scanned. The "limit 1" keeps the planner from
 -- joining whole tables.
 -- Locks: none.
 -- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk.
@@ -14,31 +14,23 @@ with scanned as materialized (
   order by job_outcome.finished_at desc, job_outcome.job_id desc
   limit :max_scanned
 ),
--- siblings share their parent's successor, so it is scanned up once for all of them
-family as materialized (
-  select
-    dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
-    dead.parent_id, dead.redrive_of, count(*) as jobs, max(scanned.attempt) as highest_attempt,
-    min(scanned.finished_at) as first_at, max(scanned.finished_at) as latest_at,
-    (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id
-  from scanned
-  cross join lateral (
-    select queue, type, newer_id, parent_id, redrive_of from workhorse.job where job.id = scanned.job_id limit 1
-  ) as dead
-  where (cast(:queue as text) is null or dead.queue = :queue)
-    and (cast(:type as text) is null or dead.type = :type)
-    and (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type))
-    and dead.newer_id is null
-    and (select true from workhorse.job_event where job_id = scanned.job_id and kind = 'redriven' limit 1) is null
-  group by 1, 2, 3, 4, 5
-),
 grouped as (
   select
-    type, error_type, cause, sum(jobs) as jobs, max(highest_attempt) as highest_attempt, min(first_at) as first_at,
-    max(latest_at) as latest_at, (array_agg(latest_id order by latest_at desc))[1] as latest_id
-  from family
-  where workhorse.successor(workhorse.served_parent(parent_id, redrive_of)) is null
-  group by type, error_type, cause
+    dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
+    count(*) as jobs, max(scanned.attempt) as highest_attempt, min(scanned.finished_at) as first_at,
+    max(scanned.finished_at) as latest_at, (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id
+  from scanned
+  cross join lateral (
+    select job.type
+    from workhorse.job
+    where job.id = scanned.job_id
+      and (cast(:queue as text) is null or job.queue = :queue)
+      and (cast(:type as text) is null or job.type = :type)
+      and workhorse.successor(job.id) is null
+    limit 1
+  ) as dead
+  where cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type)
+  group by 1, 2, 3
 )
 select
   grouped.*, workhorse.error_name(grouped.error_type, grouped.cause) as error_name,

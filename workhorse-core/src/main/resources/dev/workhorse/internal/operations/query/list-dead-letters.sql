@@ -21,8 +21,7 @@ with scanned as materialized (
 ),
 judged as (
   select
-    job.id, job.queue, job.type, job.tags, scanned.attempt, scanned.finished_at, job.redrive_of, job.newer_id,
-    job.parent_id, scanned.row_no,
+    job.id, job.queue, job.type, job.tags, scanned.attempt, scanned.finished_at, job.redrive_of, scanned.row_no,
     scanned.error_type, scanned.error ->> 'message' as error_message,
     (cast(:queue as text) is null or job.queue = :queue)
       and (cast(:type as text) is null or job.type = :type)
@@ -32,9 +31,7 @@ judged as (
 )
 select
   judged.*,
-  coalesce(
-    judged.newer_id, workhorse.successor(workhorse.served_parent(judged.parent_id, judged.redrive_of))
-  ) as successor_id,
+  workhorse.replaced_by(judged.id) as successor_id,
   array(
     select cast(job_event.details ->> 'as' as uuid)
     from workhorse.job_event

@@ -20,12 +20,9 @@ letter as materialized (
   ) as held on true
   left join lateral (
     select
-      workhorse.stand_in(case
-        when :in_bulk or (select true from workhorse.taken_over_by(job.id) where redrive limit 1) is null
-        then workhorse.successor(job.id)
-        -- By its id, an operator may redrive a dead letter again.
-        else coalesce(job.newer_id, workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of)))
-      end) as successor_id,
+      workhorse.stand_in(
+        case when :in_bulk then workhorse.successor(job.id) else workhorse.replaced_by(job.id) end
+      ) as successor_id,
       workhorse.recovery_obstacle(job.id, :in_bulk) as obstacle,
       outcome.state = 'failed' and not (:in_bulk and outcome.dismissed) as open
     from workhorse.job
