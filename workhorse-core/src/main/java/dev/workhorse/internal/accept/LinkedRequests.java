@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -100,38 +101,31 @@ final class LinkedRequests {
 	private List<Decision> decideInRounds(Session session, List<JobRequest> requests,
 			List<EnqueueOptions> memberOptions) {
 		for (int round = 0; round < Rounds.MAX; round++) {
-			List<Decision> decisions = decideGroup(session, requests, memberOptions);
-			if (!decisions.isEmpty()) {
-				return decisions;
+			List<Decision> decisions = this.decider.decideWithinSavepoint(session, new RequestBatch(requests));
+			Decision callback = decisions.get(0);
+			if (!isNew(callback)) {
+				// a concurrent call has accepted the same group
+				session.undo();
+				return List.of(callback);
 			}
+			List<Decision> members = link(session, decisions.subList(1, decisions.size()), memberOptions);
+			Optional<Link> removedMember = hold(session, List.of(callback.jobId()), memberLinks(callback, members));
+			if (removedMember.isEmpty()) {
+				return Stream.concat(Stream.of(held(callback)), members.stream()).toList();
+			}
+			// Its removal has freed its key, so the next round creates the member.
+			session.undo();
 		}
 		throw Rounds.exhausted("A key of the group", "request");
 	}
 
-	private List<Decision> decideGroup(Session session, List<JobRequest> requests, List<EnqueueOptions> memberOptions) {
-		List<Decision> decisions = this.decider.decideWithinSavepoint(session, new RequestBatch(requests));
-		Decision callback = decisions.get(0);
-		if (!isNew(callback)) {
-			// a concurrent call has accepted the same group
-			session.undo();
-			return List.of(callback);
-		}
-		List<Decision> members = link(session, decisions.subList(1, decisions.size()), memberOptions);
+	private static Stream<Link> memberLinks(Decision callback, List<Decision> members) {
 		Map<UUID, Link> links = new LinkedHashMap<>();
 		for (Decision member : members) {
 			links.putIfAbsent(member.jobId(),
 					new Link(callback.jobId(), links.size() + 1, member.jobId(), LinkKind.MEMBER, isNew(member)));
 		}
-		try {
-			hold(session, List.of(callback.jobId()), links.values().stream());
-		}
-		catch (InvalidRequestException ex) {
-			// An existing job that was to be a member has just been removed, which freed
-			// its key.
-			session.undo();
-			return List.of();
-		}
-		return Stream.concat(Stream.of(held(callback)), members.stream()).toList();
+		return links.values().stream();
 	}
 
 	private List<Decision> write(List<JobRequest> requests,
@@ -156,16 +150,21 @@ final class LinkedRequests {
 		}
 		if (!waiters.isEmpty()) {
 			hold(session, List.copyOf(waiters.keySet()),
-					waiters.entrySet().stream().flatMap((waiter) -> links(waiter.getKey(), waiter.getValue())));
+					waiters.entrySet().stream().flatMap((waiter) -> links(waiter.getKey(), waiter.getValue())))
+				.ifPresent(LinkedRequests::refuse);
 		}
 		return linked;
 	}
 
-	private static void hold(Session session, List<UUID> waiters, Stream<Link> links) {
-		session.keepingJobs(() -> {
-			new Waiters(session.jdbc()).accept(waiters, links);
-			return waiters;
-		});
+	// Returns the first link to a job that is not stored.
+	private static Optional<Link> hold(Session session, List<UUID> waiters, Stream<Link> links) {
+		return session.keepingJobs(() -> new Waiters(session.jdbc()).accept(waiters, links));
+	}
+
+	private static void refuse(Link link) {
+		JobField field = (link.kind() == LinkKind.AFTER) ? JobField.AFTER : JobField.AFTER_END;
+		throw new InvalidRequestException(field.label(), "jobs that are stored",
+				link.jobId() + ", which is unknown, uncommitted or removed");
 	}
 
 	private static Stream<Link> links(UUID waiter, GivenOptions given) {

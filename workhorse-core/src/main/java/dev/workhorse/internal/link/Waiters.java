@@ -1,17 +1,16 @@
 package dev.workhorse.internal.link;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.InvalidRequestException;
-import dev.workhorse.JobField;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.workflow.LinkKind;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -30,19 +29,22 @@ public final class Waiters {
 	}
 
 	/**
-	 * Link and hold new jobs. The caller must roll back if this throws.
+	 * Link and hold new jobs. The caller must roll back if this throws or returns a link.
+	 * @return the first link to a job that is not stored
 	 */
-	public void accept(List<UUID> waiters, Stream<Link> links) {
-
+	public Optional<Link> accept(List<UUID> waiters, Stream<Link> links) {
 		List<Link> slice = new ArrayList<>();
-		links.forEachOrdered((link) -> {
-			slice.add(link);
+		for (Iterator<Link> remaining = links.iterator(); remaining.hasNext();) {
+			slice.add(remaining.next());
 			if (slice.size() == Bounds.MAX_BATCH) {
-				store(List.of(), slice).refuse(slice);
+				Optional<Link> broken = store(List.of(), slice).check(slice);
+				if (broken.isPresent()) {
+					return broken;
+				}
 				slice.clear();
 			}
-		});
-		store(waiters, slice).refuse(slice);
+		}
+		return store(waiters, slice).check(slice);
 	}
 
 	private Objections store(List<UUID> waiters, List<Link> links) {
@@ -53,14 +55,6 @@ public final class Waiters {
 			.addValue("owns", SqlArrays.of("boolean", links, Link::own));
 		return this.jdbc.queryOne(HOLD_WAITERS, values,
 				(row, index) -> new Objections(row.getObject("unknown_id", UUID.class), row.getString("old_node")));
-	}
-
-	private static JobField field(LinkKind kind) {
-		return switch (kind) {
-			case AFTER -> JobField.AFTER;
-			case AFTER_END -> JobField.AFTER_END;
-			case MEMBER -> JobField.MEMBERS;
-		};
 	}
 
 	/**
@@ -78,19 +72,14 @@ public final class Waiters {
 
 	private record Objections(@Nullable UUID unknownId, @Nullable String oldNode) {
 
-		void refuse(List<Link> links) {
+		Optional<Link> check(List<Link> links) {
 			if (this.oldNode != null) {
 				throw new IllegalStateException(
 						"Cannot accept groups or dependent jobs while a node of an older version is live, "
 								+ "because it may remove results that are still needed; upgrade or stop "
 								+ this.oldNode);
 			}
-			for (Link link : links) {
-				if (link.jobId().equals(this.unknownId)) {
-					throw new InvalidRequestException(field(link.kind()).label(), "jobs that are stored",
-							link.jobId() + ", which is unknown, uncommitted or removed");
-				}
-			}
+			return links.stream().filter((link) -> link.jobId().equals(this.unknownId)).findFirst();
 		}
 
 	}
