@@ -42,10 +42,10 @@ public record Settings(Map<String, String> values) {
 		MapSqlParameterSource arrays = new MapSqlParameterSource("names",
 				SqlArrays.of("text", entries, Map.Entry::getKey))
 			.addValue("settings", SqlArrays.of("text", entries, Map.Entry::getValue));
-		return new Settings(
-				jdbc.query(CHANGE_SETTINGS, arrays, (row, index) -> Map.entry(row.getString("name"), row.getString("previous")))
-					.stream()
-					.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+		return new Settings(jdbc
+			.query(CHANGE_SETTINGS, arrays, (row, index) -> Map.entry(row.getString("name"), row.getString("previous")))
+			.stream()
+			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
 	}
 
 }

@@ -782,6 +782,22 @@ begin
 end
 $$;
 
+create or replace function ${schema}.replaced_by(of_job uuid) returns uuid
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+begin
+  if not exists (select from ${schema}.taken_over_by(of_job) where redrive) then
+    return ${schema}.successor(of_job);
+  end if;
+  return (
+    select coalesce(job.newer_id, ${schema}.successor(${schema}.served_parent(job.parent_id, job.redrive_of)))
+    from ${schema}.job
+    where job.id = of_job
+  );
+end
+$$;
+
 create or replace function ${schema}.stand_in(of_job uuid) returns uuid
 language plpgsql stable strict
 set enable_seqscan = off

@@ -86,12 +86,14 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 				job.invokeChild("own", "work", "own", ChildOptions.defaults().delay(Duration.ofHours(1)));
 				return nap(job);
 			}))
-			.handler(HandlerDefinition.of("parent", String.class, (payload, job) -> job.invokeChild("child", "work",
-					"child", ChildOptions.defaults().queue("ordered").concurrencyKey("account"))))
+			.handler(HandlerDefinition.of("parent", String.class,
+					(payload, job) -> job.invokeChild("child", "work", "child",
+							ChildOptions.defaults().queue("ordered").concurrencyKey("account"))))
 			.build();
 		worker.start();
 		this.broken.add("root");
-		worker.run(this.queue.enqueue(typeOfRoot, "root", NOW.queue("ordered").concurrencyKey("account").maxAttempts(2)));
+		worker
+			.run(this.queue.enqueue(typeOfRoot, "root", NOW.queue("ordered").concurrencyKey("account").maxAttempts(2)));
 		worker.run(this.queue.enqueue("parent", "ends at once"));
 		worker.stop(Duration.ZERO);
 		runDue();

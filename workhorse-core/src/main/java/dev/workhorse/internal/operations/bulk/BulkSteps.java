@@ -54,8 +54,7 @@ final class BulkSteps {
 	 * Take all remaining steps of an action.
 	 */
 	Completion complete(UUID actionId, Request request) {
-		int sliceSize = (this.transaction.isActive())
-				? write(request, (session) -> joinTransaction(session, actionId))
+		int sliceSize = (this.transaction.isActive()) ? write(request, (session) -> joinTransaction(session, actionId))
 				: BulkSlices.size();
 		long changed = 0;
 		Step step;
@@ -88,8 +87,7 @@ final class BulkSteps {
 
 	private static PreparedAction lockAction(Session session, UUID actionId) {
 		return session.jdbc()
-			.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId),
-					PreparedAction::read)
+			.query(LOCK_BULK_ACTION, new MapSqlParameterSource("id", actionId), PreparedAction::read)
 			.stream()
 			.findFirst()
 			.orElseThrow(() -> new InvalidRequestException("id",
