@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
 import dev.workhorse.operations.DeadLetterFilter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -158,6 +160,29 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 		runDue();
 		assertThat(this.ran).containsExactly("first", "middle", "last");
 		assertThat(state(last)).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void releasedDependentsOfAKeyWaitAgainTogetherOrNotAtAll(boolean secondIsBusy) {
+		UUID prerequisite = enqueueBroken("prerequisite");
+		EnqueueOptions options = LATER.afterEnd(prerequisite).queue("ordered").concurrencyKey("account");
+		enqueue("first", options);
+		UUID second = enqueue("second", options);
+		runDue();
+		this.broken.clear();
+		this.jobs.pause("default", AUDIT);
+		database.transaction().executeWithoutResult((status) -> {
+			if (secondIsBusy) {
+				database.jdbc().queryForList("select from workhorse.job_run where job_id = ? for update", second);
+			}
+			CompletableFuture.runAsync(() -> this.jobs.retry(prerequisite, "again", AUDIT)).join();
+		});
+		runLater();
+		this.jobs.resume("default");
+		runDue();
+		assertThat(this.ran).isEqualTo((secondIsBusy) ? List.of("first", "second", "prerequisite")
+				: List.of("prerequisite", "first", "second"));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 -- Finds the jobs that must wait for their prerequisites after a recovery: those that were never released, and those
 -- with a prerequisite that is live again. It looks at the recovered jobs, and at their waiters that have not begun.
--- Locks: these jobs, then their runs. It skips locked ones, which are being claimed or cancelled.
+-- A waiter stays released if a later one of its concurrency key cannot be held with it, since that one would overtake.
+-- Locks: these jobs, then their runs. It skips locked ones, which are being promoted, claimed or cancelled.
 -- Indexes: job_waiter_pk, job_link_job_idx, job_link_unsuccessful_idx, job_pk, job_run_pk, job_outcome_pk.
 with candidate as materialized (
   select given.id from unnest(cast(:ids as uuid[])) as given (id)
@@ -11,34 +12,47 @@ with candidate as materialized (
   where link.kind <> 'after'
 ),
 waiter as materialized (
-  select candidate.id
+  select
+    candidate.id, job.queue, job.concurrency_key,
+    case when concat(run.state) in ('scheduled', 'ready') then
+      not own.released or (
+        select true
+        from workhorse.job_link
+        cross join lateral workhorse.link_target(job_link.job_id) as target
+        where job_link.waiter_id = candidate.id
+          and job_link.ended is not null
+          and target.state in ('scheduled', 'ready', 'running', 'waiting')
+        limit 1
+      )
+    end as must_wait
   from candidate
-  where (
-    select not job_waiter.released or (
-      select true
-      from workhorse.job_link
-      cross join lateral workhorse.link_target(job_link.job_id) as target
-      where job_link.waiter_id = job_waiter.job_id
-        and job_link.ended is not null
-        and target.state in ('scheduled', 'ready', 'running', 'waiting')
-      limit 1
-    )
-    from workhorse.job_waiter
-    where job_waiter.job_id = candidate.id
-      and (select concat(state) in ('scheduled', 'ready') from workhorse.job_run where job_id = candidate.id)
-  )
+  cross join lateral (select released from workhorse.job_waiter where job_id = candidate.id limit 1) as own
+  cross join lateral (select state from workhorse.job_run where job_id = candidate.id limit 1) as run
+  cross join lateral (select queue, concurrency_key from workhorse.job where id = candidate.id limit 1) as job
+),
+tried as materialized (
+  select
+    waiter.*,
+    case when waiter.must_wait then (
+      select (
+        select true
+        from workhorse.job_run
+        where job_run.job_id = job.id
+          and concat(job_run.state) in ('scheduled', 'ready')
+          and job_run.attempt = 0
+          and (select true from workhorse.postponement(job_run.job_id)) is null
+          and not job_run.suspended
+          and not job_run.holds_key
+        for no key update skip locked
+      )
+      from (select job.id from workhorse.job where job.id = waiter.id for no key update skip locked) as job
+    ) end is true as locked
+  from waiter
 )
-select run.job_id
-from waiter
-cross join lateral (select job.id from workhorse.job where job.id = waiter.id for no key update skip locked) as job
-cross join lateral (
-  select job_run.job_id
-  from workhorse.job_run
-  where job_run.job_id = job.id
-    and concat(job_run.state) in ('scheduled', 'ready')
-    and job_run.attempt = 0
-    and (select true from workhorse.postponement(job_run.job_id)) is null
-    and not job_run.suspended
-    and not job_run.holds_key
-  for no key update skip locked
-) as run
+select judged.id
+from (
+  select tried.*, bool_and(locked) over (partition by queue, concurrency_key order by id desc) as with_later_ones
+  from tried
+) as judged
+where judged.locked
+  and (judged.concurrency_key is null or judged.with_later_ones or judged.id in (select unnest(cast(:ids as uuid[]))))
