@@ -14,7 +14,7 @@ public class NotADeadLetterException extends WorkhorseException {
 	/** The job that has taken its place, if one has. */
 	private final @Nullable UUID newerJob;
 
-	/** What else prevents its recovery. */
+	/** Another reason why it cannot be recovered. */
 	private final @Nullable RecoveryObstacle obstacle;
 
 	/**

@@ -39,8 +39,8 @@ interface Feature {
 	void check(History history, Verdict verdict);
 
 	/**
-	 * What the test must {@linkplain Verdict#saw see} several times, besides each move.
-	 * Name the situations in which a rule could fail.
+	 * The situations that the test must {@linkplain Verdict#saw see} several times,
+	 * besides each move. Name the situations in which a rule could fail.
 	 */
 	default List<String> expected() {
 		return List.of();

@@ -19,7 +19,7 @@ import dev.workhorse.racing.Change.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a round. Threads add calls, requests and runs during the race. The
+ * The record of a round. Threads add calls, requests and runs during the race. The
  * questions about jobs can be asked after {@link #load}.
  */
 final class History {

@@ -11,7 +11,7 @@ create table public.change (
   session text not null default current_setting('application_name')
 );
 
--- What transactional handlers write.
+-- The effects of transactional handlers.
 create table public.effect (job_id uuid not null);
 
 create function public.note_job() returns trigger language plpgsql as $$

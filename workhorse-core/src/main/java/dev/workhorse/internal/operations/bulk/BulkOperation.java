@@ -8,7 +8,7 @@ import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
 
 /**
- * What one kind of bulk action does to a slice of jobs. {@code bulk_action_applies} says
+ * Applies one kind of bulk action to a slice of jobs. {@code bulk_action_applies} says
  * which jobs are eligible, and {@link BulkEngine} does the rest.
  */
 interface BulkOperation {

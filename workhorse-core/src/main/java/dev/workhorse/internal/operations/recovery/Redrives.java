@@ -130,7 +130,7 @@ public final class Redrives {
 	}
 
 	/**
-	 * What became of one given job.
+	 * The outcome for one given job.
 	 *
 	 * @param letter the given job
 	 * @param job the new job, or the one that the same request has made before

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a retry does with the sleeps and waits of a dead letter.
+ * Retries of dead letters that have sleeps and waits.
  */
 class RetryWaitsIntegrationTests extends AbstractRecoveryTests {
 
