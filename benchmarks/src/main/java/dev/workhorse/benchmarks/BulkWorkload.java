@@ -2,15 +2,14 @@ package dev.workhorse.benchmarks;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Labeled;
@@ -20,6 +19,7 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures bulk actions at two sizes, from the count to the last slice.
@@ -30,7 +30,8 @@ final class BulkWorkload implements Workload {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-	private final Map<String, Map<Integer, Figures>> figures = new LinkedHashMap<>();
+	/** Logs a stack trace for each job that fails on purpose. */
+	private static final Logger WORKER_LOG = (Logger) LoggerFactory.getLogger("dev.workhorse.internal");
 
 	@Override
 	public String name() {
@@ -39,8 +40,6 @@ final class BulkWorkload implements Workload {
 
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) throws Exception {
-		int large = arguments.jobs(5_000);
-		int small = Math.max(2, large / 10);
 		Workhorse node = Workhorse.builder(database.pool(4))
 			.workerDataSource(database.workerPool())
 			.maxAttempts(1)
@@ -48,37 +47,48 @@ final class BulkWorkload implements Workload {
 				throw new IllegalStateException("down");
 			}))
 			.build();
+		List<Row> rows = new ArrayList<>();
+		for (Shape shape : Shape.values()) {
+			int size = arguments.jobs(shape.jobs);
+			Setup small = setUp(database, node, shape, size / 10);
+			Setup large = setUp(database, node, shape, size);
+			shape.actions().forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
+		}
 		// warm-up
-		measure(database, node, Shape.INDEPENDENT, small);
-		this.figures.clear();
+		rows.forEach((row) -> row.small().microsPerJob(node, row.action()));
 		for (int round = 0; round < arguments.rounds(); round++) {
-			for (Shape shape : Shape.values()) {
-				measure(database, node, shape, small);
-				measure(database, node, shape, large);
+			for (Row row : rows) {
+				row.smallCost().add(row.small().microsPerJob(node, row.action()));
+				row.largeCost().add(row.large().microsPerJob(node, row.action()));
 			}
 		}
-		StringBuilder table = new StringBuilder(
-				"| action | µs for each of %,d jobs | µs for each of %,d jobs |%n|---|--:|--:|".formatted(small,
-						large));
-		this.figures.forEach((name, sizes) -> table.append("%n| %s | %s | %s |".formatted(name,
-				Objects.requireNonNull(sizes.get(small)).spread(), Objects.requireNonNull(sizes.get(large)).spread())));
-		return new Section(table.toString(), null);
+		return new Section(table(rows), null);
 	}
 
-	private void measure(BenchmarkDatabase database, Workhorse node, Shape shape, int size) throws Exception {
-		List<BulkAction> live = (shape == Shape.INDEPENDENT)
-				? List.of(BulkAction.rescheduleTo(Instant.now().plus(Duration.ofDays(1))), BulkAction.runNow(),
-						BulkAction.cancel())
-				: List.of(BulkAction.cancel());
-		enqueue(database, node, shape, size);
-		live.forEach((action) -> time(node, action, shape, size));
-		enqueue(database, node, shape, size);
-		time(node, BulkAction.purge(), shape, size);
-		enqueue(database, node, shape, size);
-		for (BulkAction action : List.of(BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss())) {
-			failAll(node);
-			time(node, action, shape, size);
+	private static String table(List<Row> rows) {
+		StringBuilder table = new StringBuilder("""
+				| action | shape | jobs | µs per job | µs per job at a tenth of the size | ratio | against cancel |
+				|---|---|--:|--:|--:|--:|--:|""");
+		for (Row row : rows) {
+			Row cancel = rows.stream()
+				.filter((other) -> other.large().equals(row.large()) && other.action().kind() == BulkAction.Kind.CANCEL)
+				.findFirst()
+				.orElseThrow();
+			table.append("%n| %s | %s | %s | %s | %s | %s | %s |".formatted(row.action().kind().label(),
+					row.large().shape().label(), Figures.number(row.large().size()), row.largeCost().spread(),
+					row.smallCost().spread(), row.largeCost().against(row.smallCost()).ratio(),
+					(row.equals(cancel)) ? "" : row.largeCost().against(cancel.largeCost()).ratio()));
 		}
+		return table.toString();
+	}
+
+	private static Setup setUp(BenchmarkDatabase database, Workhorse node, Shape shape, int size)
+			throws InterruptedException {
+		String name = shape.label() + "_" + size;
+		enqueue(database, node, shape, size);
+		SavedJobs live = SavedJobs.save(database, "live_" + name);
+		failAll(node);
+		return new Setup(shape, size, live, SavedJobs.save(database, "failed_" + name));
 	}
 
 	private static void enqueue(BenchmarkDatabase database, Workhorse node, Shape shape, int size) {
@@ -98,37 +108,76 @@ final class BulkWorkload implements Workload {
 
 	private static void failAll(Workhorse node) throws InterruptedException {
 		long end = System.nanoTime() + PATIENCE.toNanos();
+		WORKER_LOG.setLevel(Level.OFF);
 		node.start();
 		try {
 			while (!node.jobs().countLive().isEmpty()) {
 				if (System.nanoTime() - end > 0) {
 					throw new IllegalStateException("The jobs did not fail within " + PATIENCE);
 				}
+				// Polls, because nothing reports that the last job has ended. This is not
+				// timed.
 				Thread.sleep(50);
 			}
 		}
 		finally {
 			node.stop(PATIENCE);
+			WORKER_LOG.setLevel(null);
 		}
 	}
 
-	private void time(Workhorse node, BulkAction action, Shape shape, int size) {
-		long start = System.nanoTime();
-		BulkProgress done = node.jobs().completeBulk(node.jobs().prepareBulk(action, JobSearch.all()).id(), AUDIT);
-		double micros = (System.nanoTime() - start) / 1e3;
-		String name = action.kind().label() + ", " + shape.label();
-		if (done.applied() != size) {
-			throw new IllegalStateException("%s reached %d of %d jobs".formatted(name, done.applied(), size));
-		}
-		this.figures.computeIfAbsent(name, (row) -> new HashMap<>())
-			.computeIfAbsent(size, (column) -> new Figures())
-			.add(micros / size);
+	private static BulkAction rescheduleToTomorrow() {
+		return BulkAction.rescheduleTo(Instant.now().plus(Duration.ofDays(1)));
 	}
 
 	private enum Shape implements Labeled {
 
-		INDEPENDENT, CHAIN, GROUP
+		/** A chain is shorter, because it is enqueued and fails one job at a time. */
+		INDEPENDENT(5_000), CHAIN(2_500), GROUP(5_000);
 
+		private final int jobs;
+
+		Shape(int jobs) {
+			this.jobs = jobs;
+		}
+
+		List<BulkAction> actions() {
+			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(),
+					BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss()));
+			if (this == INDEPENDENT) {
+				actions.addAll(List.of(rescheduleToTomorrow(), BulkAction.runNow()));
+			}
+			return actions;
+		}
+
+	}
+
+	private record Setup(Shape shape, int size, SavedJobs live, SavedJobs failed) {
+
+		double microsPerJob(Workhorse node, BulkAction action) {
+			switch (action.kind()) {
+				case RETRY, REDRIVE, DISMISS -> this.failed.restore();
+				default -> this.live.restore();
+			}
+			if (action.kind() == BulkAction.Kind.RUN_NOW) {
+				apply(node, rescheduleToTomorrow());
+			}
+			long start = System.nanoTime();
+			apply(node, action);
+			return (System.nanoTime() - start) / 1e3 / this.size;
+		}
+
+		private void apply(Workhorse node, BulkAction action) {
+			BulkProgress done = node.jobs().completeBulk(node.jobs().prepareBulk(action, JobSearch.all()).id(), AUDIT);
+			if (done.applied() != this.size) {
+				throw new IllegalStateException("%s reached %d of %d jobs (%s)".formatted(action.kind().label(),
+						done.applied(), this.size, this.shape.label()));
+			}
+		}
+
+	}
+
+	private record Row(BulkAction action, Setup small, Setup large, Figures smallCost, Figures largeCost) {
 	}
 
 }
