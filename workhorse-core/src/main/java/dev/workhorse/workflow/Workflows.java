@@ -14,6 +14,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -156,5 +157,19 @@ public interface Workflows {
 	 * @throws InvalidRequestException if there is no such group
 	 */
 	long cancelMembers(UUID groupId, Audit audit);
+
+	/**
+	 * Count and remember the members that {@link #cancelMembers} would cancel. No job
+	 * changes until you pass the id to {@link dev.workhorse.operations.Jobs#proceedBulk},
+	 * which lets you show the progress and stop.
+	 * @param groupId the callback
+	 * @return the count and the id of the prepared action
+	 * @throws InvalidRequestException if there is no such group
+	 */
+	default BulkProgress prepareCancelMembers(UUID groupId) {
+		throw new UnsupportedOperationException(
+				"%s does not implement Workflows.prepareCancelMembers; override that method"
+					.formatted(getClass().getName()));
+	}
 
 }

@@ -13,6 +13,7 @@ import dev.workhorse.internal.accept.PostgresQueue;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
@@ -96,6 +97,12 @@ public final class PostgresWorkflows implements Workflows {
 	public long cancelMembers(UUID groupId, Audit audit) {
 		this.links.requireGroup(groupId);
 		return this.groups.cancellation().cancelMembers(groupId, audit);
+	}
+
+	@Override
+	public BulkProgress prepareCancelMembers(UUID groupId) {
+		this.links.requireGroup(groupId);
+		return this.groups.cancellation().prepareCancelMembers(groupId);
 	}
 
 	/**

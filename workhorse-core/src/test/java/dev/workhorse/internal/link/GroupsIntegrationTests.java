@@ -95,6 +95,7 @@ class GroupsIntegrationTests extends AbstractLinkTests {
 		EnqueueRequest shared = request("shared", key("shared"));
 		group(NOW, shared, shared);
 		UUID second = group(NOW, shared, request("own", NOW)).jobId();
+		assertThat(this.workflows.prepareCancelMembers(second).total()).isOne();
 		assertThat(this.workflows.cancelMembers(second, AUDIT)).isOne();
 		runDue();
 		assertThat(this.ran).containsExactly("shared", "done[shared]", "done[shared, CANCELLED]");

@@ -60,7 +60,10 @@ class LinksPageIntegrationTests {
 			.contains("93.75% + 6.25%");
 		page.inspect("group");
 		browser.click("Cancel members…");
-		page.confirm("Cancel the members");
+		browser.awaitText("Cancel 4 jobs?");
+		page.confirm("Cancel 4 jobs");
+		browser.awaitText("4 jobs cancelled.");
+		browser.click("Close");
 		browser.awaitText("20 of 20 ended · 15 succeeded · 1 failed · 4 cancelled");
 	}
 
@@ -74,6 +77,11 @@ class LinksPageIntegrationTests {
 		assertThat(meters.get("workhorse.dependents").tags("type", "report", "outcome", "failed").counter().count())
 			.isOne();
 		assertThat(meters.get("workhorse.dead.letters").tag("type", "report").counter().count()).isOne();
+		Browser browser = page.open("failed?type=report");
+		assertThat(browser.awaitText("Run 1 again…")).containsSubsequence("Dismiss…", "Run 1 again…");
+		browser.click("Run 1 again…");
+		browser.awaitText("Run the prerequisite again");
+		browser.click("Go back");
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)

@@ -72,8 +72,7 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress prepare(BulkAction action, JobSearch search) {
-		return this.selection
-			.withRelatives(this.selection.store(action, found(action, search), "prepare a bulk action"));
+		return prepare(action, found(action, search));
 	}
 
 	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {
@@ -81,8 +80,15 @@ public final class BulkEngine {
 			throw new InvalidRequestException("action", "retry, redrive or dismiss for dead letters",
 					action.kind().label());
 		}
-		return this.selection.withRelatives(this.selection.store(action,
-				this.letters.matching(filter, action.kind(), null), "prepare a bulk action"));
+		return prepare(action, this.letters.matching(filter, action.kind(), null));
+	}
+
+	public BulkProgress prepareCancelMembers(UUID groupId) {
+		return prepare(BulkAction.cancel(), ownMembers(groupId));
+	}
+
+	private BulkProgress prepare(BulkAction action, JobSource jobs) {
+		return this.selection.withRelatives(this.selection.store(action, jobs, "prepare a bulk action"));
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {

@@ -40,6 +40,10 @@ const ACTIONS = {
     label: 'Cancel…', command: 'Cancel #', result: '# cancelled.', states: ['scheduled', 'ready', 'running', 'waiting'], danger: true,
     text: 'Applies to unfinished jobs, which stay listed as cancelled. Running handlers are asked to stop, and may still finish.',
   },
+  'cancel-members': {
+    label: 'Cancel members…', command: 'Cancel #', result: '# cancelled.', states: [], danger: true,
+    text: 'Applies to the unfinished members that this group created. Running handlers are asked to stop. The callback still runs.',
+  },
   purge: {
     label: 'Remove waiting jobs…', command: 'Remove #', result: '# removed.', states: ['scheduled', 'ready', 'waiting'], danger: true,
     text: 'Applies to unfinished jobs that are not running. Their payloads, keys and history are deleted.',
@@ -57,7 +61,7 @@ const HOUR = 3600000;
 /** Where the tab remembers the action that it is running, so that a reload continues it. */
 const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
 
-/** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
+/** @typedef {{ action: string, criteria: Criteria & { group?: string }, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
 /** @typedef {{ count: Count, audit: Record<string, string> }} Running */
 
 /**
@@ -70,6 +74,12 @@ export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) 
   return Object.keys(ACTIONS).filter((action) => present?.some((one) => ACTIONS[action].states.includes(one)) ?? true);
 }
 
+/**
+ * Whether a filter selects jobs that failed only because a prerequisite did.
+ * @param {Criteria} filter
+ */
+export const failedWithPrerequisite = ({ errorType }) => errorType === 'prerequisite-failed';
+
 /** @param {{ criteria: Criteria }} props */
 const Scope = ({ criteria }) => html`
   <p class="job-facts bulk-scope">
@@ -77,6 +87,18 @@ const Scope = ({ criteria }) => html`
     ${Object.entries(criteria).map(([name, value]) => (
       name in FLAGS ? html`<b>${FLAGS[name]}</b>` : html`<span>${CRITERIA[name] ?? name} <b>${['from', 'until'].includes(name) ? time(String(value)) : value}</b></span>`))}
   </p>`;
+
+/**
+ * @param {Request} request
+ * @param {string} [runAt]
+ * @returns {Promise<Count>}
+ */
+function countJobs({ action, criteria, deadLetters }, runAt) {
+  if (criteria.group) {
+    return post(`links/${criteria.group}`, { action: `prepare-${action}` });
+  }
+  return deadLetters ? post('dead-letters', { ...criteria, action: `prepare-${action}` }) : post('bulk-actions', { ...criteria, action, runAt });
+}
 
 /**
  * Talks to the endpoint. Closing the dialog discards what is left of the action.
@@ -97,10 +119,7 @@ function useBulkAction(request, running) {
   async function prepare(runAt) {
     setState({ busy: true });
     try {
-      const { action, criteria, deadLetters } = request;
-      const count = await (deadLetters
-        ? post('dead-letters', { ...criteria, action: `prepare-${action}` })
-        : post('bulk-actions', { ...criteria, action, runAt }));
+      const count = await countJobs(request, runAt);
       life.id = count.id;
       setState({ count, runAt });
       if (life.closed) {
@@ -191,6 +210,8 @@ function BulkDialog({ request, running, close, onDone }) {
       ${asks && html`
         ${danger && html`<p class="danger">This cannot be undone.</p>`}
         ${warning && html`<p class="warning">${warning}</p>`}
+        ${action !== 'dismiss' && failedWithPrerequisite(criteria) && html`
+          <p class="warning">These jobs fail again at once while their prerequisite is still failed. Run the prerequisite again, and they run with it.</p>`}
         ${count.relatives > 0 && html`
           <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
         <${AuditFields} focus />
@@ -205,7 +226,7 @@ function BulkDialog({ request, running, close, onDone }) {
     </form>`;
 }
 
-/** @param {{ action: string, filter: Criteria, label?: string, primary?: boolean, deadLetters?: boolean, onDone?: () => void }} props */
+/** @param {{ action: string, filter: Request['criteria'], label?: string, primary?: boolean, deadLetters?: boolean, onDone?: () => void }} props */
 export function BulkButton({ action, filter, label = ACTIONS[action].label, primary, deadLetters, onDone }) {
   const criteria = Object.fromEntries(Object.entries(filter).filter(([, value]) => value));
   const open = () => openDialog((close) => html`<${BulkDialog} request=${{ action, criteria, deadLetters }} close=${close} onDone=${onDone} />`);

@@ -6,6 +6,7 @@ import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { Time } from './parts.js';
 import { lingering } from './lingering.js';
+import { failedWithPrerequisite } from './bulk.js';
 import { Resume } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 
@@ -43,7 +44,8 @@ function failed(group) {
     level: 'bad',
     what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
     details: jobs > 1 && html`Most recently at <${Time} at=${latestAt} />`,
-    buttons: [look(link('failed', null, { type, errorType })), errorType && html`<${RunAllAgain} deadLetters jobs=${jobs} filter=${ofGroup(group)} />`],
+    buttons: [look(link('failed', null, { type, errorType })), errorType && !failedWithPrerequisite({ errorType })
+      && html`<${RunAllAgain} deadLetters jobs=${jobs} filter=${ofGroup(group)} />`],
   };
 }
 

@@ -7,7 +7,7 @@ import { ErrorText } from './error.js';
 import { link } from './route.js';
 import { HowToAct, mayAct } from './question.js';
 import { Filter, Field, JobLink, Next, Table, Tags, Time, TimeField } from './parts.js';
-import { BulkButton } from './bulk.js';
+import { BulkButton, failedWithPrerequisite } from './bulk.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 
 export const title = () => 'Failed';
@@ -19,8 +19,13 @@ export async function load({ filter }) {
 }
 
 /** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
-const Choices = ({ jobs, ...props }) => html`
-  <${RunAllAgain} jobs=${jobs} ...${props} /> <${BulkButton} action="redrive" ...${props} /> <${BulkButton} action="dismiss" ...${props} />`;
+function Choices({ jobs, ...props }) {
+  const redrive = html`<${BulkButton} action="redrive" ...${props} />`;
+  const dismiss = html`<${BulkButton} action="dismiss" ...${props} />`;
+  return failedWithPrerequisite(props.filter)
+    ? html`${dismiss} <${RunAllAgain} primary=${false} jobs=${jobs} ...${props} /> ${redrive}`
+    : html`<${RunAllAgain} jobs=${jobs} ...${props} /> ${redrive} ${dismiss}`;
+}
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },

@@ -1,11 +1,11 @@
 // The prerequisites and dependents of a job as a graph, and the progress of a group.
 
 import { html } from './preact.js';
-import { get, post } from './api.js';
+import { get } from './api.js';
+import { BulkButton } from './bulk.js';
 import { many, number } from './format.js';
 import { JobLink, State } from './parts.js';
 import { Progress } from './progress.js';
-import { Act } from './question.js';
 
 /** @typedef {{ id: string, type?: string, state: string, kind: string }} Linked */
 /** @typedef {Record<'total' | 'pending' | 'succeeded' | 'failed' | 'cancelled' | 'removed', number>} Counts */
@@ -63,18 +63,12 @@ function Group({ id, counts: { total, pending, ...ended } }) {
   const states = Object.entries(ended).filter(([, count]) => count > 0).map(([state, count]) => `${number(count)} ${state}`);
   /** @param {number} count */
   const share = (count) => `${100 * count / (total - pending || 1)}%`;
-  /** @param {object} audit */
-  const cancel = async (audit) => {
-    const { jobs } = await post(`links/${id}`, { action: 'cancel-members', ...audit });
-    return `${many(jobs, 'member')} cancelled or asked to stop.`;
-  };
   return html`
     <div class="members" style=${{ '--succeeded': share(ended.succeeded), '--failed': share(ended.failed) }}>
       <${Progress} done=${total - pending} total=${total} label="Members that have ended"
         text=${[`${number(total - pending)} of ${number(total)} ended`, ...states].join(' · ')} />
     </div>
-    ${pending > 0 && html`<div class="buttons"><${Act} danger label="Cancel members…" title="Cancel the remaining members?"
-      confirm="Cancel the members" text="Jobs that existed before the group continue, and the callback still runs." run=${cancel} /></div>`}`;
+    ${pending > 0 && html`<div class="buttons"><${BulkButton} action="cancel-members" filter=${{ group: id }} /></div>`}`;
 }
 
 /** @param {{ side: string, label: string, jobs: Linked[], roles: Record<string, string>, more: string | false }} props */

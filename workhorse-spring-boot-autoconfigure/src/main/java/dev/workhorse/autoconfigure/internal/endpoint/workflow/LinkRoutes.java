@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.job.BulkCount;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
@@ -40,7 +41,11 @@ public final class LinkRoutes {
 		return List.of(Route.get("links/{id}").reading(Parameters.AFTER, Parameters.SIZE).lenient().to(this::show),
 				Route.action("links/{id}", "cancel-members")
 					.lenient()
-					.to(Outcomes.ifJobExists(this.jobs, this::cancelMembers)));
+					.to(Outcomes.ifJobExists(this.jobs, this::cancelMembers)),
+				Route.post("links/{id}", "prepare-cancel-members")
+					.httpOnly()
+					.to(Outcomes.ifJobExists(this.jobs,
+							(request) -> BulkCount.of(this.workflows.prepareCancelMembers(request.id())))));
 	}
 
 	private @Nullable LinksDescriptor show(RouteRequest request) {
