@@ -465,6 +465,38 @@
 
 	<profiles>
 		<profile>
+			<!-- Leaves slow tests to the nightly build. -Dtest=<name> runs one of them. -->
+			<id>quick</id>
+			<activation>
+				<property>
+					<name>workhorse.test.full</name>
+					<value>!true</value>
+				</property>
+			</activation>
+			<build>
+				<pluginManagement>
+					<plugins>
+						<plugin>
+							<groupId>org.apache.maven.plugins</groupId>
+							<artifactId>maven-surefire-plugin</artifactId>
+							<configuration>
+								<excludes>
+									<exclude>**/*$*</exclude>
+									<exclude>dev/workhorse/benchmarks/BenchmarksIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/chaos/DaysWorkIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/chaos/FailoverIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/chaos/RollingRestartIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/internal/worker/LargePayloadsIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/sample/AotIntegrationTests.java</exclude>
+									<exclude>dev/workhorse/sample/CrashIntegrationTests.java</exclude>
+								</excludes>
+							</configuration>
+						</plugin>
+					</plugins>
+				</pluginManagement>
+			</build>
+		</profile>
+		<profile>
 			<!-- What a repository wants beyond the ordinary build: CONTRIBUTING.md, "Publish a release" -->
 			<id>release</id>
 			<properties>
