@@ -387,17 +387,31 @@ public interface Jobs {
 
 	/**
 	 * Pause a queue, so that no jobs are claimed until it is resumed. Running jobs
-	 * continue, and new ones are still accepted.
+	 * continue, and new ones are still accepted. A pause that had an end no longer has
+	 * one.
 	 * @param queue the queue
 	 * @param audit the actor and the reason
-	 * @return whether it was not paused before
+	 * @return {@code false} if it was already paused without an end
 	 */
 	default boolean pause(String queue, Audit audit) {
 		return DeprecatedOverloads.call(this, "pause", queue, () -> pause(queue, audit.by(), audit.reason()));
 	}
 
 	/**
-	 * Resume a paused queue.
+	 * Pause a queue until a time, when it resumes by itself on all nodes. This replaces
+	 * the end of a pause that exists. An open breaker probes from then on.
+	 * @param queue the queue
+	 * @param until when the pause ends, by the database's clock
+	 * @param audit the actor and the reason
+	 * @return {@code false} if an operator had already paused it until that time
+	 * @throws dev.workhorse.InvalidRequestException if the time has passed
+	 */
+	default boolean pause(String queue, Instant until, Audit audit) {
+		throw notImplemented("pause");
+	}
+
+	/**
+	 * Resume a paused queue, whether an operator, a handler or its breaker paused it.
 	 * @param queue the queue
 	 * @return whether it was paused
 	 */
@@ -478,6 +492,14 @@ public interface Jobs {
 	 * @return the queues, sorted by name
 	 */
 	List<PausedQueue> pausedQueues();
+
+	/**
+	 * List the paused queues, with what holds each and until when.
+	 * @return the pauses, sorted by queue
+	 */
+	default List<QueuePause> pauses() {
+		throw notImplemented("pauses");
+	}
 
 	/**
 	 * List the event subscriptions.

@@ -383,7 +383,7 @@ public final class WorkhorseBuilder {
 	 * @return this builder
 	 */
 	public WorkhorseBuilder workOn(String queue, int concurrency) {
-		return queue(queue, (known) -> new QueueSettings(concurrency, known.ofQueue(), known.ofKey(), known.ordered()));
+		return queue(queue, (known) -> known.withConcurrency(concurrency));
 	}
 
 	/**
@@ -443,7 +443,20 @@ public final class WorkhorseBuilder {
 	 * @return this builder
 	 */
 	public WorkhorseBuilder ordered(String queue) {
-		return queue(queue, (known) -> new QueueSettings(known.concurrency(), known.ofQueue(), known.ofKey(), true));
+		return queue(queue, QueueSettings::inOrder);
+	}
+
+	/**
+	 * Give a queue a breaker. After so many failed calls in a row on this node, the queue
+	 * pauses on all nodes. Single jobs then probe it without using attempts, and it
+	 * resumes when one succeeds. Permanent failures and unreadable payloads do not count.
+	 * @param queue the queue
+	 * @param failures the number of failures, up to 10,000, or 0 for no breaker, which is
+	 * the default
+	 * @return this builder
+	 */
+	public WorkhorseBuilder pauseAfterFailures(String queue, int failures) {
+		return queue(queue, (known) -> known.pausingAfter(failures));
 	}
 
 	private WorkhorseBuilder queue(String queue, UnaryOperator<QueueSettings> change) {

@@ -247,7 +247,7 @@ public final class WorkhorseAutoConfiguration {
 		}
 
 		private static void apply(String name, WorkhorseProperties.Queue queue, WorkhorseBuilder builder) {
-			builder.workOn(name, queue.concurrency());
+			builder.workOn(name, queue.concurrency()).pauseAfterFailures(name, queue.pauseAfterFailures());
 			if (queue.totalConcurrency() != null) {
 				builder.limitTotal(name, queue.totalConcurrency());
 			}

@@ -75,6 +75,7 @@ class ProbedApplication {
 		add("invoked", JobState.SUCCEEDED,
 				this.workhorse.conductor().invoke("good", 1, InvokeOptions.dedupeKey("one")));
 		this.workhorse.conductor().emit("opened", 1);
+		this.workhorse.jobs().pause("maintenance", Instant.now().plus(DAY), new Audit("operator", "test"));
 		createRecurringJobs();
 		return this.ids;
 	}

@@ -188,6 +188,7 @@ class ReleasedActuatorIntegrationTests {
 		String redriven = responses.act(ENDPOINT + "/dead-letters/{failed}", "redrive").path("jobId").asString();
 		context.getBean(ProbedApplication.class).add("redriven", JobState.FAILED, UUID.fromString(redriven));
 		responses.act(ENDPOINT + "/queues/idle", "pause");
+		responses.get(ENDPOINT + "/queues/maintenance");
 		read(responses);
 		workflows.callWhileWorking();
 		// a node that stops stores its activity

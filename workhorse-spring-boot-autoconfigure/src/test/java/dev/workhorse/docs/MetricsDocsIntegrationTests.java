@@ -27,6 +27,8 @@ import dev.workhorse.handler.JobItem;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -102,6 +104,7 @@ class MetricsDocsIntegrationTests {
 		workflows.await(queue.enqueue("batch", 1, EnqueueOptions.idempotencyKey("kept")), Void.class, Polling.TIMEOUT);
 		workflows.enqueueGroup(new EnqueueRequest("good", 1), List.of());
 		queue.enqueue("flaky", 1);
+		context.getBean(Jobs.class).pause("elsewhere", new Audit("ada", "test"));
 		UUID slow = queue.enqueue("slow", 1);
 		workflows.signal(slow, "hurry", null);
 		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));

@@ -11,6 +11,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.QueuePause;
 import dev.workhorse.runtime.JobRun;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,13 @@ final class ManualRuns {
 
 	private IllegalStateException cannotRun(UUID jobId) {
 		JobDetails job = details(jobId);
+		for (QueuePause pause : this.workhorse.jobs().pauses()) {
+			if (pause.queue().equals(job.queue()) && job.finishedAt() == null) {
+				return new IllegalStateException(
+						"Job %s cannot run: queue '%s' is paused by %s (%s); call advance(duration), or resume the queue"
+							.formatted(jobId, job.queue(), pause.by(), pause.reason()));
+			}
+		}
 		boolean handled = this.workhorse.workerStatus().types().contains(job.type());
 		return new IllegalStateException((handled) ? "Job %s cannot run: it is %s".formatted(jobId, job.state().label())
 				: "No @JobHandler for '%s' in this test; slices need an @Import of the bean that has it"

@@ -70,6 +70,10 @@ final class TestJobStore implements DisposableBean {
 			  where state in ('scheduled', 'waiting') and after_id is null and run_at > test_clock.now
 			), (
 			  select min(check_at) from ${schema}.job_waiter where check_at > test_clock.now
+			), (
+			  select min(greatest(until, probe_at))
+			  from ${schema}.queue_control
+			  where greatest(until, probe_at) > test_clock.now
 			))
 			returning now
 			""";

@@ -262,7 +262,12 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public boolean pause(String queue, Audit audit) {
-		return this.queueControl.pause(queue, audit);
+		return this.queueControl.pause(queue, null, audit);
+	}
+
+	@Override
+	public boolean pause(String queue, Instant until, Audit audit) {
+		return this.queueControl.pause(queue, Bounds.time("until", until), audit);
 	}
 
 	@Override

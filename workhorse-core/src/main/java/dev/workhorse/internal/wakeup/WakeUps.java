@@ -142,6 +142,14 @@ public final class WakeUps {
 		}
 
 		/**
+		 * A pause or a breaker has changed. As for a signal, the promoters of all nodes
+		 * must look.
+		 */
+		default void onPauseChange() {
+			onSignal();
+		}
+
+		/**
 		 * Links are due for a check. As for a signal, the promoter of any node must look.
 		 */
 		default void onLinks() {

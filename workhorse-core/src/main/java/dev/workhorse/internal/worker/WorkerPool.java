@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.attempt.HandlerRunner;
 import dev.workhorse.internal.worker.attempt.HandlerTransactions;
 import dev.workhorse.internal.worker.attempt.HeldAttempts;
@@ -46,6 +48,7 @@ import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
+import dev.workhorse.internal.worker.pause.QueuePauses;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,6 +86,8 @@ public final class WorkerPool {
 	private final ResultRecorder recorder;
 
 	private final HandlerRunner handlerRunner;
+
+	private final QueuePauses pauses;
 
 	private final AttemptRunner runner;
 
@@ -130,8 +135,10 @@ public final class WorkerPool {
 		}
 		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
+		this.pauses = new QueuePauses(jdbc, wakeUps,
+				(queue) -> settings.queues().getOrDefault(queue, QueueSettings.DEFAULTS).pauseAfterFailures());
 		this.runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held, this.recorder,
-				listeners, node.timer(), settings.name());
+				listeners, node.timer(), settings.name(), this.pauses);
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
 		Map<String, JsonNode> configured = new LinkedHashMap<>();
@@ -145,14 +152,15 @@ public final class WorkerPool {
 			.forEach((queue, limits) -> this.dispatchers.put(queue,
 					new QueueDispatcher(queue, limits,
 							(current) -> new JobClaimer(queue, current, this.claims, handlers, snapshot), this.runner,
-							node.slots(queue))));
+							node.slots(queue), this.pauses)));
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
 		LinkChecker links = new LinkChecker(jdbc, this::wakeForReleased, listeners);
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
-		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
-				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, wakeUps),
+		this.promoter = new JobPromoter(
+				jdbc, pollInterval, handlers.keySet(), new StoreDispatchers(this.dispatchers, this.eventDispatcher,
+						this.recurringDispatcher, this.pauses, wakeUps),
 				new LeaseRecoverer(leases, this.heartbeat), links, snapshot);
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
@@ -248,19 +256,34 @@ public final class WorkerPool {
 		finish(this.eventDispatcher);
 		finish(this.promoter);
 		this.recurringDispatcher.runAsked();
-		return this.claims.claimNext(this.handlers.keySet(), this.settings.queues(), jobId).map((job) -> {
-			Attempt attempt = this.runner.accept(job.queue(), List.of(job)).get(0);
+		return claimManually(jobId).map((claimed) -> {
+			Attempt attempt = claimed;
+			ClaimedJob job = attempt.job();
 			if (attempt.definition().batching() != null) {
 				QueueSettings limits = this.settings.queues().getOrDefault(job.queue(), QueueSettings.DEFAULTS);
 				attempt = new BatchClaims(job.queue(), limits, this.claims, this.handlers.keySet()).runManually(attempt,
-						jobId != null, this.runner);
+						jobId != null || attempt.isProbe(), this.runner);
 			}
 			else {
 				this.runner.run(attempt);
 			}
+			this.pauses.storeOpening(job.queue());
 			finish(this.recorder);
 			return attempt;
 		});
+	}
+
+	private Optional<Attempt> claimManually(@Nullable UUID jobId) {
+		Set<String> types = this.handlers.keySet();
+		for (String queue : (jobId != null) ? List.<String>of() : this.pauses.probesDue()) {
+			Optional<ClaimedJob> probe = this.claims.claimNextProbe(types, this.settings.queues(), queue,
+					this.pauses.breaker(queue));
+			if (probe.isPresent()) {
+				return probe.map(this.runner::acceptProbe);
+			}
+		}
+		return this.claims.claimNext(types, this.settings.queues(), jobId)
+			.map((job) -> this.runner.accept(job.queue(), List.of(job)).get(0));
 	}
 
 	private static void finish(Loop loop) {

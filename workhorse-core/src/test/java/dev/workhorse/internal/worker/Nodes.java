@@ -3,9 +3,11 @@ package dev.workhorse.internal.worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
@@ -15,6 +17,8 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The nodes of one test, all in this JVM. Long enough leases for a busy machine, short
@@ -44,6 +48,16 @@ final class Nodes implements AutoCloseable {
 		node.start();
 		this.running.add(node);
 		return node;
+	}
+
+	/**
+	 * Run the due jobs of a manual node.
+	 * @return how many ran
+	 */
+	static long runDue(Workhorse node) {
+		long runs = Stream.generate(node::runNext).takeWhile(Optional::isPresent).limit(1_000).count();
+		assertThat(runs).isLessThan(1_000);
+		return runs;
 	}
 
 	JobDetails job(UUID id) {

@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -58,13 +56,13 @@ class PostponementIntegrationTests {
 		}).maxAttempts(1));
 		UUID id = database.queue().enqueue(this.type, 1);
 		for (int i = 1; i <= 3; i++) {
-			runDue(node);
+			Nodes.runDue(node);
 			assertThat(this.nodes.job(id))
 				.extracting(JobDetails::state, JobDetails::attempt, JobDetails::postponements, JobDetails::runAt)
 				.containsExactly(JobState.SCHEDULED, 0, (long) i, database.clock().now().plus(MINUTE));
 			database.clock().advance(MINUTE);
 		}
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(seen).containsExactly("1/0", "1/1", "1/2", "1/3");
 		assertThat(this.nodes.job(id).errors()).isEmpty();
 		assertThat(database.jobs().timeline(id)).extracting(TimelineEntry::kind)
@@ -77,7 +75,7 @@ class PostponementIntegrationTests {
 		UUID id = database.queue().enqueue(this.type, 1);
 		List<Integer> attempts = new ArrayList<>();
 		for (int day = 0; day < 9; day++) {
-			runDue(node);
+			Nodes.runDue(node);
 			attempts.add(this.nodes.job(id).attempt());
 			database.clock().advance(Duration.ofDays(1));
 		}
@@ -85,7 +83,7 @@ class PostponementIntegrationTests {
 		assertThat(this.nodes.job(id)).extracting(JobDetails::state, JobDetails::postponements)
 			.containsExactly(JobState.FAILED, 7L);
 		database.jobs().retry(id, "again", AUDIT);
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(this.nodes.job(id)).extracting(JobDetails::attempt, JobDetails::postponements)
 			.containsExactly(0, 1L);
 	}
@@ -100,11 +98,11 @@ class PostponementIntegrationTests {
 			throw RetryLaterException.withoutAttempt("429", MINUTE);
 		}).maxAttempts(1));
 		UUID id = database.queue().enqueue(this.type, 1);
-		runDue(node);
+		Nodes.runDue(node);
 		database.clock().advance(MINUTE);
-		runDue(node);
+		Nodes.runDue(node);
 		database.clock().advance(Duration.ofDays(30));
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(this.nodes.job(id)).extracting(JobDetails::state, JobDetails::attempt, JobDetails::postponements)
 			.containsExactly(JobState.SCHEDULED, 0, 2L);
 	}
@@ -114,7 +112,7 @@ class PostponementIntegrationTests {
 		Workhorse node = manual(postponing(MINUTE));
 		UUID id = database.queue()
 			.enqueue(this.type, 1, EnqueueOptions.defaults().deadline(database.clock().now().plusSeconds(50)));
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(this.nodes.job(id).state()).isEqualTo(JobState.FAILED);
 	}
 
@@ -125,7 +123,7 @@ class PostponementIntegrationTests {
 			throw RetryLaterException.withoutAttempt("429", MINUTE);
 		}));
 		UUID id = database.queue().enqueue(this.type, 1);
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(this.nodes.job(id)).extracting(JobDetails::state, JobDetails::postponements)
 			.containsExactly(JobState.CANCELLED, 0L);
 	}
@@ -145,10 +143,10 @@ class PostponementIntegrationTests {
 		EnqueueOptions options = EnqueueOptions.defaults().queue(this.type).concurrencyKey("account");
 		database.queue().enqueue(this.type, 1, options);
 		database.queue().enqueue(this.type, 2, options);
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(calls).containsExactly(1);
 		database.clock().advance(MINUTE);
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(calls).containsExactly(1, 1, 2);
 	}
 
@@ -183,7 +181,7 @@ class PostponementIntegrationTests {
 				(items) -> items.get(0).fail(RetryLaterException.withoutAttempt("429", MINUTE))));
 		UUID first = database.queue().enqueue(this.type, 1);
 		UUID second = database.queue().enqueue(this.type, 2);
-		runDue(node);
+		Nodes.runDue(node);
 		assertThat(this.nodes.job(first)).extracting(JobDetails::attempt, JobDetails::postponements)
 			.containsExactly(0, 1L);
 		assertThat(this.nodes.job(second).state()).isEqualTo(JobState.SUCCEEDED);
@@ -206,10 +204,6 @@ class PostponementIntegrationTests {
 
 	private Workhorse manual(HandlerDefinition handler) {
 		return this.nodes.start((node) -> node.manual().handler(handler));
-	}
-
-	private static void runDue(Workhorse node) {
-		assertThat(Stream.generate(node::runNext).takeWhile(Optional::isPresent).limit(100).count()).isLessThan(100);
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.operations.QueuePause;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.WorkerStatus;
@@ -34,6 +35,8 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 
 	private final RecentAnswer<?> vacuumBlockers;
 
+	private final RecentAnswer<?> pauses;
+
 	private final List<String> propertyWarnings;
 
 	WorkhorseHealthIndicator(Workhorse workhorse) {
@@ -52,6 +55,9 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 					.stream()
 					.map(WorkhorseHealthIndicator::describe)
 					.toList(),
+				(store, text) -> store + ": " + text);
+		this.pauses = recent(workhorse,
+				() -> workhorse.jobs().pauses().stream().map(WorkhorseHealthIndicator::describe).toList(),
 				(store, text) -> store + ": " + text);
 		this.vacuumBlockers = recent(workhorse,
 				() -> workhorse.jobs()
@@ -109,6 +115,7 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("unreadablePayloads", new TreeMap<>(status.unreadable()));
 		if (status.working()) {
 			builder.withDetail("unhandledTypes", this.unhandledTypes.get())
+				.withDetail("pausedQueues", this.pauses.get())
 				.withDetail("recurringJobs", this.troubledRecurringJobs.get())
 				.withDetail("vacuumHeldBackBy", this.vacuumBlockers.get());
 		}
@@ -127,6 +134,13 @@ final class WorkhorseHealthIndicator extends AbstractHealthIndicator {
 	private static String whyDown(Map<String, String> failing) {
 		return (failing.isEmpty() || failing.containsKey("heartbeat")) ? "heartbeat does not reach the database"
 				: "failing";
+	}
+
+	private static String describe(QueuePause pause) {
+		String end = (pause.until() != null) ? " until " + pause.until() : "";
+		String probe = (pause.nextProbeAt() != null) ? ", and probes next at " + pause.nextProbeAt() : "";
+		return "%s is paused by %s%s%s".formatted(pause.queue(),
+				("operator".equals(pause.source())) ? "an operator" : "its " + pause.source(), end, probe);
 	}
 
 	private static String describe(RecurringJob job) {

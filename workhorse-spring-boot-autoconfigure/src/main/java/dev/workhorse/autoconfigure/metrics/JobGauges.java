@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.metrics;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
+import dev.workhorse.operations.QueuePause;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
@@ -42,6 +44,10 @@ final class JobGauges {
 	private final Gauge deadLetters;
 
 	private final Gauge retrying;
+
+	private final Gauge paused;
+
+	private final Gauge pausedUntil;
 
 	private final Gauge nodes;
 
@@ -75,6 +81,12 @@ final class JobGauges {
 		this.retrying = new Gauge(MultiGauge.builder("workhorse.retrying")
 			.description("Jobs whose last attempt failed and that have attempts left, up to 10,000 in total")
 			.baseUnit("jobs"), registry);
+		this.paused = new Gauge(
+				MultiGauge.builder("workhorse.paused").description("1 while the queue is paused by this source"),
+				registry);
+		this.pausedUntil = new Gauge(MultiGauge.builder("workhorse.paused.until")
+			.description("When a paused queue resumes or probes next, since the epoch; 0 if neither is planned")
+			.baseUnit("seconds"), registry);
 		this.capped = new Gauge(MultiGauge.builder("workhorse.capped")
 			.description("1 if counting stopped early, so that the named gauge may be too low"), registry);
 		this.nodes = new Gauge(
@@ -139,6 +151,22 @@ final class JobGauges {
 		this.vacuumHeld.update(vacuumHeld);
 		this.freeSlots.update(slots);
 		this.capped.update(flags);
+		updatePauses(stores);
+	}
+
+	private void updatePauses(List<Count> stores) {
+		Map<Tags, Double> paused = new HashMap<>();
+		Map<Tags, Double> until = new HashMap<>();
+		for (Count store : stores) {
+			for (QueuePause pause : store.pauses()) {
+				Tags queue = queue(store, pause.queue());
+				paused.put(queue.and("source", pause.source()), 1.0);
+				Instant next = (pause.until() != null) ? pause.until() : pause.nextProbeAt();
+				until.merge(queue, (next != null) ? next.toEpochMilli() / 1000.0 : 0, Math::max);
+			}
+		}
+		this.paused.update(paused);
+		this.pausedUntil.update(until);
 	}
 
 	private static Map<Tags, Double> capped(List<QueueCount> counts, boolean deadLetters) {
@@ -211,13 +239,14 @@ final class JobGauges {
 	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
 	 * @param vacuumHeld how long its vacuum has been held back
+	 * @param pauses the pauses of its queues
 	 * @param tags stores with the same tags are added up
 	 */
 	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Duration vacuumHeld,
-			Tags tags) {
+			List<QueuePause> pauses, Tags tags) {
 
 		Count of(String store) {
-			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld,
+			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld, this.pauses,
 					Tags.of("store", store));
 		}
 

@@ -113,7 +113,8 @@ final class JobStatisticsPoller implements SmartLifecycle {
 			.map((blocker) -> Duration.between(blocker.since(), statistics.takenAt()))
 			.orElse(Duration.ZERO);
 		return new JobGauges.Count(statistics, this.workhorse.jobs().countRetrying(this.interval),
-				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), vacuumHeld, Tags.empty());
+				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), vacuumHeld,
+				this.workhorse.jobs().pauses(), Tags.empty());
 	}
 
 	@Override

@@ -1,11 +1,16 @@
 package dev.workhorse.internal.operations.control;
 
+import java.time.Instant;
+
 import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -27,24 +32,43 @@ public final class QueueControl {
 		this.wakeUps = wakeUps;
 	}
 
-	public boolean pause(String queue, Audit audit) {
-		boolean paused = this.transaction.change("pause a queue", PAUSE_QUEUE,
-				AuditValues.of(audit).addValue("queue", Bounds.name("queue", queue)));
+	/**
+	 * Pause a queue.
+	 * @param until when the pause ends, {@code null} for never
+	 */
+	public boolean pause(String queue, @Nullable Instant until, Audit audit) {
+		MapSqlParameterSource values = AuditValues.of(audit)
+			.addValue("queue", Bounds.name("queue", queue))
+			.addValue("until", (until != null) ? until.toString() : "infinity");
+		Paused paused = this.transaction
+			.write("pause a queue", PAUSE_QUEUE, values,
+					(row, index) -> new Paused(SqlValues.instant(row, "at"), row.getBoolean("changed")))
+			.get(0);
+		if (until != null && !until.isAfter(paused.at())) {
+			throw new InvalidRequestException("until", "later than the current time " + paused.at(), until.toString());
+		}
 		recall();
-		return paused;
+		return paused.changed();
 	}
 
 	public boolean resume(String queue) {
 		boolean resumed = this.transaction.change("resume a queue", RESUME_QUEUE,
 				new MapSqlParameterSource("queue", Bounds.name("queue", queue)));
 		if (resumed) {
-			this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0));
+			this.transaction.afterCommit(() -> {
+				this.wakeUps.tell(WakeUps.Listener::onPauseChange);
+				this.wakeUps.accepted(queue, 0);
+			});
 		}
 		return resumed;
 	}
 
 	private void recall() {
 		this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
+	}
+
+	private record Paused(Instant at, boolean changed) {
+
 	}
 
 }

@@ -29,6 +29,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.LiveKey;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.PausedQueue;
+import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.operations.WorkerNode;
 import org.jspecify.annotations.Nullable;
@@ -166,9 +167,14 @@ public abstract class JobQueries implements Jobs {
 
 	@Override
 	public List<PausedQueue> pausedQueues() {
-		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(),
-				(row, index) -> new PausedQueue(row.getString("queue"), SqlValues.instant(row, "paused_at"),
-						row.getString("paused_by"), row.getString("reason")));
+		return pauses().stream()
+			.map((pause) -> new PausedQueue(pause.queue(), pause.pausedAt(), pause.by(), pause.reason()))
+			.toList();
+	}
+
+	@Override
+	public List<QueuePause> pauses() {
+		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(), StoredPause::read);
 	}
 
 	@Override

@@ -402,7 +402,7 @@ public final class Attempt extends StepContext {
 	/**
 	 * Let this attempt probe its queue for the breaker. Call it before it begins.
 	 */
-	public void markAsProbe() {
+	void markAsProbe() {
 		this.probe = true;
 	}
 

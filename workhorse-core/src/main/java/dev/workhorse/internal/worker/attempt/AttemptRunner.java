@@ -13,6 +13,8 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
+import dev.workhorse.internal.worker.pause.QueuePauses;
+import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +43,16 @@ public final class AttemptRunner {
 
 	private final Listeners listeners;
 
+	private final CallReports reports;
+
 	private final String node;
 
 	private final ScheduledExecutorService timer;
 
 	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
 			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
-			String node) {
+			String node, QueuePauses pauses) {
+		this.reports = new CallReports(pauses);
 		this.node = node;
 		this.handlers = handlers;
 		this.durable = durable;
@@ -62,9 +67,23 @@ public final class AttemptRunner {
 	 * Take over the jobs of a claim.
 	 */
 	public List<Attempt> accept(String queue, List<ClaimedJob> jobs) {
-		List<Attempt> attempts = jobs.stream()
-			.map((job) -> new Attempt(job, handler(job), this.durable, this.recorder::record))
-			.toList();
+		return hold(queue, jobs.stream().map(this::newAttempt).toList());
+	}
+
+	/**
+	 * Take over a job that probes its paused queue.
+	 */
+	public Attempt acceptProbe(ClaimedJob job) {
+		Attempt attempt = newAttempt(job);
+		attempt.markAsProbe();
+		return hold(job.queue(), List.of(attempt)).get(0);
+	}
+
+	private Attempt newAttempt(ClaimedJob job) {
+		return new Attempt(job, handler(job), this.durable, this.recorder::record);
+	}
+
+	private List<Attempt> hold(String queue, List<Attempt> attempts) {
 		attempts.forEach((attempt) -> attempt.notes().runsOn(this.node));
 		this.held.add(attempts);
 		this.listeners.tell((listener) -> listener.onClaim(queue, attempts.size()));
@@ -72,7 +91,7 @@ public final class AttemptRunner {
 	}
 
 	public BatchRunner batches() {
-		return new BatchRunner(this.handlerRunner, this.held, this.recorder, this.listeners, this.timer);
+		return new BatchRunner(this.handlerRunner, this.held, this.recorder, this.listeners, this.timer, this.reports);
 	}
 
 	private HandlerDefinition handler(ClaimedJob job) {
@@ -89,7 +108,11 @@ public final class AttemptRunner {
 		}
 		long start = System.nanoTime();
 		AttemptResult result = call(attempt);
-		if (attempt.end()) {
+		boolean ended = attempt.end();
+		if (ended || attempt.isCommitted()) {
+			this.reports.returned(attempt, result.outcome() == AttemptOutcome.SUCCEEDED, List.of(result));
+		}
+		if (ended) {
 			this.recorder.record(result);
 			return true;
 		}
@@ -135,8 +158,10 @@ public final class AttemptRunner {
 	private void timeOut(Attempt attempt, Duration timeout) {
 		if (attempt.timeOut()) {
 			this.listeners.tell((listener) -> listener.onTimeout(attempt.jobId(), attempt.queue(), attempt.type()));
-			this.recorder.record(RetryDecision
-				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout));
+			AttemptResult result = RetryDecision
+				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout);
+			this.reports.countFailure(List.of(result));
+			this.recorder.record(result);
 			attempt.thread().interrupt();
 			Future<?> unused = after(INTERRUPTED, attempt, () -> {
 				if (attempt.thread().isEntered()) {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
+import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,8 +35,11 @@ public final class BatchRunner {
 
 	private final ScheduledExecutorService timer;
 
+	private final CallReports reports;
+
 	BatchRunner(HandlerRunner handlerRunner, HeldAttempts held, ResultRecorder recorder, Listeners listeners,
-			ScheduledExecutorService timer) {
+			ScheduledExecutorService timer, CallReports reports) {
+		this.reports = reports;
 		this.handlerRunner = handlerRunner;
 		this.held = held;
 		this.recorder = recorder;
@@ -99,6 +103,9 @@ public final class BatchRunner {
 		}
 		attempt.handlerReturned();
 		if (attempt.end()) {
+			if (attempt.isProbe()) {
+				this.reports.returned(attempt, false, List.of(failure));
+			}
 			this.recorder.record(failure);
 		}
 		return null;
@@ -125,7 +132,13 @@ public final class BatchRunner {
 				timeoutTask.cancel(false);
 			}
 		}
-		this.recorder.recordTogether(call.end());
+		List<AttemptResult> results = call.end();
+		if (attempts.stream().noneMatch(Attempt::wasCutShort)) {
+			boolean succeeded = attempts.stream().anyMatch(Attempt::isCommitted)
+					|| results.stream().anyMatch((result) -> result.outcome() == AttemptOutcome.SUCCEEDED);
+			this.reports.returned(first, succeeded, results);
+		}
+		this.recorder.recordTogether(results);
 		// also reports the return of attempts that were cut short
 		this.recorder.wake();
 		if (timeout != null) {
@@ -153,7 +166,11 @@ public final class BatchRunner {
 		Attempt first = timedOut.get(0);
 		this.listeners.tell((listener) -> listener.onTimeout(first.jobId(), first.queue(), first.type()));
 		TimeoutException error = new TimeoutException("The batch handler did not return within " + timeout);
-		timedOut.forEach((attempt) -> this.recorder.record(RetryDecision.after(error, attempt, timeout)));
+		List<AttemptResult> results = timedOut.stream()
+			.map((attempt) -> RetryDecision.after(error, attempt, timeout))
+			.toList();
+		this.reports.countFailure(results);
+		this.recorder.recordTogether(results);
 		first.thread().interrupt();
 		Future<?> unused = after(AttemptRunner.INTERRUPTED, first, () -> {
 			if (first.thread().isEntered()) {

@@ -103,7 +103,7 @@ public final class BatchClaims {
 		}
 	}
 
-	private Batch newBatch(Attempt first) {
+	Batch newBatch(Attempt first) {
 		return new Batch(first, this.budgets.computeIfAbsent(first.type(),
 				(type) -> new BatchBudget(Math.max(1, this.settings.concurrency()))));
 	}

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.Claim;
+import dev.workhorse.internal.worker.pause.Breaker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +146,17 @@ public final class JobClaimer {
 		List<ClaimedJob> jobs = claimed.jobs();
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
 		return claimable.adjust(claimed);
+	}
+
+	/**
+	 * Claim the probe of the open breaker.
+	 */
+	Optional<ClaimedJob> probe(Breaker breaker) {
+		return Probes.claim(this.claims.jdbc(), this.queue, breaker, (probed) -> {
+			ClaimRequest request = new ClaimRequest(this.queue, this.types, null, 1, ClaimRequest.FROM_START, probed);
+			return ((this.limited != null) ? this.limited.probe(request) : this.claims.claim(request).jobs()).stream()
+				.findFirst();
+		});
 	}
 
 	private Claim claimAndAdvance(ClaimRequest request) {

@@ -80,6 +80,10 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	protected Duration round() {
 		long start = System.nanoTime();
 		Promotion promotion = this.promotions.promote(this.polls.isDue(start));
+		Duration nextPauseCheck = this.dispatchers.checkPauses(promotion.pausesToCheck());
+		if (nextPauseCheck != null) {
+			wake(nextPauseCheck);
+		}
 		wakeQueues(promotion);
 		Duration nextLinkCheck = this.links.checkIfDue(promotion.nextLinkCheck());
 		followUp(promotion);

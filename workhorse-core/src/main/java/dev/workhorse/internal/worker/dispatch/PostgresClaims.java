@@ -21,9 +21,11 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
+import dev.workhorse.internal.worker.pause.Breaker;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.support.SqlArrayValue;
 
 /**
  * The statements with which a node claims jobs.
@@ -91,20 +93,35 @@ public final class PostgresClaims {
 	 */
 	public Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
 			@Nullable UUID jobId) {
+		return claimNext(types, queues, new MapSqlParameterSource("queue", "").addValue("job_id", jobId, Types.OTHER),
+				null);
+	}
+
+	/**
+	 * Claim the next job of a paused queue as its probe, whatever its rates.
+	 */
+	public Optional<ClaimedJob> claimNextProbe(Collection<String> types, Map<String, QueueSettings> queues,
+			String queue, Breaker breaker) {
+		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue).addValue("job_id", null, Types.OTHER);
+		return Probes.claim(this.jdbc, queue, breaker, (probed) -> claimNext(types, queues, values, probed));
+	}
+
+	private Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
+			MapSqlParameterSource values, @Nullable List<UUID> probed) {
 		List<String> ordered = queues.entrySet()
 			.stream()
 			.filter((queue) -> queue.getValue().ordered())
 			.map(Map.Entry::getKey)
 			.toList();
-		MapSqlParameterSource values = new MapSqlParameterSource("types", SqlArrays.text(types))
+		values.addValue("types", SqlArrays.text(types))
 			.addValue("ordered_queues", SqlArrays.text(ordered))
-			.addValue("job_id", jobId, Types.OTHER);
+			.addValue("probed", uuidsOrNull(probed), Types.ARRAY);
 		Optional<ClaimedJob> claimed = this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
 			// exactly that one: begin just before it
 			UUID id = row.getObject("job_id", UUID.class);
 			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
-					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)));
+					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)), probed);
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
@@ -161,10 +178,15 @@ public final class PostgresClaims {
 		Collection<String> ahead = request.ahead();
 		return new MapSqlParameterSource("queue", request.queue()).addValue("types", SqlArrays.text(request.types()))
 			.addValue("ahead_types", (ahead != null) ? SqlArrays.text(ahead) : null, Types.ARRAY)
+			.addValue("probed", uuidsOrNull(request.probed()), Types.ARRAY)
 			.addValue("max_jobs", request.maxJobs())
 			.addValue("worker", this.worker)
 			.addValue("lease_ms", this.lease.toMillis())
 			.addValue("longest_payload", this.longestPayload);
+	}
+
+	private static @Nullable SqlArrayValue uuidsOrNull(@Nullable List<UUID> ids) {
+		return (ids != null) ? SqlArrays.uuid(ids) : null;
 	}
 
 	/**

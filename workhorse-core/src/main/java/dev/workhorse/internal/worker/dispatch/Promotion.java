@@ -26,13 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param occurrencesRecovered whether retried or redriven occurrences are live
  * @param eventsPending whether events wait to be dispatched
  * @param leasesExpired whether a lease is over, if it polls
+ * @param pausesToCheck whether a queue has a pause that ends by itself
  * @param overrides the overridden limits, by queue
  * @param progress the facts that later scans need
  */
 record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Duration nextDue,
 		@Nullable Duration nextOccurrence, @Nullable Duration nextLinkCheck, boolean childrenToCancel,
-		boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, JsonNode overrides,
-		Progress progress) {
+		boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, boolean pausesToCheck,
+		JsonNode overrides, Progress progress) {
 
 	boolean foundWork() {
 		return !this.queues.isEmpty() || !this.crowdedQueues.isEmpty() || this.childrenToCancel
@@ -44,7 +45,7 @@ record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Dura
 				(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 				millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
 				row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
-				row.getBoolean("events_pending"), row.getBoolean("leases_expired"),
+				row.getBoolean("events_pending"), row.getBoolean("leases_expired"), row.getBoolean("pauses_to_check"),
 				LimitsJson.parse(row.getString("overrides")), Progress.of(row, polled));
 	}
 

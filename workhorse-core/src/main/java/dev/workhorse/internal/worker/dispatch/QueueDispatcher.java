@@ -13,6 +13,8 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.pause.Breaker;
+import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final DispatchedJobs dispatched;
 
+	private final QueuePauses pauses;
+
+	private final Breaker breaker;
+
 	/**
 	 * Whether a job that ends makes room for one that may be waiting. After a claim that
 	 * found fewer jobs than it asked for, wake-ups and polling tell of new ones.
@@ -66,8 +72,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	private final HandlerSpeed speed = new HandlerSpeed();
 
 	public QueueDispatcher(String queue, QueueSettings settings, Function<QueueSettings, JobClaimer> claimers,
-			AttemptRunner runner, QueueSlots nodeSlots) {
+			AttemptRunner runner, QueueSlots nodeSlots, QueuePauses pauses) {
 		super("dispatcher-" + queue);
+		this.pauses = pauses;
+		this.breaker = pauses.breaker(queue);
 		this.queue = queue;
 		this.configured = settings;
 		this.settings = settings;
@@ -76,6 +84,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.runner = runner;
 		this.nodeSlots = nodeSlots;
 		this.dispatched = new DispatchedJobs(this, runner, nodeSlots, this.speed);
+		this.breaker.onRecall(this::onRecall);
 	}
 
 	@Override
@@ -186,8 +195,12 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 	}
 
+	private int usableSlots() {
+		return this.breaker.slots(slots());
+	}
+
 	private int free() {
-		return Math.min(slots() - inFlight(), this.nodeSlots.free());
+		return Math.min(usableSlots() - inFlight(), this.nodeSlots.free());
 	}
 
 	@Override
@@ -196,10 +209,14 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		applyOverride();
+		this.pauses.storeOpening(this.queue);
 		this.dispatched.releaseStale();
 		this.claimer.lateStarts().store(this.queue);
 		Duration untilNext = claimInTurn();
 		this.dispatched.untilStale().ifPresent(this::wake);
+		if (usableSlots() < slots()) {
+			wake(Breaker.STEP);
+		}
 		return this.claimer.limit(untilNext);
 	}
 
@@ -209,9 +226,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 		boolean needsSlots = false;
 		try {
-			Duration untilNext = claim();
+			Duration untilNext = (this.breaker.isOpen()) ? probe() : claim();
 			// at its own limit, it is woken when one of its jobs ends
-			boolean atOwnLimit = inFlight() >= slots() && this.nodeSlots.free() > 0;
+			boolean atOwnLimit = inFlight() >= usableSlots() && this.nodeSlots.free() > 0;
 			needsSlots = this.moreToClaim && !atOwnLimit && !this.runner.isSaturated();
 			return untilNext;
 		}
@@ -226,6 +243,23 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			return free();
 		}
 		return Math.min(free(), Math.max(1, this.nodeSlots.share() - inFlight()));
+	}
+
+	private Duration probe() {
+		this.moreToClaim = false;
+		if (this.breaker.isProbeDue() && free() > 0) {
+			long sentAt = System.nanoTime();
+			this.claimer.probe(this.breaker).ifPresent((job) -> {
+				Attempt attempt = this.runner.acceptProbe(job);
+				if (attempt.definition().batching() != null) {
+					this.dispatched.addBatches(List.of(this.claimer.batches().newBatch(attempt)), sentAt);
+				}
+				else {
+					this.dispatched.add(List.of(attempt), false, sentAt);
+				}
+			});
+		}
+		return SlotClaim.UNTIL_WOKEN;
 	}
 
 	private Duration claim() {
@@ -251,7 +285,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		int ahead = this.speed.jobsWithin(WORK_AHEAD, slots(), MAX_AHEAD);
 		int capacity = free() + ahead;
 		// With threads to spare, jobs claimed ahead would begin at once.
-		boolean spareThreads = slots() < this.nodeSlots.size();
+		boolean spareThreads = usableSlots() < this.nodeSlots.size();
 		if (ahead == 0 || spareThreads || capacity <= ahead / 2 || !this.claimer.mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}

@@ -25,11 +25,13 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param ofKey the limits of each concurrency key
  * @param ordered whether the jobs of one concurrency key run one at a time, in the order
  * in which they were accepted
+ * @param pauseAfterFailures how many failures in a row on this node open the breaker, 0
+ * for never
  */
-public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boolean ordered) {
+public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boolean ordered, int pauseAfterFailures) {
 
 	/** The settings of a queue unless configured otherwise. */
-	public static final QueueSettings DEFAULTS = new QueueSettings(10, Limits.NONE, Limits.NONE, false);
+	public static final QueueSettings DEFAULTS = new QueueSettings(10, Limits.NONE, Limits.NONE, false, 0);
 
 	private static final int HIGHEST = 10_000;
 
@@ -37,6 +39,7 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 
 	public QueueSettings {
 		range("concurrency", concurrency, 0, HIGHEST);
+		range("pauseAfterFailures", pauseAfterFailures, 0, HIGHEST);
 		check(ofQueue, "totalConcurrency", "");
 		check(ofKey, "concurrencyPerKey", "PerKey");
 		if (ordered) {
@@ -63,7 +66,8 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 	QueueSettings overriddenBy(QueueLimits override) {
 		return new QueueSettings(Objects.requireNonNullElse(override.concurrency(), this.concurrency),
 				this.ofQueue.overriddenBy(override.totalConcurrency(), override.rate()),
-				this.ofKey.overriddenBy(override.concurrencyPerKey(), override.ratePerKey()), this.ordered);
+				this.ofKey.overriddenBy(override.concurrencyPerKey(), override.ratePerKey()), this.ordered,
+				this.pauseAfterFailures);
 	}
 
 	/**
@@ -96,17 +100,30 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 	}
 
 	public QueueSettings withQueueLimits(Limits limits) {
-		return new QueueSettings(this.concurrency, limits, this.ofKey, this.ordered);
+		return new QueueSettings(this.concurrency, limits, this.ofKey, this.ordered, this.pauseAfterFailures);
 	}
 
 	public QueueSettings withKeyLimits(Limits limits) {
-		return new QueueSettings(this.concurrency, this.ofQueue, limits, this.ordered);
+		return new QueueSettings(this.concurrency, this.ofQueue, limits, this.ordered, this.pauseAfterFailures);
+	}
+
+	public QueueSettings withConcurrency(int concurrency) {
+		return new QueueSettings(concurrency, this.ofQueue, this.ofKey, this.ordered, this.pauseAfterFailures);
+	}
+
+	public QueueSettings inOrder() {
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, true, this.pauseAfterFailures);
+	}
+
+	public QueueSettings pausingAfter(int failures) {
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, this.ordered, failures);
 	}
 
 	@Override
 	public String toString() {
 		return this.concurrency + this.ofQueue.describe("on all nodes") + this.ofKey.describe("per key")
-				+ ((this.ordered) ? " in order" : "");
+				+ ((this.ordered) ? " in order" : "") + ((this.pauseAfterFailures > 0)
+						? ", pausing after %d failures".formatted(this.pauseAfterFailures) : "");
 	}
 
 	/**

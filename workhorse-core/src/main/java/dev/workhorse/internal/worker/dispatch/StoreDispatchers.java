@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.dispatch;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.pause.QueuePauses;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dispatchers of one job store, which the promoter wakes.
@@ -15,10 +18,11 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * @param queues the dispatchers of this node's queues, by queue
  * @param events the dispatcher of events
  * @param recurring the dispatcher of recurring jobs
+ * @param pauses the pauses of the queues
  * @param wakeUps reaches the dispatchers of other nodes
  */
 public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatcher events,
-		RecurringDispatcher recurring, WakeUps wakeUps) {
+		RecurringDispatcher recurring, QueuePauses pauses, WakeUps wakeUps) {
 
 	/**
 	 * Wake the dispatcher of a queue, on other nodes if this one has none.
@@ -42,6 +46,14 @@ public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatc
 			own.onPromoted(since);
 		}
 		wake(queue);
+	}
+
+	/**
+	 * End the pauses whose time has come, and wake the queues that may claim again.
+	 * @return how long until the next check, {@code null} if none is needed
+	 */
+	@Nullable Duration checkPauses(boolean anyStored) {
+		return this.pauses.check(anyStored, (queue) -> wake(queue, Lookback.START));
 	}
 
 	List<String> idleQueues() {

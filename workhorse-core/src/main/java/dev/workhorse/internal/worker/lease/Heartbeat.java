@@ -86,7 +86,8 @@ public final class Heartbeat extends Loop {
 		// and those that got no thread
 		this.held.all()
 			.stream()
-			.filter((attempt) -> paused.contains(attempt.queue()) || attempt.sinceClaim().compareTo(this.interval) > 0)
+			.filter((attempt) -> (paused.contains(attempt.queue()) && !attempt.isProbe())
+					|| attempt.sinceClaim().compareTo(this.interval) > 0)
 			.forEach(Attempt::release);
 		renew();
 		if (System.nanoTime() - this.last > this.lease.toNanos()) {

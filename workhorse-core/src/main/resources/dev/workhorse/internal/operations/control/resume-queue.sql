@@ -1,6 +1,13 @@
--- Resumes a queue. Returns no row if it is not paused.
+-- Resumes a queue, whatever paused it. Returns no row if it is not paused, or its pause has ended.
 -- Locks: the queue's row in queue_control.
 -- Index: queue_control_pk.
-delete from workhorse.queue_control
-where queue = :queue
-returning queue
+with resumed as (
+  delete from workhorse.queue_control
+  where queue = :queue
+  returning *
+)
+select queue_control.queue
+from resumed as queue_control
+cross join (select workhorse.clock() as at) as moment
+where
+  \ir ../../worker/pause/pause-holds.part.sql

@@ -35,7 +35,12 @@ hold (kind, name, filter, job_id, until) as (
   union all
   select 'lingering-handler', null, null, null, null from run where job_id = any (workhorse.held_back_jobs())
   union all
-  select 'paused', null, null, null, null from run join workhorse.queue_control using (queue)
+  select 'paused', null, null, null, case when probe_at is null then nullif(queue_control.until, 'infinity') end
+  from run
+  join workhorse.queue_control using (queue)
+  cross join (select workhorse.clock() as at) as moment
+  where
+    \ir ../../worker/pause/pause-holds.part.sql
   union all
   select 'unhandled', null, null, null, null
   from run

@@ -18,7 +18,7 @@ stretch as materialized (
     cast(:end_ranks as smallint[])
   ) as given (rank, run_at, job_id, end_rank)
   where
-    \ir claim/queue-is-open.part.sql
+    \ir claim/may-claim.part.sql
 ),
 keyless as materialized (
   select ready.*

@@ -20,7 +20,7 @@ with queue_state as materialized (
       \ir claim/held-back.part.sql
       as held_back
     where
-      \ir claim/queue-is-open.part.sql
+      \ir claim/may-claim.part.sql
     offset 0
   ) as queue
 ),

@@ -50,7 +50,7 @@ slice as materialized (
 select
   exists (select from slice where slice.type = any (:types)) or exists (select from recent) as handled,
   last.keyless, last.rank, last.run_at, last.job_id, workhorse.clock() as at
-from (select) as always
+from (select cast(:queue as text) as queue) as asked
 left join (select * from slice order by 1, 2, 3, 4 offset :max_jobs - 1) as last on true
 where
   \ir claim/queue-is-open.part.sql

@@ -3,7 +3,7 @@
 -- other.
 -- Also returns everything else that a node polls for, so that an idle node sends one statement: the queues with ready
 -- jobs, the times until the next job, occurrence and link check, the overridden limits, and whether there are children
--- to cancel, recovered occurrences, pending events or, with :polls, expired leases and dead attempts.
+-- to cancel, recovered occurrences, pending events, pauses that end or, with :polls, expired leases and dead attempts.
 -- Under an old snapshot, it reads due times and events from :since on (see Lookback). Leases are in no index, so
 -- between sweeps it reads them only while a node has just died, or with :leases_were_expired.
 -- Locks: due runs, wake-up requests, then the runs to wake. Skips locked ones; the request for a locked run stays.
@@ -139,6 +139,9 @@ select
     select jsonb_object_agg(override.queue, override.limits)
     from (select queue, limits from workhorse.queue_override where limits is not null order by queue) as override
   ) as overrides,
+  (
+    select true from workhorse.queue_control where isfinite(until) or probe_at is not null order by queue limit 1
+  ) as pauses_to_check,
   exists (
     select
     from workhorse.event

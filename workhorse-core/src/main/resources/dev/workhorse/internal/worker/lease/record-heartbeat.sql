@@ -27,7 +27,8 @@ from (select workhorse.clock() as at) as moment
 on conflict (id) do update
 set alive_until = excluded.alive_until
 returning array(
-  select queue_control.queue
-  from workhorse.queue_control
-  where queue_control.queue = any (worker.queues)
+  select asked.queue
+  from unnest(worker.queues) as asked (queue)
+  where not
+    \ir ../dispatch/claim/queue-is-open.part.sql
 ) as paused

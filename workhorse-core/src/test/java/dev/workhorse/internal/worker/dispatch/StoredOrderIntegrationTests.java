@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StoredOrderIntegrationTests {
 
-	private static final QueueSettings ORDERED = new QueueSettings(10, Limits.NONE, Limits.NONE, true);
+	private static final QueueSettings ORDERED = new QueueSettings(10, Limits.NONE, Limits.NONE, true, 0);
 
 	private static final InvokeOptions.Schedulable PLAIN = InvokeOptions.defaults().concurrencyKey("key");
 

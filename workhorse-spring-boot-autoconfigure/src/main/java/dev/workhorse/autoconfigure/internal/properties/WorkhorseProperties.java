@@ -124,10 +124,13 @@ public record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Key
 	 * @param ratePeriodPerKey Period of the rate limit per key
 	 * @param ordered Whether the jobs of one concurrency key run one at a time, in the
 	 * order in which they were accepted
+	 * @param pauseAfterFailures Number of failures in a row on this node after which the
+	 * queue pauses until a probe succeeds, up to 10,000; off by default
 	 */
 	public record Queue(@DefaultValue("10") int concurrency, @Nullable Integer totalConcurrency,
 			@Nullable Integer concurrencyPerKey, @Nullable Integer rateLimit, @DefaultValue("1s") Duration ratePeriod,
-			@Nullable Integer rateLimitPerKey, @DefaultValue("1s") Duration ratePeriodPerKey, boolean ordered) {
+			@Nullable Integer rateLimitPerKey, @DefaultValue("1s") Duration ratePeriodPerKey, boolean ordered,
+			int pauseAfterFailures) {
 
 	}
 

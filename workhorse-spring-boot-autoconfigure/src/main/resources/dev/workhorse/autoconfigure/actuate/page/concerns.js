@@ -7,7 +7,7 @@ import { link } from './route.js';
 import { Time } from './parts.js';
 import { lingering } from './lingering.js';
 import { failedWithPrerequisite } from './bulk.js';
-import { Resume } from './queue.js';
+import { PauseDetails, Resume } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 
 /** A queue is late once a job has been due for so long. */
@@ -61,7 +61,7 @@ const pausedQueue = ({ queue, jobs, paused }) => ({
   key: `paused/${queue}`,
   level: 'warn',
   what: html`<strong>${queue} is paused</strong> since <${Time} at=${paused.pausedAt} /> – ${count(jobs.ready)} ready`,
-  details: `by ${paused.by}: ${paused.reason}`,
+  details: html`<${PauseDetails} ...${paused} />`,
   buttons: html`<${Resume} queue=${queue} />`,
 });
 

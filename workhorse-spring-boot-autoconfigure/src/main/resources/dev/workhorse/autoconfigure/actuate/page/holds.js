@@ -30,7 +30,7 @@ const SENTENCES = {
   schedule: ({ name }) => html`Waiting for another run of <code>${name}</code> to end.`,
   debounce: ({ until }) => html`Debouncing: later requests with its key are merged into this job until <${Time} at=${until} />.`,
   'lingering-handler': () => html`An earlier handler of its key or schedule <a href=${link('overview')}>has not returned</a>.`,
-  paused: (hold, queue) => html`The queue ${queue} is paused.`,
+  paused: ({ until }, queue) => html`The queue ${queue} is paused${until && html` until <${Time} at=${until} />`}.`,
   unhandled: (hold, queue) => html`No running node handles this type in the queue ${queue}.`,
   concurrency: ({ limit }, queue) => html`The queue ${queue} is at capacity: its <code>concurrency</code> allows ${many(limit, 'job')} across all nodes.`,
   'total-concurrency': ({ kind, limit }, queue) => html`The queue ${queue} has reached its <code>${kind}</code> of ${limit}.`,

@@ -8,7 +8,7 @@ import { JobFilter } from './job-filter.js';
 import { JobRows } from './job-rows.js';
 import { JobLink, Next, State, Time } from './parts.js';
 import { HowToAct, mayAct } from './question.js';
-import { QueueSummary } from './queue.js';
+import { QueueSummary, withPauses } from './queue.js';
 import { link } from './route.js';
 import { MAX_LIVE_SCAN, findById, timeOf, useSearch } from './search.js';
 
@@ -23,7 +23,7 @@ export const title = () => 'Jobs';
  */
 export async function load({ filter: { q = '', queue } }) {
   const [queues, exact] = await Promise.all([queue ? get('queues') : null, findById(q)]);
-  return { queue: queues?.items.find((/** @type {{ queue: string }} */ item) => item.queue === queue), exact };
+  return { queue: queues && withPauses(queues).find((item) => item.queue === queue), exact };
 }
 
 /** @param {ReturnType<typeof useSearch>} props */

@@ -9,6 +9,7 @@ import { HowToAct } from './question.js';
 import { Table } from './parts.js';
 import { OccasionalRetries, incidents } from './retrying.js';
 import { Concerns, concerns } from './concerns.js';
+import { withPauses } from './queue.js';
 import { vacuumHeldBack } from './vacuum.js';
 
 export const title = () => 'Overview';
@@ -18,7 +19,7 @@ export async function load() {
     get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits'),
     get('vacuum-blockers')]);
   return {
-    queues: queues.items.map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
+    queues: withPauses(queues).map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
     queuesCapped: queues.capped,
     failures: failures.items.map((group) => ({ ...group, capped: failures.capped })),
     handlers: handlers.items,

@@ -10,8 +10,9 @@ import { Act, HowToAct } from './question.js';
 import { link } from './route.js';
 
 /**
- * @typedef {{ queue: string, jobs: Record<string, object>, nodes: string[],
- *   paused?: { pausedAt: string, by: string, reason: string } }} Queue
+ * @typedef {{ queue: string, source: string, pausedAt: string, by: string, reason: string, until?: string,
+ *   nextProbeAt?: string }} QueuePause
+ * @typedef {{ queue: string, jobs: Record<string, object>, nodes: string[], paused?: QueuePause }} Queue
  */
 
 const STATES = ['running', 'ready', 'scheduled', 'waiting'];
@@ -25,12 +26,35 @@ export const Resume = ({ queue }) => html`
     run=${send(queue, 'resume', `${queue} was resumed.`)} />`;
 
 /** @param {{ queue: string }} props */
-const Pause = ({ queue }) => html`
-  <${Act} label="Pause…" title=${`Pause ${queue}?`} text="Running jobs finish. No other job of this queue starts until you resume it."
-    confirm="Pause" run=${send(queue, 'pause', `${queue} is paused.`)} />`;
+function Pause({ queue }) {
+  /** @param {{ until: string }} fields */
+  const run = ({ until, ...audit }) => send(queue, 'pause', `${queue} is paused.`)(until ? { ...audit, until: new Date(until).toISOString() } : audit);
+  return html`
+    <${Act} label="Pause…" title=${`Pause ${queue}?`} confirm="Pause" run=${run}
+      text="Running jobs finish. No other job of this queue starts until you resume it, or the time below has come."
+      fields=${html`<label>Until (optional)<input type="datetime-local" name="until" /></label>`} />`;
+}
+
+/** An operator can take over a pause that would end by itself. @param {Queue} queue */
+const Controls = ({ queue, paused }) => html`
+  ${paused && html`<${Resume} queue=${queue} />`}
+  ${(!paused || paused.until || paused.nextProbeAt) && html`<${Pause} queue=${queue} />`}`;
+
+/** Gives each queue of a list its pause in full. @param {{ items: Queue[], pauses: QueuePause[] }} list */
+export const withPauses = ({ items, pauses }) => items.map((item) => ({ ...item, paused: pauses.find(({ queue }) => queue === item.queue) }));
+
+/** @type {Record<string, (by: string) => string>} */
+const SOURCES = { handler: (type) => `the handler of ${type}`, breaker: () => 'its breaker' };
+
+/** Says who paused a queue and why, and how the pause ends. @param {QueuePause} pause */
+export function PauseDetails({ source, by, reason, until, nextProbeAt }) {
+  const probe = nextProbeAt && (Date.parse(nextProbeAt) > Date.now()
+    ? html` The next job probes at <${Time} at=${nextProbeAt} />.` : ' The next job probes as soon as it can.');
+  return html`by ${SOURCES[source]?.(by) ?? by}: ${reason}${probe || until ? '.' : ''}${probe || (until && html` It resumes at <${Time} at=${until} />.`)}`;
+}
 
 /** @param {Queue} queue */
-const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> by ${paused.by}: ${paused.reason}`;
+const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> <${PauseDetails} ...${paused} />`;
 
 /** @param {Queue} queue */
 export const QueueSummary = (queue) => html`
@@ -39,7 +63,7 @@ export const QueueSummary = (queue) => html`
     <${PauseNote} ...${queue} />
   </p>
   <div class="buttons">
-    <${queue.paused ? Resume : Pause} queue=${queue.queue} />
+    <${Controls} ...${queue} />
     <a class="button" href=${link('queue', queue.queue)}>Limits</a>
   </div>`;
 
@@ -50,9 +74,9 @@ export const title = ({ name }) => `Queue ${name}`;
 export async function load({ name }) {
   // A name with a slash cannot be part of a path.
   const inPath = !name.includes('/');
-  const [{ items, capped }, tuning] = await Promise.all([get('queues'), inPath ? get(`limits/${name}`) : null]);
-  const listed = items.find((/** @type {Queue} */ { queue }) => queue === name);
-  return { queue: listed ?? (capped && inPath ? await get(`queues/${name}`) : { queue: name, jobs: {}, nodes: [] }), tuning };
+  const [queues, tuning] = await Promise.all([get('queues'), inPath ? get(`limits/${name}`) : null]);
+  const listed = withPauses(queues).find(({ queue }) => queue === name);
+  return { queue: listed ?? (queues.capped && inPath ? await get(`queues/${name}`) : { queue: name, jobs: {}, nodes: [] }), tuning };
 }
 
 /** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning } }} props */
@@ -61,7 +85,7 @@ export const View = ({ route: { name }, data: { queue, tuning } }) => html`
   <p class="lead">Served by ${many(queue.nodes.length, 'node')}.<${PauseNote} ...${queue} /></p>
   <div class="buttons">
     <a class="button" href=${link('jobs', null, { queue: name })}>Show jobs</a>
-    <${queue.paused ? Resume : Pause} queue=${name} />
+    <${Controls} ...${queue} />
     <${BulkButton} action="purge" filter=${{ queue: name }} />
   </div>
   <${HowToAct} />

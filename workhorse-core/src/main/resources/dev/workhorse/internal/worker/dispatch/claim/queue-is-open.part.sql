@@ -1,2 +1,2 @@
--- A condition: jobs of :queue may be claimed, because it is not paused. Index: queue_control_pk.
-not exists (select from workhorse.queue_control where queue_control.queue = :queue)
+-- A condition: a queue is not paused. Expects asked (queue). Index: queue_control_pk.
+not exists (select from workhorse.queue_control where queue_control.queue = asked.queue)

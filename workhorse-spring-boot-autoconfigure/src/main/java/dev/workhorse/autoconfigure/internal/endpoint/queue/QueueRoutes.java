@@ -1,20 +1,26 @@
 package dev.workhorse.autoconfigure.internal.endpoint.queue;
 
+import java.time.Instant;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
+import dev.workhorse.autoconfigure.actuate.QueueDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.Jobs;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows, pauses, resumes and purges queues.
  */
 public final class QueueRoutes {
+
+	private static final Parameter<Instant> UNTIL = Parameter.time("until");
 
 	private final Jobs jobs;
 
@@ -27,8 +33,8 @@ public final class QueueRoutes {
 
 	public List<Route> routes() {
 		return List.of(Route.get("queues").to((request) -> list()),
-				Route.get("queues/{name}").lenient().to((request) -> new QueueView(this.jobs).queue(request.name())),
-				action("pause").to(this::pause), action("resume").to(this::resume), action("purge").to(this::purge));
+				Route.get("queues/{name}").lenient().to(this::queue), action("pause").reading(UNTIL).to(this::pause),
+				action("resume").to(this::resume), action("purge").to(this::purge));
 	}
 
 	private static Route.Builder action(String action) {
@@ -37,11 +43,30 @@ public final class QueueRoutes {
 
 	private Extended list() {
 		QueueView view = new QueueView(this.jobs);
-		return new Extended(Descriptors.onlyPage(view.queues())).with("capped", view.isCapped());
+		return new Extended(Descriptors.onlyPage(view.queues())).with("capped", view.isCapped())
+			.with("pauses", this.jobs.pauses().stream().map(PauseDescriptor::of).toList());
+	}
+
+	private @Nullable Extended queue(RouteRequest request) {
+		QueueDescriptor queue = new QueueView(this.jobs).queue(request.name());
+		if (queue == null) {
+			return null;
+		}
+		return new Extended(queue).with("pause",
+				this.jobs.pauses()
+					.stream()
+					.filter((pause) -> pause.queue().equals(queue.queue()))
+					.map(PauseDescriptor::of)
+					.findFirst()
+					.orElse(null));
 	}
 
 	private ActionDescriptor pause(RouteRequest request) {
-		return Outcomes.of(request, this.jobs.pause(this.names.of(request), request.audit()), "paused");
+		String queue = this.names.of(request);
+		Instant until = request.get(UNTIL);
+		boolean paused = (until != null) ? this.jobs.pause(queue, until, request.audit())
+				: this.jobs.pause(queue, request.audit());
+		return Outcomes.of(request, paused, "paused");
 	}
 
 	private ActionDescriptor resume(RouteRequest request) {

@@ -1,0 +1,195 @@
+package dev.workhorse.internal.worker.pause;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.DisplayText;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.wakeup.WakeUps;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Begins and ends the pauses of one job store that need no operator. Their state is in
+ * {@code queue_control}, so any node continues what another has begun.
+ */
+public final class QueuePauses {
+
+	private static final Logger logger = LoggerFactory.getLogger(QueuePauses.class);
+
+	private static final SqlStatement CHECK_PAUSES = SqlStatement.load(QueuePauses.class, "check-pauses.sql");
+
+	private static final SqlStatement EXTEND_PAUSE = SqlStatement.load(QueuePauses.class, "extend-pause.sql");
+
+	private static final SqlStatement OPEN_BREAKER = SqlStatement.load(QueuePauses.class, "open-breaker.sql");
+
+	private static final SqlStatement END_PROBE = SqlStatement.load(QueuePauses.class, "end-probe.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private final WakeUps wakeUps;
+
+	private final ToIntFunction<String> thresholds;
+
+	private final Map<String, Breaker> breakers = new ConcurrentHashMap<>();
+
+	/**
+	 * The queues that were paused at the last check. Only the promoter's thread uses it.
+	 */
+	private Set<String> paused = Set.of();
+
+	/**
+	 * Create the pauses of a store.
+	 * @param thresholds how many failures in a row open the breaker of a queue, 0 for
+	 * never
+	 */
+	public QueuePauses(SchemaJdbc jdbc, WakeUps wakeUps, ToIntFunction<String> thresholds) {
+		this.jdbc = jdbc;
+		this.wakeUps = wakeUps;
+		this.thresholds = thresholds;
+	}
+
+	public Breaker breaker(String queue) {
+		Breaker known = this.breakers.get(queue);
+		return (known != null) ? known
+				: this.breakers.computeIfAbsent(queue, (name) -> new Breaker(this.thresholds.applyAsInt(name)));
+	}
+
+	public void onSuccess(String queue) {
+		breaker(queue).onSuccess();
+	}
+
+	/**
+	 * Count a failure. This never waits for the database: {@link #storeOpening} follows.
+	 */
+	public void onFailure(String queue, String errorType, Duration sinceClaim) {
+		breaker(queue).onFailure(errorType, sinceClaim);
+	}
+
+	/**
+	 * Open the breaker of a queue for all nodes, if this node has seen enough failures.
+	 */
+	public void storeOpening(String queue) {
+		Breaker breaker = breaker(queue);
+		breaker.storeOpening((reason) -> {
+			if (this.jdbc.update(OPEN_BREAKER, values(queue).addValue("reason", DisplayText.of(reason))) > 0) {
+				logger.warn("Pausing queue '{}' until a probe succeeds: {}", PrintableText.of(queue), reason);
+			}
+			announce(queue);
+		});
+	}
+
+	/**
+	 * Pause a queue for a handler.
+	 */
+	public void pause(String queue, Duration delay, String type, UUID jobId) {
+		MapSqlParameterSource values = values(queue).addValue("delay_ms", delay.toMillis())
+			.addValue("by", type)
+			.addValue("reason", "requested by job " + jobId);
+		if (this.jdbc.update(EXTEND_PAUSE, values) > 0) {
+			logger.info("Pausing queue '{}' for {}, as job {} requests", PrintableText.of(queue), delay, jobId);
+		}
+		announce(queue);
+	}
+
+	/**
+	 * Store the result of a probe that has not failed.
+	 * @param succeeded whether it succeeded; otherwise it has shown nothing
+	 */
+	public void endProbe(String queue, Lease probe, boolean succeeded) {
+		if (this.jdbc.update(END_PROBE, probe.values().addValue("queue", queue).addValue("succeeded", succeeded)) > 0
+				&& succeeded) {
+			logger.info("Closing the breaker of queue '{}', because job {} succeeded", PrintableText.of(queue),
+					probe.jobId());
+		}
+		this.wakeUps.tell(WakeUps.Listener::onPauseChange);
+	}
+
+	private void announce(String queue) {
+		breaker(queue).recall();
+		this.wakeUps.tell(WakeUps.Listener::onPauseChange);
+	}
+
+	private static MapSqlParameterSource values(String queue) {
+		return new MapSqlParameterSource("queue", queue);
+	}
+
+	/**
+	 * End the pauses whose time has come, and bring the breakers up to date.
+	 * @param anyStored whether the poll has found a pause that ends by itself
+	 * @param wake is given each queue that has resumed or wants a probe
+	 * @return how long until a pause ends or probes next, {@code null} if none will
+	 */
+	public @Nullable Duration check(boolean anyStored, Consumer<String> wake) {
+		List<Pause> stored = (anyStored) ? this.jdbc.query(CHECK_PAUSES, new MapSqlParameterSource(), Pause::read)
+				: List.of();
+		Set<String> resumed = new HashSet<>(this.paused);
+		Set<String> stillPaused = new HashSet<>();
+		for (Pause pause : stored) {
+			if (pause.ended()) {
+				logger.info("Resuming queue '{}'", PrintableText.of(pause.queue()));
+				resumed.add(pause.queue());
+				this.wakeUps.tell(WakeUps.Listener::onPauseChange);
+			}
+			else {
+				stillPaused.add(pause.queue());
+				obey(pause, wake);
+			}
+		}
+		this.paused = stillPaused;
+		resumed.removeAll(stillPaused);
+		resumed.forEach((queue) -> breaker(queue).update(false, false));
+		resumed.forEach(wake);
+		return stored.stream().map(Pause::untilNext).filter(Objects::nonNull).min(Duration::compareTo).orElse(null);
+	}
+
+	private void obey(Pause pause, Consumer<String> wake) {
+		Breaker breaker = breaker(pause.queue());
+		if (!this.paused.contains(pause.queue())) {
+			breaker.recall();
+		}
+		breaker.update(pause.breakerOpen(), pause.probeDue());
+		if (pause.probeDue()) {
+			wake.accept(pause.queue());
+		}
+	}
+
+	/**
+	 * The queues that wanted a probe at the last check, by name.
+	 */
+	public List<String> probesDue() {
+		return this.paused.stream().filter((queue) -> breaker(queue).isProbeDue()).sorted().toList();
+	}
+
+	/**
+	 * A row of {@code check-pauses.sql}.
+	 */
+	private record Pause(String queue, boolean ended, boolean breakerOpen, boolean probeDue,
+			@Nullable Duration untilNext) {
+
+		static Pause read(ResultSet row, int index) throws SQLException {
+			long millis = row.getLong("next_ms");
+			Duration untilNext = (row.wasNull()) ? null : Duration.ofMillis(millis);
+			return new Pause(row.getString("queue"), row.getBoolean("ended"), row.getBoolean("breaker_open"),
+					row.getBoolean("probe_due"), untilNext);
+		}
+
+	}
+
+}

@@ -1,0 +1,36 @@
+-- Removes the pauses that have ended. Returns every pause that ends by itself: whether it has ended, whether its
+-- breaker is open and wants a probe, and the time until it ends or probes next, if that lies ahead.
+-- Locks: the ended rows of queue_control; skips locked ones.
+-- Indexes: queue_control_pk, job_run_pk, job_run_ready_idx.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+ended as (
+  delete from workhorse.queue_control
+  where queue_control.queue = any (array(
+    select queue_control.queue
+    from workhorse.queue_control
+    cross join moment
+    where not
+      \ir pause-holds.part.sql
+    order by queue_control.queue
+    for update of queue_control skip locked
+  ))
+  returning queue_control.queue
+)
+select
+  queue_control.queue, queue_control.queue in (select ended.queue from ended) as ended,
+  queue_control.probe_at is not null as breaker_open,
+  case
+    when
+      \ir probe-is-due.part.sql
+    then (select true from workhorse.job_run where queue = queue_control.queue and state = 'ready' limit 1)
+  end as probe_due,
+  case
+    when next.at > moment.at and isfinite(next.at) then ceil(date_part('epoch', next.at - moment.at) * 1000)
+  end as next_ms
+from workhorse.queue_control
+cross join moment
+cross join lateral (select greatest(queue_control.until, queue_control.probe_at) as at) as next
+where isfinite(queue_control.until) or queue_control.probe_at is not null
+order by queue_control.queue

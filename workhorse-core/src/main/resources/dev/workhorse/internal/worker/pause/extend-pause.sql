@@ -1,0 +1,12 @@
+-- Pauses a queue for a handler, unless a pause lasts longer anyway. An open breaker stays open.
+-- Locks: the queue's row in queue_control, and waits for it.
+-- Index: queue_control_pk.
+insert into workhorse.queue_control (queue, paused_at, paused_by, reason, source, until)
+select :queue, moment.at, :by, :reason, 'handler', moment.at + cast(:delay_ms as bigint) * interval '1 millisecond'
+from (select workhorse.clock() as at) as moment
+on conflict (queue) do update
+set paused_by = excluded.paused_by,
+    reason = excluded.reason,
+    source = excluded.source,
+    until = excluded.until
+where queue_control.until < excluded.until

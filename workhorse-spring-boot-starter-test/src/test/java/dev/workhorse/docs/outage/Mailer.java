@@ -1,0 +1,62 @@
+package dev.workhorse.docs.outage;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.RetryLaterException;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Sends mail through a provider that is sometimes busy or down.
+ */
+@Component
+class Mailer {
+
+	final Provider provider = new Provider();
+
+	// tag::handler[]
+	@JobHandler("mail.send")
+	void send(Mail mail) {
+		Answer answer = this.provider.send(mail);
+		if (answer.status() == 429) {
+			throw RetryLaterException.withoutAttempt("Too many requests", answer.retryAfter());
+		}
+		// end::handler[]
+		// tag::pause[]
+		if (answer.status() == 503) {
+			throw RetryLaterException.pausingQueue("Maintenance", answer.retryAfter());
+		}
+		// end::pause[]
+		// tag::handler[]
+		if (answer.status() >= 500) {
+			throw new IllegalStateException("The provider answered " + answer.status());
+		}
+	}
+	// end::handler[]
+
+	record Mail(String to) {
+	}
+
+	record Answer(int status, Duration retryAfter) {
+	}
+
+	/**
+	 * Answers with the status that the test has set.
+	 */
+	static final class Provider {
+
+		final List<Mail> calls = new ArrayList<>();
+
+		int status;
+
+		Answer send(Mail mail) {
+			this.calls.add(mail);
+			return new Answer(this.status, Duration.ofMinutes(1));
+		}
+
+	}
+
+}
