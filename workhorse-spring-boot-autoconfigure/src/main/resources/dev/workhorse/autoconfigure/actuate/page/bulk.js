@@ -75,10 +75,10 @@ export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) 
 }
 
 /**
- * Whether a filter selects jobs that failed only because a prerequisite did.
+ * Whether a filter selects jobs that failed only because a prerequisite did. The name of an error goes on with its cause.
  * @param {Criteria} filter
  */
-export const failedWithPrerequisite = ({ errorType }) => errorType === 'prerequisite-failed';
+export const failedWithPrerequisite = ({ errorType }) => errorType?.split(' ')[0] === 'prerequisite-failed';
 
 /** @param {{ criteria: Criteria }} props */
 const Scope = ({ criteria }) => html`
