@@ -41,7 +41,8 @@ public abstract class JobOptions<O extends JobOptions<O>> {
 
 	/**
 	 * Put the job into a queue.
-	 * @param queue the queue, 1 to 256 UTF-8 bytes; default {@code default}
+	 * @param queue the queue, 1 to 256 UTF-8 bytes; default: that of the {@link JobType},
+	 * or else {@code default}
 	 * @return a copy with the queue
 	 */
 	public final O queue(String queue) {

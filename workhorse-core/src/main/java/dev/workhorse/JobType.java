@@ -31,4 +31,12 @@ public @interface JobType {
 	 */
 	String ttl() default "";
 
+	/**
+	 * The queue of jobs whose request names none, 1 to 256 UTF-8 bytes, or a placeholder.
+	 * A node that has the handler works on this queue, unless its concurrency there is 0.
+	 * Stored keys still answer their repeats after you add or change it.
+	 * @return the queue; empty means {@code default}
+	 */
+	String queue() default "";
+
 }

@@ -37,6 +37,9 @@ public final class PayloadType {
 	/** The ttl as written, if it contains a placeholder or an expression. */
 	private final @Nullable String configuredTtl;
 
+	/** The queue as written, which may contain a placeholder or an expression. */
+	private final String queue;
+
 	/** The most specific types that have a {@link JobType}; several may disagree. */
 	private final List<Class<?>> declaring;
 
@@ -61,6 +64,7 @@ public final class PayloadType {
 			.toList();
 		JobType declared = (candidates.size() == 1) ? candidates.get(0) : null;
 		this.jobType = (declared != null) ? Bounds.name("@JobType of " + type.getName(), declared.value()) : null;
+		this.queue = (declared != null) ? declared.queue() : "";
 		String ttl = (declared != null && !declared.ttl().isEmpty()) ? declared.ttl() : null;
 		this.configuredTtl = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
 		this.ttl = (ttl != null && this.configuredTtl == null) ? ttl(ttl) : null;
@@ -112,6 +116,28 @@ public final class PayloadType {
 		}
 		String text = placeholders.apply(this.configuredTtl);
 		return (!text.isEmpty()) ? ttl(text) : null;
+	}
+
+	/**
+	 * The queue of the class's {@link JobType}, declared or inherited.
+	 * @param placeholders resolves placeholders and expressions
+	 * @return the queue, {@code null} if the class names none
+	 */
+	public @Nullable String queue(UnaryOperator<String> placeholders) {
+		String field = "queue of @JobType on " + this.type.getName();
+		String name = this.queue;
+		if (hasPlaceholder(name)) {
+			try {
+				name = placeholders.apply(name);
+			}
+			catch (InvalidRequestException ex) {
+				throw new InvalidRequestException(field, ex.bound(), ex.found());
+			}
+			if (hasPlaceholder(name)) {
+				throw new InvalidRequestException(field, "resolvable", "'" + this.queue + "'");
+			}
+		}
+		return (!name.isEmpty()) ? Bounds.name(field, name) : null;
 	}
 
 	/**

@@ -119,7 +119,8 @@ public @interface JobHandler {
 
 	/**
 	 * The queue for jobs created from events. Does not apply to enqueued jobs.
-	 * @return the queue; empty means {@code default}
+	 * @return the queue; empty means the one that the payload's class names with
+	 * {@link dev.workhorse.JobType}, or else {@code default}
 	 */
 	String eventQueue() default "";
 

@@ -56,7 +56,7 @@ public @interface Recurring {
 
 	/**
 	 * The queue of its jobs.
-	 * @return the queue; empty means {@code default}
+	 * @return the queue; empty means that of the job type, or else {@code default}
 	 */
 	String queue() default "";
 

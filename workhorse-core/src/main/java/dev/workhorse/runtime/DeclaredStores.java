@@ -229,7 +229,8 @@ final class DeclaredStores implements Stores {
 			.orElse(null);
 		return new WorkerStatus(this.settings.workerEnabled, working,
 				working && all.stream().filter(WorkerStatus::working).allMatch(WorkerStatus::listening), types,
-				this.settings.worker.slots(), inFlight, freeSlots, unreadable, sincePoll, JobSchema.VERSION);
+				all.stream().mapToInt(WorkerStatus::slots).reduce(this.settings.worker.slots(), Math::max), inFlight,
+				freeSlots, unreadable, sincePoll, JobSchema.VERSION);
 	}
 
 	@Override

@@ -25,6 +25,7 @@ import dev.workhorse.internal.event.PostgresSubscriptions;
 import dev.workhorse.internal.failure.FailureHandlers;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobReader;
+import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySecret;
 import dev.workhorse.internal.key.KeyWait;
@@ -90,8 +91,6 @@ final class StoreRuntime {
 
 	private final boolean manual;
 
-	private final int slots;
-
 	private final WakeUps wakeUps = new WakeUps();
 
 	private final CallerTransaction callerTransaction;
@@ -134,6 +133,8 @@ final class StoreRuntime {
 
 	private volatile @Nullable WorkerPool pool;
 
+	private volatile int slots;
+
 	/**
 	 * Create a store without accessing its database.
 	 * @param declared its declaration, or {@code null} for the application's single store
@@ -167,8 +168,9 @@ final class StoreRuntime {
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
 		KeyHasher hasher = new KeyHasher(this.keySecret);
-		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins,
-				configuration.placeholders, new ReleasedRequests(transaction, hasher, codec, () -> this.handlers));
+		TypeDefaults types = new TypeDefaults(configuration.placeholders, () -> this.handlers);
+		RequestReader requests = new RequestReader(enqueue, codec, hasher, configuration.keyOrigins, types,
+				new ReleasedRequests(transaction, hasher, codec, () -> this.handlers));
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(enqueue.keyWait()), configuration.retention,
 				this.wakeUps, interceptor);
 		this.queue = new PostgresQueue(transaction, requests, acceptance, listeners);
@@ -194,7 +196,7 @@ final class StoreRuntime {
 		});
 		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events);
-		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec),
+		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;
 		Occurrences occurrences = new Occurrences(requests,
@@ -259,6 +261,7 @@ final class StoreRuntime {
 			this.keySecret.check();
 		}
 		this.handlers = node.handlers();
+		this.slots = node.settings().slots();
 		this.subscriptions.declare(node.handlers().values());
 		WorkerPool started = this.newPool.apply(node);
 		if (this.workerEnabled || this.manual) {

@@ -1,6 +1,7 @@
 package dev.workhorse.runtime;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class Workhorse {
 
 	private final Workflows workflows;
 
-	private final WorkerSettings worker;
+	private final Function<Collection<HandlerDefinition>, WorkerSettings> worker;
 
 	private final Supplier<Map<String, HandlerDefinition>> allHandlers;
 
@@ -64,7 +65,7 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
-		this.worker = settings.worker;
+		this.worker = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.knownHandlers();
 		this.allHandlers = configuration.allHandlers();
 		this.queue = route(Queue.class, StoreRuntime::queue);
@@ -171,7 +172,7 @@ public final class Workhorse {
 			}
 			if (this.node == null) {
 				this.handlers = this.allHandlers.get();
-				NodeWorker started = new NodeWorker(this.worker, this.handlers);
+				NodeWorker started = new NodeWorker(this.worker.apply(this.handlers.values()), this.handlers);
 				this.stores.start(started);
 				this.node = started;
 			}

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.failure.FailureHandlers;
 import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.sql.SchemaName;
@@ -230,7 +232,8 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Set how to resolve placeholders and expressions in the ttl of a {@code @JobType}.
+	 * Set how to resolve placeholders and expressions in the ttl and queue of a
+	 * {@code @JobType}.
 	 * @param placeholders called for each request with the text as written
 	 * @return this builder
 	 */
@@ -376,10 +379,11 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Process a queue in addition to {@code default}.
+	 * Process a queue in addition to {@code default} and those that the payloads of the
+	 * handlers name with {@code @JobType}.
 	 * @param queue the queue
 	 * @param concurrency how many of its jobs this node runs at once, up to 10,000; 0 to
-	 * ignore the queue; default 10 for the queue {@code default}
+	 * ignore the queue; default 10 for those queues
 	 * @return this builder
 	 */
 	public WorkhorseBuilder workOn(String queue, int concurrency) {
@@ -571,6 +575,20 @@ public final class WorkhorseBuilder {
 		working.values().removeIf((queue) -> queue.concurrency() == 0);
 		return new WorkerSettings(this.name, working, this.lease, this.pollInterval, this.maxPostponement,
 				this.handlerThreads);
+	}
+
+	/**
+	 * The settings of the worker once its handlers are known. It also works on the queues
+	 * of their types, unless those are configured.
+	 */
+	Function<Collection<HandlerDefinition>, WorkerSettings> workerSettingsForHandlers() {
+		WorkerSettings settings = workerSettings();
+		Set<String> configured = Set.copyOf(this.queues.keySet());
+		UnaryOperator<String> placeholders = this.placeholders;
+		return (handlers) -> settings.alsoWorkingOn(TypeDefaults.queues(handlers, placeholders)
+			.stream()
+			.filter((queue) -> !configured.contains(queue))
+			.toList());
 	}
 
 	Map<String, HandlerDefinition> knownHandlers() {

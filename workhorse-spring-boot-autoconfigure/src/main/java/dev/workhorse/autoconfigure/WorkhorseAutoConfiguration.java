@@ -188,7 +188,7 @@ public final class WorkhorseAutoConfiguration {
 			return this.bounds.check(() -> {
 				WorkhorseBuilder builder = builder(dataSource, beanFactory).workerDataSource(connections.dataSource())
 					.handlers(handlers)
-					.placeholders(beanFactory.getBean(AnnotationValues.class)::resolveTtl)
+					.placeholders(beanFactory.getBean(AnnotationValues.class)::resolveJobType)
 					.transactionManager(new JobStoreTransactionManager(beanFactory, dataSource.get()));
 				apply(this.properties.enqueue(), builder);
 				apply(this.properties.worker(), builder, environment);

@@ -7,7 +7,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import dev.workhorse.JobKey;
-import dev.workhorse.JobOptions;
 import dev.workhorse.handler.JobHandler;
 
 import org.springframework.core.annotation.AliasFor;
@@ -40,9 +39,10 @@ public @interface DurableEventListener {
 
 	/**
 	 * The queue of the jobs.
-	 * @return the queue
+	 * @return the queue; empty means the one that the event's class names with
+	 * {@link dev.workhorse.JobType}, or else {@code default}
 	 */
-	String queue() default JobOptions.DEFAULT_QUEUE;
+	String queue() default "";
 
 	/**
 	 * The number of attempts, see {@link JobHandler#maxAttempts()}.

@@ -14,9 +14,10 @@ import dev.workhorse.EnqueueKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
 import dev.workhorse.Idempotency;
+import dev.workhorse.JobField;
+import dev.workhorse.JobOptions;
 import dev.workhorse.KeyOrigin;
 import dev.workhorse.KeyUse;
-import dev.workhorse.PayloadType;
 import dev.workhorse.Throttle;
 import dev.workhorse.conductor.InvokeOptions.Identity;
 import dev.workhorse.conductor.InvokeRequest;
@@ -26,6 +27,7 @@ import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.job.RunOptions;
+import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.internal.key.KeyHasher;
@@ -54,24 +56,24 @@ public final class RequestReader {
 
 	private final Function<EnqueueKey, @Nullable KeyOrigin> origins;
 
-	private final UnaryOperator<String> placeholders;
+	private final TypeDefaults types;
 
 	private final @Nullable ReleasedRequests released;
 
 	private final TimeOrderedIds ids = new TimeOrderedIds();
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher) {
-		this(settings, codec, hasher, (key) -> null, UnaryOperator.identity(), null);
+		this(settings, codec, hasher, (key) -> null, TypeDefaults.PLAIN, null);
 	}
 
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher,
-			Function<EnqueueKey, @Nullable KeyOrigin> origins, UnaryOperator<String> placeholders,
+			Function<EnqueueKey, @Nullable KeyOrigin> origins, TypeDefaults types,
 			@Nullable ReleasedRequests released) {
 		this.released = released;
-		this.placeholders = placeholders;
+		this.types = types;
 		this.origins = origins;
 		this.settings = settings;
-		this.jobs = new JobReader(settings, codec);
+		this.jobs = new JobReader(settings, codec, types);
 		this.canonicalizer = new JsonCanonicalizer("payload", settings.maxPayloadBytes());
 		this.equivalence = new JsonEquivalence(codec);
 		this.hasher = hasher;
@@ -187,8 +189,7 @@ public final class RequestReader {
 
 	private Duration defaultTtl(String type, @Nullable Object payload, EnqueueOptions options) {
 		boolean keyGiven = options.key(type, null) != null;
-		Duration ofClass = (payload != null && !keyGiven) ? PayloadType.of(payload.getClass()).keyTtl(this.placeholders)
-				: null;
+		Duration ofClass = (payload != null && !keyGiven) ? this.types.keyTtl(payload) : null;
 		return Objects.requireNonNullElse(ofClass, this.settings.idempotencyTtl());
 	}
 
@@ -200,17 +201,19 @@ public final class RequestReader {
 	}
 
 	private @Nullable RequestKey key(JobDefinition job, Identity identity, @Nullable EnqueueKey key) {
+		// not the queue of the type, so that changing it leaves stored keys in force
+		String queue = (job.options().isGiven(JobField.QUEUE)) ? job.queue() : JobOptions.DEFAULT_QUEUE;
 		Slot slot = identity.slot();
 		if (slot == null) {
-			return (key != null) ? new RequestKey(this.hasher.dedupe(job.type(), job.queue(), key), RequestMode.DEDUPE,
-					key, new Timing(null, null, false, null), identity.latest()) : null;
+			return (key != null) ? new RequestKey(this.hasher.dedupe(job.type(), queue, key), RequestMode.DEDUPE, key,
+					new Timing(null, null, false, null), identity.latest()) : null;
 		}
 		RequestMode mode = switch (slot.use()) {
 			case THROTTLE -> RequestMode.THROTTLE_SLOT;
 			case DEBOUNCE -> RequestMode.DEBOUNCE_SLOT;
 		};
 		List<String> parts = new ArrayList<>(
-				List.of(mode.label(), Long.toString(slot.length().toSeconds()), job.type(), job.queue()));
+				List.of(mode.label(), Long.toString(slot.length().toSeconds()), job.type(), queue));
 		if (key != null) {
 			parts.add(key.value());
 		}

@@ -27,7 +27,10 @@ public final class JobReader {
 
 	private final RunOptions defaults;
 
-	public JobReader(EnqueueSettings settings, PayloadCodec codec) {
+	private final TypeDefaults types;
+
+	public JobReader(EnqueueSettings settings, PayloadCodec codec, TypeDefaults types) {
+		this.types = types;
 		this.defaults = RunOptions.of(settings.maxAttempts(), settings.retryPolicy());
 		this.payloads = new PayloadText(codec, settings.maxPayloadBytes());
 	}
@@ -87,9 +90,8 @@ public final class JobReader {
 	public JobDefinition define(String type, @Nullable Object payload, GivenOptions given, @Nullable KeyUse key) {
 		Bounds.name("type", type);
 		String json = (key != null) ? this.payloads.write(payload) : this.payloads.writeStorable(payload);
-		return new JobDefinition(
-				Objects.requireNonNullElse(given.get(JobField.QUEUE, String.class), JobOptions.DEFAULT_QUEUE), type,
-				json,
+		String queue = given.get(JobField.QUEUE, String.class);
+		return new JobDefinition((queue != null) ? queue : this.types.queue(type, payload), type, json,
 				Objects.requireNonNullElse(given.get(JobField.PRIORITY, Integer.class), JobOptions.DEFAULT_PRIORITY),
 				given.get(JobField.CONCURRENCY_KEY, String.class), given.get(JobField.RUN_AT, Instant.class),
 				tags(given), this.defaults.withGiven(given, key));

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 import dev.workhorse.EnqueueKey;
+import dev.workhorse.JobOptions;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.sql.SqlValues;
@@ -88,6 +89,10 @@ final class JobMatcher {
 				EnqueueKey key = new EnqueueKey(context.scope(), text.value());
 				hashes.add(this.hasher.digest(KeySpace.ENQUEUE, key).bytes());
 				hashes.add(this.hasher.dedupe(context.type(), context.queue(), key).bytes());
+				if (!context.queue().equals(JobOptions.DEFAULT_QUEUE)) {
+					// the queue may be that of its type
+					hashes.add(this.hasher.dedupe(context.type(), JobOptions.DEFAULT_QUEUE, key).bytes());
+				}
 			}
 		}
 		return hashes;

@@ -31,7 +31,7 @@ public final class NodeWorker {
 					new QueueSlots(limits.concurrency(), settings.handlerThreads(), this.timer)));
 	}
 
-	WorkerSettings settings() {
+	public WorkerSettings settings() {
 		return this.settings;
 	}
 

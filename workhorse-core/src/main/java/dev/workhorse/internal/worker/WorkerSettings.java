@@ -1,6 +1,8 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 
@@ -40,6 +42,16 @@ public record WorkerSettings(String name, Map<String, QueueSettings> queues, Dur
 		if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
 			throw new InvalidRequestException(field, "%s to %s".formatted(least, most), value.toString());
 		}
+	}
+
+	/**
+	 * Work on further queues, with the default settings unless they have their own.
+	 */
+	public WorkerSettings alsoWorkingOn(Collection<String> names) {
+		Map<String, QueueSettings> all = new HashMap<>(this.queues);
+		names.forEach((queue) -> all.putIfAbsent(queue, QueueSettings.DEFAULTS));
+		return new WorkerSettings(this.name, all, this.lease, this.pollInterval, this.maxPostponement,
+				this.handlerThreads);
 	}
 
 	/**

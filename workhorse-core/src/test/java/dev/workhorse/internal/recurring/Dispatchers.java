@@ -14,6 +14,7 @@ import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.job.OccurrenceText;
+import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.maintenance.RetentionSettings;
@@ -85,7 +86,8 @@ public final class Dispatchers {
 
 	PostgresRecurringJobs api() {
 		return new PostgresRecurringJobs(new CallerTransaction(this.database.dataSource(), "workhorse"),
-				new JobReader(EnqueueSettings.DEFAULTS, new Jackson2PayloadCodec()), ZoneOffset.UTC, new WakeUps());
+				new JobReader(EnqueueSettings.DEFAULTS, new Jackson2PayloadCodec(), TypeDefaults.PLAIN), ZoneOffset.UTC,
+				new WakeUps());
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.JobField;
 import dev.workhorse.PayloadType;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.internal.handler.DurableListener;
@@ -129,7 +130,8 @@ final class DurableEvents {
 	private void ignore(EnqueueRequest repeated, EnqueueIdempotencyConflictException ex) {
 		String message = "Ignored an event for {}, which already received one with the same @JobKey and different "
 				+ "content: {}";
-		if (this.warned.add(repeated.type())) {
+		// the queue of a listener may have changed since the first event
+		if (!ex.fields().equals(List.of(JobField.QUEUE.label())) && this.warned.add(repeated.type())) {
 			logger.warn(message, repeated.type(), ex.getMessage());
 		}
 		else {

@@ -93,7 +93,7 @@ final class EventKeys {
 		PayloadType type = PayloadType.of(event.getClass());
 		EnqueueKey key = new EnqueueKey(classScope(listener, event), Objects.requireNonNull(type.key(event)));
 		return new EnqueueRequest(listener.jobType(), event,
-				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.values::resolveTtl)))
+				EnqueueOptions.idempotency(new Idempotency(key, type.keyTtl(this.values::resolveJobType)))
 					.queue(listener.queue()));
 	}
 

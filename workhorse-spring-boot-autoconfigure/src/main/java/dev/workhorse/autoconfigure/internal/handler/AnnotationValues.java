@@ -52,7 +52,10 @@ public final class AnnotationValues {
 		return AnnotationUtils.synthesizeAnnotation(attributes, type, null);
 	}
 
-	public String resolveTtl(String text) {
+	/**
+	 * Resolve the ttl or the queue of a {@code @JobType}.
+	 */
+	public String resolveJobType(String text) {
 		return resolve("ttl", text);
 	}
 

@@ -33,7 +33,7 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 	 * @return the listener, {@code null} if the method handles other jobs
 	 */
 	static @Nullable DurableListener of(Method method, Class<?> beanClass, JobHandlerMethod handler,
-			AnnotationValues values) {
+			AnnotationValues values, String typeQueue) {
 		DurableEventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method,
 				DurableEventListener.class);
 		if (annotation == null) {
@@ -45,7 +45,8 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		check(method, eventClass, handler);
 		String id = (!annotation.id().isEmpty()) ? annotation.id()
 				: "%s.%s(%s)".formatted(beanClass.getName(), method.getName(), eventClass.getSimpleName());
-		return new DurableListener(event, id, Bounds.name("queue", annotation.queue()), hasTypeInfo(eventClass));
+		String queue = (!annotation.queue().isEmpty()) ? Bounds.name("queue", annotation.queue()) : typeQueue;
+		return new DurableListener(event, id, queue, hasTypeInfo(eventClass));
 	}
 
 	private static void check(Method method, Class<?> event, JobHandlerMethod handler) {

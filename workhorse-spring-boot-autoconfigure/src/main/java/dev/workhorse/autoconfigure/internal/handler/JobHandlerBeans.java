@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.JobOptions;
 import dev.workhorse.JobType;
 import dev.workhorse.PayloadType;
 import dev.workhorse.RetryPolicy;
@@ -195,15 +196,17 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 				JobHandlerSignature.checkJoinsTransaction(method, beanClass, handler.toString());
 			}
 			// fails now instead of at the first request
-			payload.keyTtl(this.values::resolveTtl);
-			DurableListener listener = DurableListener.of(method, beanClass, handler, this.values);
+			payload.keyTtl(this.values::resolveJobType);
+			String queue = Objects.requireNonNullElse(payload.queue(this.values::resolveJobType),
+					JobOptions.DEFAULT_QUEUE);
+			DurableListener listener = DurableListener.of(method, beanClass, handler, this.values, queue);
 			if (listener != null) {
 				this.listeners.add(listener);
 			}
 			// the name in @JobType is literal, and so is a repetition of it
 			JobHandler naming = (written.value().equals(payload.jobType())) ? written : annotation;
 			String jobType = (listener != null) ? listener.jobType() : type(naming, handler);
-			return this.recurrences.addTo(define(jobType, handler, annotation), method, handler);
+			return this.recurrences.addTo(define(jobType, queue, handler, annotation), method, handler);
 		}
 		catch (InvalidRequestException ex) {
 			throw new StartupException(
@@ -212,11 +215,12 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		}
 	}
 
-	private static HandlerDefinition define(String type, JobHandlerMethod handler, JobHandler annotation) {
+	private static HandlerDefinition define(String type, String queue, JobHandlerMethod handler,
+			JobHandler annotation) {
 		HandlerDefinition definition = BatchHandlerMethod.define(type, handler, annotation)
 			.noRetryFor(annotation.noRetryFor())
 			.retention(retention(annotation))
-			.subscribedTo(JobHandlerSubscriptions.of(annotation, handler));
+			.subscribedTo(JobHandlerSubscriptions.of(annotation, handler, queue));
 		if (annotation.maxAttempts() != 0) {
 			definition = definition.maxAttempts(annotation.maxAttempts());
 		}

@@ -17,7 +17,7 @@ final class JobHandlerSubscriptions {
 	private JobHandlerSubscriptions() {
 	}
 
-	static Subscription[] of(JobHandler annotation, JobHandlerMethod handler) {
+	static Subscription[] of(JobHandler annotation, JobHandlerMethod handler, String typeQueue) {
 		if (annotation.event().length == 0) {
 			reject(annotation.filter().length > 0, handler, "has a filter");
 			reject(annotation.payloadFields().length > 0, handler, "names payload fields");
@@ -25,7 +25,7 @@ final class JobHandlerSubscriptions {
 			reject(handler.takes(EventMetadata.class), handler, "takes EventMetadata");
 		}
 		return Arrays.stream(annotation.event())
-			.map((event) -> subscription(event, annotation))
+			.map((event) -> subscription(event, annotation, typeQueue))
 			.toArray(Subscription[]::new);
 	}
 
@@ -36,11 +36,10 @@ final class JobHandlerSubscriptions {
 		}
 	}
 
-	private static Subscription subscription(String event, JobHandler annotation) {
-		Subscription subscription = Subscription.to(event).payloadFields(annotation.payloadFields());
-		if (StringUtils.hasLength(annotation.eventQueue())) {
-			subscription = subscription.queue(annotation.eventQueue());
-		}
+	private static Subscription subscription(String event, JobHandler annotation, String typeQueue) {
+		Subscription subscription = Subscription.to(event)
+			.payloadFields(annotation.payloadFields())
+			.queue((StringUtils.hasLength(annotation.eventQueue())) ? annotation.eventQueue() : typeQueue);
 		for (String condition : annotation.filter()) {
 			subscription = subscription.where(condition);
 		}
