@@ -7,6 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import dev.workhorse.JobKey;
+import dev.workhorse.JobOptions;
 import dev.workhorse.handler.JobHandler;
 
 import org.springframework.core.annotation.AliasFor;
@@ -39,10 +40,10 @@ public @interface DurableEventListener {
 
 	/**
 	 * The queue of the jobs.
-	 * @return the queue; empty means the one that the event's class names with
-	 * {@link dev.workhorse.JobType}, or else {@code default}
+	 * @return the queue; {@code default} gives way to the one that the event's class
+	 * names with {@link dev.workhorse.JobType}
 	 */
-	String queue() default "";
+	String queue() default JobOptions.DEFAULT_QUEUE;
 
 	/**
 	 * The number of attempts, see {@link JobHandler#maxAttempts()}.

@@ -17,6 +17,8 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailure;
+import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.operations.JobState;
@@ -57,6 +59,7 @@ class ProbedWorkflows {
 		createSignals();
 		createLinks();
 		createIncidents();
+		createFailures();
 		return this.ids;
 	}
 
@@ -104,6 +107,11 @@ class ProbedWorkflows {
 		Polling.await("a lingering handler").until(() -> !this.workhorse.jobs().lingeringHandlers().isEmpty());
 	}
 
+	private void createFailures() {
+		UUID letter = add("compensated", JobState.FAILED, "undone", EnqueueOptions.defaults());
+		add("failure", JobState.SUCCEEDED, this.workhorse.jobs().find(letter).orElseThrow().failureJob());
+	}
+
 	private UUID add(String name, JobState state, String type, EnqueueOptions options) {
 		return add(name, state, this.workhorse.queue().enqueue(type, Map.of("name", name), options));
 	}
@@ -144,6 +152,16 @@ class ProbedWorkflows {
 	void parent(JobContext job) {
 		job.invokeChild("child", "logging", 1, ChildOptions.defaults().maxAttempts(1));
 		job.sleep("rest", DAY);
+	}
+
+	@JobHandler(value = "undone", maxAttempts = 1)
+	void undone() {
+		throw new IllegalStateException("Declined");
+	}
+
+	@JobFailureHandler("undone")
+	void undo(JobFailure failure) {
+		failure.compensated();
 	}
 
 	@JobHandler("stubborn")

@@ -93,6 +93,9 @@ enum Scenario {
 			(app) -> app.enqueue("note", "never",
 					EnqueueOptions.defaults().after(app.workhorse().queue().enqueue("dangle")))),
 
+	FAILURE_HANDLER_IN_THE_QUEUE_OF_ITS_TYPE("[failed IllegalStateException, succeeded] [undo charged in payments]",
+			(app) -> app.enqueue("charge", new ScenarioHandlers.Charge(1))),
+
 	MISSPELT_TYPE("[ready, succeeded] [right]", (app) -> {
 		app.enqueue("ntoe", "wrong");
 		app.enqueue("note", "right");

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
+import dev.workhorse.JobType;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailure;
+import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 
 import org.springframework.dao.DataAccessException;
@@ -122,12 +125,28 @@ class ScenarioHandlers {
 		new CountDownLatch(1).await();
 	}
 
+	@JobHandler(maxAttempts = 1)
+	void charge(Charge charge, JobContext job) {
+		job.checkpoint("charge", String.class, () -> "charged");
+		throw new IllegalStateException("declined");
+	}
+
+	@JobFailureHandler(transactional = true)
+	void undo(Charge charge, JobFailure failure, JobContext job) {
+		failure.compensated();
+		note("undo %s in %s".formatted(failure.step("charge", String.class).orElseThrow(), job.queue()));
+	}
+
 	@JobHandler("parent")
 	void parent(int children, JobContext job) {
 		List<String> names = IntStream.range(0, children).mapToObj(Integer::toString).toList();
 		names.forEach((name) -> job.invokeChild(name, "note", "child"));
 		job.awaitAll(names, Void.class);
 		note("parent");
+	}
+
+	@JobType(value = "charge", queue = "payments")
+	record Charge(int cents) {
 	}
 
 }

@@ -90,7 +90,8 @@ class ScenarioIntegrationTests {
 
 		void assertEndingOrRefusal(Scenario scenario) {
 			String refusal = switch (scenario) {
-				case MISSPELT_QUEUE -> "queue 'defualt', but a worker would only serve [default, ledger, slow]";
+				case MISSPELT_QUEUE ->
+					"queue 'defualt', but a worker would only serve [default, ledger, payments, slow]";
 				case RATE_LIMIT -> "A rate limit of queue 'slow'";
 				case REQUIRES_NEW_AFTER_A_WRITE -> (TestTransaction.isActive()) ? "remove @Transactional" : null;
 				default -> null;

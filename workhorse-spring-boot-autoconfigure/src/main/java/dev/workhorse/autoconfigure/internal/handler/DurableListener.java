@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.JobOptions;
 import dev.workhorse.PayloadType;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.event.DurableEventListener;
@@ -45,7 +46,8 @@ public record DurableListener(ResolvableType event, String jobType, String queue
 		check(method, eventClass, handler);
 		String id = (!annotation.id().isEmpty()) ? annotation.id()
 				: "%s.%s(%s)".formatted(beanClass.getName(), method.getName(), eventClass.getSimpleName());
-		String queue = (!annotation.queue().isEmpty()) ? Bounds.name("queue", annotation.queue()) : typeQueue;
+		String queue = (!annotation.queue().equals(JobOptions.DEFAULT_QUEUE)) ? Bounds.name("queue", annotation.queue())
+				: typeQueue;
 		return new DurableListener(event, id, queue, hasTypeInfo(eventClass));
 	}
 

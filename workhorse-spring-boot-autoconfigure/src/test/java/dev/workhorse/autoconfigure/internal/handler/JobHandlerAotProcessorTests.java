@@ -3,6 +3,8 @@ package dev.workhorse.autoconfigure.internal.handler;
 import java.util.List;
 
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailure;
+import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,8 @@ class JobHandlerAotProcessorTests {
 		assertThat(RuntimeHintsPredicates.reflection()
 			.onMethodInvocation(Handler.class.getDeclaredMethod("handle", List.class, JobContext.class)))
 			.accepts(this.hints);
+		assertThat(RuntimeHintsPredicates.reflection()
+			.onMethodInvocation(Handler.class.getDeclaredMethod("giveUp", JobFailure.class))).accepts(this.hints);
 		assertThat(RuntimeHintsPredicates.reflection().onType(Order.class)).accepts(this.hints);
 		assertThat(RuntimeHintsPredicates.reflection().onType(Receipt.class)).accepts(this.hints);
 		assertThat(RuntimeHintsPredicates.reflection().onType(JobContext.class)).rejects(this.hints);
@@ -65,6 +69,10 @@ class JobHandlerAotProcessorTests {
 	}
 
 	static class Handler {
+
+		@JobFailureHandler("orders")
+		void giveUp(JobFailure failure) {
+		}
 
 		@JobHandler("orders")
 		Receipt handle(List<Order> orders, JobContext context) {
