@@ -80,8 +80,9 @@ final class OldSnapshotWorkload implements Workload {
 					database.jdbc().execute(endJobs.formatted(ended));
 					database.jdbc().execute("analyze");
 				}
-				// long enough to include Workhorse's next sweep
-				int jobs = JOBS_PER_SECOND * Math.max(5, ended / 20_000 + 1);
+				// long enough for Workhorse's next sweep, and for two polls of JobRunr
+				int sweep = (contender instanceof WorkhorseContender) ? ended / 20_000 + 1 : 0;
+				int jobs = JOBS_PER_SECOND * Math.max(10, sweep);
 				row.append(" %s |".formatted(Figures.number(blocksPerJob(database, contender, jobs))));
 				System.out.println(row);
 			}
@@ -105,8 +106,9 @@ final class OldSnapshotWorkload implements Workload {
 
 	private static void send(Contender contender, int jobs, Semaphore ended) throws InterruptedException {
 		long gap = Duration.ofSeconds(1).dividedBy(JOBS_PER_SECOND).toNanos();
+		long next = System.nanoTime();
 		for (int i = 0; i < jobs; i++) {
-			long next = System.nanoTime() + gap;
+			next += gap;
 			contender.enqueue(UUID.randomUUID().toString(), new Payload(i, "x".repeat(170)));
 			TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
 		}

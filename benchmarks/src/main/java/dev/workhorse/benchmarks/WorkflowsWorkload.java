@@ -2,6 +2,7 @@ package dev.workhorse.benchmarks;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ObjIntConsumer;
 
 import dev.workhorse.testsupport.Race;
@@ -26,9 +27,10 @@ final class WorkflowsWorkload implements Workload {
 				new Shape("fan-out", WorkflowContender::fanOut, 1, arguments.jobs(1_000)));
 		StringBuilder table = new StringBuilder("""
 				Tasks per second. DBOS starts its child workflows in the calling process, without a queue.
+				Statements are counted for each task, and include those that accept it.
 
-				| workflow | at once | tasks in each | Workhorse | DBOS | ratio |
-				|---|--:|--:|--:|--:|--:|
+				| workflow | at once | tasks in each | Workhorse | DBOS | ratio | Workhorse's statements | DBOS's |
+				|---|--:|--:|--:|--:|--:|--:|--:|
 				""");
 		try (WorkflowContender workhorse = new WorkhorseWorkflows(database);
 				WorkflowContender dbos = new DbosWorkflows(database)) {
@@ -36,20 +38,46 @@ final class WorkflowsWorkload implements Workload {
 				shape.rate(workhorse);
 				shape.rate(dbos);
 			}
-			shapes.forEach((shape) -> table.append(compare(shape, workhorse, dbos, arguments.rounds())));
+			shapes.forEach((shape) -> table.append(compare(database, shape, workhorse, dbos, arguments.rounds())));
 		}
 		return new Section(table.toString(), null);
 	}
 
-	private static String compare(Shape shape, WorkflowContender workhorse, WorkflowContender dbos, int rounds) {
-		Figures ours = new Figures();
-		Figures theirs = new Figures();
+	private static String compare(BenchmarkDatabase database, Shape shape, WorkflowContender workhorse,
+			WorkflowContender dbos, int rounds) {
+		Measured ours = new Measured();
+		Measured theirs = new Measured();
 		for (int round = 0; round < rounds; round++) {
-			ours.add(shape.rate(workhorse));
-			theirs.add(shape.rate(dbos));
+			ours.add(database, shape, workhorse);
+			theirs.add(database, shape, dbos);
 		}
-		return "| %s | %d | %,d | %s | %s | %s |\n".formatted(shape.name(), shape.callers(), shape.tasks(),
-				ours.spread(), theirs.spread(), ours.against(theirs).ratio());
+		return String.format(Locale.ROOT, "| %s | %d | %,d | %s | %s | %s | %.2f | %.2f |%n", shape.name(),
+				shape.callers(), shape.tasks(), ours.rates.spread(), theirs.rates.spread(),
+				ours.rates.against(theirs.rates).ratio(), ours.statementsPerTask(), theirs.statementsPerTask());
+	}
+
+	/**
+	 * The rounds of one system with one shape.
+	 */
+	private static final class Measured {
+
+		private final Figures rates = new Figures();
+
+		private long statements;
+
+		private long tasks;
+
+		void add(BenchmarkDatabase database, Shape shape, WorkflowContender contender) {
+			Usage before = Usage.read(database.jdbc());
+			this.rates.add(shape.rate(contender));
+			this.statements += Usage.read(database.jdbc()).since(before).statements();
+			this.tasks += (long) shape.callers() * shape.tasks();
+		}
+
+		double statementsPerTask() {
+			return (double) this.statements / this.tasks;
+		}
+
 	}
 
 	private record Shape(String name, ObjIntConsumer<WorkflowContender> workflow, int callers, int tasks) {
