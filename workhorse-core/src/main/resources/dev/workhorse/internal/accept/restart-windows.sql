@@ -24,4 +24,6 @@ set run_at = restarted.key_expires_at
 from restarted
 where restarted.key_mode in ('debounce', 'debounce-slot')
   and job_run.job_id = restarted.id
+  -- With the join alone, a planner that takes the table for empty reads the dead entries of the whole index.
+  and job_run.job_id = any (array(select id from restarted))
   and job_run.fence = 0

@@ -12,10 +12,16 @@ import java.util.stream.LongStream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.accept.Acceptance;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.WorkerPool;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,8 +55,9 @@ class OldSnapshotIntegrationTests {
 			update workhorse.job_run
 			set state = 'running', attempt = 1, worker = job_id, started_at = run_at, lease_until = run_at
 			where type = 'ended';
-			delete from workhorse.job_run where type = 'ended';
-			delete from workhorse.job where type = 'ended'""";
+			delete from workhorse.job_run;
+			analyze workhorse.job;
+			delete from workhorse.job""";
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -81,6 +89,8 @@ class OldSnapshotIntegrationTests {
 			statement.execute("select 1");
 		}
 		new JdbcTemplate(session).execute(END_JOBS);
+		// the planner now takes job_run for empty, and any scan of its indexes for free
+		new JdbcTemplate(session).execute("analyze workhorse.job_run");
 	}
 
 	@AfterAll
@@ -102,6 +112,27 @@ class OldSnapshotIntegrationTests {
 			System.out.printf("Blocks per job: %d, and %d under an old snapshot%n", blocksWithoutSnapshot, blocks);
 			assertThat(blocks).isPositive().isLessThanOrEqualTo(3 * blocksWithoutSnapshot);
 		}
+	}
+
+	@Test
+	void restartingTheWindowOfASlowRequestReadsOnlyItsJob() {
+		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("key", Duration.ofHours(1)));
+		UUID job = database.queue().enqueue("other", 1, debounced);
+		long restarting = blocksOf(() -> new SchemaJdbc(database.dataSource(), "workhorse").update(
+				SqlStatement.load(Acceptance.class, "restart-windows.sql"),
+				new MapSqlParameterSource("ids", SqlArrays.uuid(List.of(job)))));
+		database.jobs().cancel(job, new Audit("operator", "test"));
+		assertThat(restarting).isBetween(1L, 100L);
+	}
+
+	private static long blocksOf(Runnable work) {
+		String fetched = "select sum(pg_stat_get_xact_blocks_fetched(oid)) from pg_class"
+				+ " where relnamespace = to_regnamespace('workhorse')";
+		return database.transaction().execute((status) -> {
+			long before = database.jdbc().queryForObject(fetched, Long.class);
+			work.run();
+			return database.jdbc().queryForObject(fetched, Long.class) - before;
+		});
 	}
 
 	@Test
