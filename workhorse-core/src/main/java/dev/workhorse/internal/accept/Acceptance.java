@@ -116,9 +116,18 @@ public final class Acceptance {
 				this.wakeUps.tell((listener) -> listener.onSuperseded(superseded));
 			}
 			if (decision.dueMillis() != null) {
-				this.wakeUps.accepted(decided.get(i).queue(), decision.dueMillis());
+				wake(decided.get(i), decision.dueMillis());
 			}
 			door.listener.accept(decided.get(i));
+		}
+	}
+
+	private void wake(EnqueueDecided job, long dueMillis) {
+		if (dueMillis > 0) {
+			this.wakeUps.accepted(job.queue(), dueMillis);
+		}
+		else {
+			this.wakeUps.ready(job.queue(), List.of(job.type()));
 		}
 	}
 

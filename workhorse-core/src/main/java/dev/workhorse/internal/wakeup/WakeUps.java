@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Passes on that a queue has work: to the workers of this process at once, and to the
@@ -45,6 +46,18 @@ public final class WakeUps {
 	}
 
 	/**
+	 * Jobs are due. They are offered to this node first, because a notification costs a
+	 * statement, and a claim on every other node.
+	 * @param queue their queue
+	 * @param types the type of each
+	 */
+	public void ready(String queue, List<String> types) {
+		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue));
+		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, passOn));
+		tell((listener) -> !(taken && listener instanceof Channel), (listener) -> listener.onReady(queue));
+	}
+
+	/**
 	 * A job will be due, or may have nothing left to wait for.
 	 * @param delay how long until then
 	 */
@@ -64,7 +77,11 @@ public final class WakeUps {
 	 * @param receiver received it, and is not notified
 	 */
 	void received(Listener receiver, Consumer<Listener> news) {
-		this.listeners.stream().filter((listener) -> listener != receiver).forEach(news);
+		tell((listener) -> listener != receiver, news);
+	}
+
+	private void tell(Predicate<Listener> audience, Consumer<Listener> news) {
+		this.listeners.stream().filter(audience).forEach(news);
 	}
 
 	/**
@@ -83,6 +100,17 @@ public final class WakeUps {
 		 * @param queue the queue
 		 */
 		default void onReady(String queue) {
+		}
+
+		/**
+		 * Offer jobs that are due. {@link #onReady} follows in any case.
+		 * @param queue their queue
+		 * @param types the type of each
+		 * @param passOn notifies the other nodes, if it turns out that they are needed
+		 * @return whether the listener expects to start them at once
+		 */
+		default boolean offer(String queue, List<String> types, Runnable passOn) {
+			return false;
 		}
 
 		/**

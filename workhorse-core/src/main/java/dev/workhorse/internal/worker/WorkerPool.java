@@ -156,7 +156,7 @@ public final class WorkerPool {
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
-		LinkChecker links = new LinkChecker(jdbc, this::wakeForReleased, listeners);
+		LinkChecker links = new LinkChecker(jdbc, wakeUps::ready, listeners);
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
 		this.promoter = new JobPromoter(
 				jdbc, pollInterval, handlers.keySet(), new StoreDispatchers(this.dispatchers, this.eventDispatcher,
@@ -164,18 +164,6 @@ public final class WorkerPool {
 				new LeaseRecoverer(leases, this.heartbeat), links, snapshot);
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
-	}
-
-	// Other nodes are notified only of jobs that this one cannot start at once.
-	private void wakeForReleased(String queue, List<String> types) {
-		QueueDispatcher own = this.dispatchers.get(queue);
-		if (this.running && own != null && own.freeSlots() >= types.size()
-				&& this.handlers.keySet().containsAll(types)) {
-			own.onReady(queue);
-		}
-		else {
-			this.wakeUps.accepted(queue, 0);
-		}
 	}
 
 	/**

@@ -123,6 +123,14 @@ public final class JobClaimer {
 		return !this.types.isEmpty();
 	}
 
+	/**
+	 * Whether only a lack of free slots can keep this node from claiming jobs of these
+	 * types.
+	 */
+	boolean claimsFreely(List<String> types) {
+		return this.limited == null && this.types.containsAll(types);
+	}
+
 	BatchClaims batches() {
 		return this.batches;
 	}

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import dev.workhorse.PrintableText;
@@ -69,6 +70,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 */
 	private volatile boolean moreToClaim;
 
+	/** Notifies the other nodes of the jobs that were offered since the last claim. */
+	private final AtomicReference<@Nullable Runnable> offered = new AtomicReference<>();
+
 	private final HandlerSpeed speed = new HandlerSpeed();
 
 	public QueueDispatcher(String queue, QueueSettings settings, Function<QueueSettings, JobClaimer> claimers,
@@ -106,6 +110,15 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 	}
 
+	@Override
+	public boolean offer(String queue, List<String> types, Runnable passOn) {
+		if (!queue.equals(this.queue) || free() < types.size() || !this.claimer.claimsFreely(types)) {
+			return false;
+		}
+		this.offered.set(passOn);
+		return this.wanted != null && isRunning() && !isFailing();
+	}
+
 	void onPromoted(Instant since) {
 		this.claimer.onPromoted(since);
 	}
@@ -139,6 +152,17 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	public void stop(long deadline) {
 		super.stop(deadline);
 		this.nodeSlots.leave(this);
+	}
+
+	@Override
+	protected void last() {
+		passOn(this.offered.get());
+	}
+
+	private static void passOn(@Nullable Runnable offer) {
+		if (offer != null) {
+			offer.run();
+		}
 	}
 
 	/**
@@ -221,7 +245,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	private Duration claimInTurn() {
+		Runnable offer = this.offered.getAndSet(null);
 		if (!this.nodeSlots.beginTurn(this)) {
+			passOn(offer);
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		boolean needsSlots = false;
@@ -234,6 +260,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 		finally {
 			this.nodeSlots.endTurn(this, needsSlots);
+			if (this.moreToClaim) {
+				passOn(offer);
+			}
 		}
 	}
 
