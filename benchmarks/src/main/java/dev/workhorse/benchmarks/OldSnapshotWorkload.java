@@ -60,9 +60,11 @@ final class OldSnapshotWorkload implements Workload {
 		try (Contender workhorse = new WorkhorseContender(database);
 				Contender dbScheduler = new DbSchedulerContender(database);
 				Contender jobRunr = new JobRunrContender(database)) {
-			table.append(row(database, workhorse, END_WORKHORSE_JOBS, sizes));
-			table.append(row(database, dbScheduler, END_DB_SCHEDULER_JOBS, sizes));
-			table.append(row(database, jobRunr, END_JOBRUNR_JOBS, sizes));
+			table.append(row(database, workhorse, END_WORKHORSE_JOBS, sizes)).append("\n");
+			// the largest size would write gigabytes for JobRunr
+			List<Integer> smaller = sizes.subList(0, 2);
+			table.append(row(database, dbScheduler, END_DB_SCHEDULER_JOBS, smaller)).append(" not measured |\n");
+			table.append(row(database, jobRunr, END_JOBRUNR_JOBS, smaller)).append(" not measured |\n");
 		}
 		return new Section(table + "\n" + JOBS_PER_SECOND + " jobs a second; all statements, polls included.", null);
 	}
@@ -88,7 +90,7 @@ final class OldSnapshotWorkload implements Workload {
 			}
 		}
 		contender.truncate();
-		return row + "\n";
+		return row.toString();
 	}
 
 	private static double blocksPerJob(BenchmarkDatabase database, Contender contender, int jobs)
