@@ -43,7 +43,8 @@ public class RetryLaterException extends WorkhorseException {
 	/**
 	 * Postpone the job without using an attempt. It still fails if the delay would miss
 	 * its deadline. After seven days of postponements
-	 * ({@code workhorse.worker.max-postponement}), they count as attempts.
+	 * ({@code workhorse.worker.max-postponement}), they count as attempts. After ten
+	 * postponements, the job waits at least a second.
 	 * @param message why the job is postponed
 	 * @param delay how long to wait, 0 to 365 days; rounded up to whole milliseconds
 	 * @return the exception to throw

@@ -111,6 +111,19 @@ class BreakerIntegrationTests {
 	}
 
 	@Test
+	void successOfAFailureHandlerShowsNothing() {
+		Workhorse node = start((builder) -> builder.manual()
+			.handler(Nodes.handling(this.queue, Integer.class, (payload, job) -> payload).asFailureHandler()));
+		for (int i = 0; i < 3; i++) {
+			database.queue().enqueue(this.queue, i, options().maxAttempts(1));
+			Nodes.runDue(node);
+		}
+		advanceToProbe();
+		assertThat(Nodes.runDue(node)).as("the last failure job").isOne();
+		assertThat(pause()).isPresent();
+	}
+
+	@Test
 	void probeThatShowsNothingIsFollowedAtOnce() {
 		Workhorse node = start(WorkhorseBuilder::manual);
 		List<UUID> ids = enqueue(6);

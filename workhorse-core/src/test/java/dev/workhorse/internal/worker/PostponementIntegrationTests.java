@@ -108,6 +108,14 @@ class PostponementIntegrationTests {
 	}
 
 	@Test
+	void delayOfZeroCannotSpin() {
+		Workhorse node = manual(postponing(Duration.ZERO));
+		UUID id = database.queue().enqueue(this.type, 1);
+		assertThat(Nodes.runDue(node)).isEqualTo(11);
+		assertThat(this.nodes.job(id).runAt()).isEqualTo(database.clock().now().plusSeconds(1));
+	}
+
+	@Test
 	void failsIfTheDelayWouldMissTheDeadline() {
 		Workhorse node = manual(postponing(MINUTE));
 		UUID id = database.queue()

@@ -63,7 +63,7 @@ class OutagePageIntegrationTests {
 		Instant until = this.jobs.pauses().get(1).until();
 		assertThat(meters.get("workhorse.paused.until").tag("queue", "sms").gauge().value())
 			.isEqualTo(until.toEpochMilli() / 1000.0);
-		HealthIndicator health = page.context().getBean("workhorseHealthIndicator", HealthIndicator.class);
+		HealthIndicator health = page.context().getBean("workhorseHealthContributor", HealthIndicator.class);
 		Polling.await("the health details")
 			.untilAsserted(() -> assertThat(String.valueOf(health.health().getDetails().get("pausedQueues"))).contains(
 					"mail is paused by its breaker, and probes next at",

@@ -27,10 +27,13 @@ final class CallReports {
 	 * Report a call whose handler has returned, on its thread and outside its
 	 * transaction.
 	 * @param first the first attempt of the call
-	 * @param succeeded whether any attempt succeeded
+	 * @param anySucceeded whether any attempt succeeded
 	 * @param results the results that are still to be recorded
 	 */
-	void returned(Attempt first, boolean succeeded, List<AttemptResult> results) {
+	void returned(Attempt first, boolean anySucceeded, List<AttemptResult> results) {
+		// A failure handler runs in the queue of its dead letter, and succeeds while the
+		// provider is down.
+		boolean succeeded = anySucceeded && first.definition().failedType() == null;
 		if (succeeded) {
 			this.pauses.onSuccess(first.queue());
 		}

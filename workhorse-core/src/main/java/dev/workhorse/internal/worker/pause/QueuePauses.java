@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
@@ -48,6 +50,12 @@ public final class QueuePauses {
 	private final ToIntFunction<String> thresholds;
 
 	private final Map<String, Breaker> breakers = new ConcurrentHashMap<>();
+
+	/**
+	 * Keeps handlers that wait for an operator's transaction from taking every
+	 * connection.
+	 */
+	private final Lock handlerWrites = new ReentrantLock();
 
 	/**
 	 * The queues that were paused at the last check. Only the promoter's thread uses it.
@@ -102,7 +110,7 @@ public final class QueuePauses {
 		MapSqlParameterSource values = values(queue).addValue("delay_ms", delay.toMillis())
 			.addValue("by", type)
 			.addValue("reason", "requested by job " + jobId);
-		if (this.jdbc.update(EXTEND_PAUSE, values) > 0) {
+		if (update(EXTEND_PAUSE, values)) {
 			logger.info("Pausing queue '{}' for {}, as job {} requests", PrintableText.of(queue), delay, jobId);
 		}
 		announce(queue);
@@ -113,12 +121,21 @@ public final class QueuePauses {
 	 * @param succeeded whether it succeeded; otherwise it has shown nothing
 	 */
 	public void endProbe(String queue, Lease probe, boolean succeeded) {
-		if (this.jdbc.update(END_PROBE, probe.values().addValue("queue", queue).addValue("succeeded", succeeded)) > 0
-				&& succeeded) {
+		if (update(END_PROBE, probe.values().addValue("queue", queue).addValue("succeeded", succeeded)) && succeeded) {
 			logger.info("Closing the breaker of queue '{}', because job {} succeeded", PrintableText.of(queue),
 					probe.jobId());
 		}
 		this.wakeUps.tell(WakeUps.Listener::onPauseChange);
+	}
+
+	private boolean update(SqlStatement statement, MapSqlParameterSource values) {
+		this.handlerWrites.lock();
+		try {
+			return this.jdbc.update(statement, values) > 0;
+		}
+		finally {
+			this.handlerWrites.unlock();
+		}
 	}
 
 	private void announce(String queue) {

@@ -6,7 +6,7 @@ select
   job.key_expires_at > (select workhorse.clock()) as live,
   coalesce(job_run.state, job_outcome.state) as state,
   (job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0)) and job_run.state in ('scheduled', 'ready')
-    as unstarted
+    and (select true from workhorse.postponement(job.id)) is null as unstarted
 from workhorse.job
 left join workhorse.job_run on job_run.job_id = job.id
 left join workhorse.job_outcome on job_outcome.job_id = job.id

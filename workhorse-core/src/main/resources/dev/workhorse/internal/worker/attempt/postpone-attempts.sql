@@ -2,6 +2,7 @@
 -- Returns the runs that it locked, and whether it postponed each. The caller records the others as failed attempts in
 -- the same transaction: those that are to be cancelled, have a newer job behind them, or have been postponed for
 -- :max_ms without storing a step.
+-- After ten postponements a job waits at least a second, so that a delay of zero cannot spin.
 -- Locks: the runs; skips locked ones.
 -- Indexes: job_run_pk, job_event_pk, checkpoint_pk.
 with moment as materialized (
@@ -33,7 +34,9 @@ held as materialized (
   ) as earlier on true
 ),
 putting_back as materialized (
-  select held.*, 'postponed' as reason, held.at + held.delay_ms * interval '1 millisecond' as run_at
+  select
+    held.*, 'postponed' as reason,
+    held.at + greatest(held.delay_ms, case when held.times >= 10 then 1000 end) * interval '1 millisecond' as run_at
   from held
   where held.cancel_request is null
     and held.next_id is null
