@@ -47,6 +47,23 @@ class ConductorDocsIntegrationTests {
 	}
 
 	@Test
+	void reminderMovesWithItsAppointment() {
+		UUID reminder = remind(7, Instant.parse("2026-06-10T09:00:00Z"));
+		assertThat(remind(7, Instant.parse("2026-06-20T09:00:00Z"))).isEqualTo(reminder);
+		assertThat(database.runAt(reminder)).isEqualTo("2026-06-19T09:00:00Z");
+		assertThat(remind(7, Instant.parse("2026-06-05T09:00:00Z"))).isEqualTo(reminder);
+		assertThat(database.runAt(reminder)).isEqualTo("2026-06-04T09:00:00Z");
+	}
+
+	// tag::move[]
+	UUID remind(long appointmentId, Instant startsAt) {
+		InvokeOptions dayBefore = InvokeOptions.latest("appointment-" + appointmentId)
+			.runAt(startsAt.minus(Duration.ofDays(1)));
+		return this.conductor.invoke("appointment.remind", appointmentId, dayBefore);
+	}
+	// end::move[]
+
+	@Test
 	void waitingExecutionRunsWithTheLastPayload() {
 		String orderId = "order-17";
 		InvokeOptions order = InvokeOptions.dedupeKey(orderId);

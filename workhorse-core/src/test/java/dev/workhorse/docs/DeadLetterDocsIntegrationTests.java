@@ -5,10 +5,16 @@ import java.time.Instant;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
@@ -21,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The code of {@code docs/learning/retries-and-dead-letters.md}.
+ * The code of {@code docs/learning/retries-and-dead-letters.md}, and of bulk actions.
  */
 class DeadLetterDocsIntegrationTests {
 
@@ -68,6 +74,25 @@ class DeadLetterDocsIntegrationTests {
 		assertThat(would).isPositive();
 		assertThat(were).isEqualTo(would);
 		Polling.await("all have failed again").until(() -> database.count("job_run") == 0);
+	}
+
+	@Test
+	void jobsOfOneCampaignAreCancelled() {
+		EnqueueOptions later = EnqueueOptions.defaults().delay(Duration.ofDays(1));
+		UUID spring = workhorse.queue().enqueue("mail.send", 1, later.tags("campaign:spring"));
+		UUID summer = workhorse.queue().enqueue("mail.send", 2, later.tags("campaign:summer"));
+		// tag::bulk[]
+		JobSearch campaign = JobSearch.of(JobFilter.all().ofType("mail.send").tagged("campaign:spring"));
+
+		BulkProgress counted = this.jobs.prepareBulk(BulkAction.cancel(), campaign);
+		// nothing has changed yet, so you can check counted.total()
+
+		BulkProgress done = this.jobs.completeBulk(counted.id(), new Audit("ada", "The campaign was called off"));
+		// end::bulk[]
+		assertThat(counted.total()).isOne();
+		assertThat(done.applied()).isOne();
+		assertThat(this.jobs.find(spring).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
+		assertThat(this.jobs.cancel(summer, new Audit("ada", "Cleaning up"))).isEqualTo(CancelOutcome.CANCELLED);
 	}
 
 	private static UUID deadLetter() {

@@ -78,9 +78,12 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void maxDelayBoundsThat() {
 		String id = "product-3";
+		// tag::max-delay[]
 		Debounce bounded = Debounce.reset(id, Duration.ofSeconds(5))
 			.scope("search-index")
-			.maxDelay(Duration.ofMinutes(1));
+			.maxDelay(Duration.ofMinutes(1))
+			.followUp();
+		// end::max-delay[]
 		UUID job = request(bounded).jobId();
 		for (int i = 1; i <= 14; i++) {
 			database.clock().advance(Duration.ofSeconds(4));
@@ -100,7 +103,9 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void preserveKeepsTheTimeOfTheFirstRequest() {
 		String account = "account-1";
-		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest");
+		// tag::preserve[]
+		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest").followUp();
+		// end::preserve[]
 		UUID job = request(digest).jobId();
 		database.clock().advance(Duration.ofMinutes(14));
 		assertThat(request(digest).outcome()).isEqualTo(EnqueueOutcome.REPLACED);

@@ -17,6 +17,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
+// tag::webhooks[]
 @RestController
 class GitHubWebhooks {
 
@@ -39,6 +40,7 @@ class GitHubWebhooks {
 		logger.info("Building {} at {}", push.ref(), push.after());
 	}
 
+	// end::webhooks[]
 	// tag::conflict[]
 	@ExceptionHandler
 	ProblemDetail refuse(EnqueueIdempotencyConflictException ex) {
@@ -47,7 +49,9 @@ class GitHubWebhooks {
 	}
 	// end::conflict[]
 
+	// tag::webhooks[]
 	record Push(String ref, String after) {
 	}
 
 }
+// end::webhooks[]

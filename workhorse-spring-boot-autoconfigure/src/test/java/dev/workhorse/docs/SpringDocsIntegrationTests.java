@@ -4,13 +4,21 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.actuate.JobStoreDescriptor;
+import dev.workhorse.handler.ChildOptions;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -21,6 +29,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.SpringBootConfiguration;
@@ -30,32 +41,54 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs what the README and the page about handlers show.
+ * Runs the beans of the README and the manual in one application.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class SpringDocsIntegrationTests {
 
 	@AutoClose
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
+	private static final String WORKER_ROLE = database.name() + "_worker";
+
 	private static ConfigurableApplicationContext context;
 
 	@BeforeAll
 	static void start() {
+		new JdbcTemplate(database.dataSource()).execute(workerRoleOfTheManual());
 		context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.run("--spring.datasource.url=" + database.jdbcUrl(), "--spring.flyway.enabled=false",
-					"--spring.liquibase.enabled=false", "--spring.main.banner-mode=off");
+					"--spring.liquibase.enabled=false", "--spring.main.banner-mode=off",
+					"--shop.worker-pool.jdbc-url=" + database.jdbcUrl().replaceFirst("\\?.*", ""),
+					"--shop.worker-pool.username=" + WORKER_ROLE, "--shop.worker-pool.password=secret",
+					"--shop.worker-pool.maximum-pool-size=5", "--workhorse.worker.connections=0",
+					"--workhorse.worker.queues.outbox.ordered=true");
+	}
+
+	private static String workerRoleOfTheManual() {
+		String page = Book.read(Book.root().resolve("docs/operating/pgbouncer.md"));
+		return page.split("```sql", 2)[1].split("```", 2)[0].replace("shop_worker", WORKER_ROLE)
+			.replace("in role shop", "in role " + database.username());
 	}
 
 	@AfterAll
 	static void stop() {
 		context.close();
+		new JdbcTemplate(database.dataSource()).execute("drop role " + WORKER_ROLE);
 	}
 
 	@Test
@@ -149,6 +182,66 @@ class SpringDocsIntegrationTests {
 	}
 
 	@Test
+	void workerUsesItsOwnRoleWithThePlannerSettings() {
+		JdbcTemplate application = context.getBean(JdbcTemplate.class);
+		Polling.await("the worker to connect")
+			.until(() -> application.queryForObject("select exists (select from pg_stat_activity where usename = ?)",
+					Boolean.class, WORKER_ROLE));
+		JdbcTemplate worker = new JdbcTemplate(context.getBean("workerPool", DataSource.class));
+		Settings.LIKE_WORKER.values()
+			.forEach((name, value) -> assertThat(worker.queryForObject("show " + name, String.class)).isEqualTo(value));
+		assertThat(application.queryForObject("select current_user", String.class)).isNotEqualTo(WORKER_ROLE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SUPPORT, true, false", "OPS, true, true", "CUSTOMER, false, false" })
+	void supportReadsThePageAndOnlyOperatorsAct(String role, boolean reads, boolean acts) {
+		WebInvocationPrivilegeEvaluator security = context.getBean(WebInvocationPrivilegeEvaluator.class);
+		Authentication user = new TestingAuthenticationToken("ada", "secret", "ROLE_" + role);
+		for (String path : List.of("/actuator/workhorse", "/actuator/workhorse/page/access")) {
+			assertThat(security.isAllowed("", path, "GET", user)).isEqualTo(reads);
+			assertThat(security.isAllowed("", path, "POST", user)).isEqualTo(acts);
+		}
+	}
+
+	@Test
+	void listenerLogsTheEndOfAnAttempt(CapturedOutput output) {
+		UUID job = enqueue("invoice.mail", "1");
+		Polling.await("the log line")
+			.until(() -> output.getOut().contains("Job %s of type invoice.mail succeeded after".formatted(job)));
+	}
+
+	@Test
+	void tenantOfTheRequestReachesItsJobAndTheChildren() {
+		Queue queue = context.getBean(Queue.class);
+		TenantInterceptor.tenant.set("acme");
+		UUID job;
+		try {
+			job = queue.enqueue("tenant.parent", 1);
+		}
+		finally {
+			TenantInterceptor.tenant.remove();
+		}
+		assertThat(finished(job).result()).isEqualTo("\"acme, acme\"");
+		assertThat(finished(queue.enqueue("tenant.parent", 2)).result()).isEqualTo("\"null, null\"");
+	}
+
+	@Test
+	void onlyCommittedChangesArePublishedInTheirOrder() {
+		context.getBean(JdbcTemplate.class).execute("create table shipment (id text primary key, status text)");
+		Shipments shipments = context.getBean(Shipments.class);
+		context.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			shipments.update("S-1", "lost");
+			transaction.setRollbackOnly();
+		});
+		shipments.update("S-1", "packed");
+		shipments.update("S-1", "sent");
+		Polling.await("two messages").until(() -> RecordedBroker.messages.size() >= 2);
+		assertThat(RecordedBroker.messages).containsExactly(new Shipments.ShipmentChanged("S-1", "packed"),
+				new Shipments.ShipmentChanged("S-1", "sent"));
+	}
+
+	@Test
 	void referenceNamesTheFieldsOfTheEndpoint() {
 		for (RecordComponent field : JobStoreDescriptor.class.getRecordComponents()) {
 			assertThat(endpointRow(field.getName())).isNotEmpty();
@@ -178,8 +271,10 @@ class SpringDocsIntegrationTests {
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Customers.class, GitHubWebhooks.class, InvoiceHandlers.class, PaymentBookings.class,
-			RecordedPayments.class, Reports.class, TypedInvoices.class })
+	@EnableWebSecurity
+	@Import({ AttemptLogger.class, Customers.class, GitHubWebhooks.class, InvoiceHandlers.class, PageSecurity.class,
+			PaymentBookings.class, RecordedBroker.class, RecordedPayments.class, Reports.class, Shipments.class,
+			TenantHandlers.class, TenantInterceptor.class, TypedInvoices.class, WorkerPoolConfiguration.class })
 	static class Application {
 
 	}
@@ -188,6 +283,33 @@ class SpringDocsIntegrationTests {
 	@EnableAutoConfiguration(exclude = { LiquibaseAutoConfiguration.class, FlywayAutoConfiguration.class })
 	@Import(InvoiceService.class)
 	static class ServiceApplication {
+
+	}
+
+	static class TenantHandlers {
+
+		@JobHandler("tenant.parent")
+		String parent(JobContext job) {
+			job.invokeChild("child", "tenant.child", 1, ChildOptions.defaults());
+			return TenantInterceptor.tenant.get() + ", " + job.awaitChild("child", String.class);
+		}
+
+		@JobHandler("tenant.child")
+		String child() {
+			return String.valueOf(TenantInterceptor.tenant.get());
+		}
+
+	}
+
+	static class RecordedBroker implements Shipments.Broker {
+
+		static final List<Object> messages = new CopyOnWriteArrayList<>();
+
+		@Override
+		public Future<?> send(String topic, UUID messageId, Object message) {
+			messages.add(message);
+			return CompletableFuture.completedFuture(null);
+		}
 
 	}
 

@@ -14,6 +14,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.Workflows;
@@ -50,7 +51,12 @@ class Expenses {
 		if (expense.euros() < 100) {
 			return Decision.APPROVED;
 		}
-		return job.awaitSignal("review", Decision.class, Duration.ofDays(3));
+		try {
+			return job.awaitSignal("review", Decision.class, Duration.ofDays(3));
+		}
+		catch (WaitTimeoutException ex) {
+			throw new PermanentFailureException("Nobody reviewed the expense", ex);
+		}
 	}
 
 	void decide(UUID jobId, Decision decision, Audit audit) {

@@ -8,6 +8,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.docs.expenses.Expenses.Decision;
 import dev.workhorse.docs.expenses.Expenses.Email;
 import dev.workhorse.docs.expenses.Expenses.Expense;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobFailedException;
@@ -61,6 +62,26 @@ class ExpensesIntegrationTests {
 		this.expenses.decide(job, Decision.REJECTED, new Audit("manager", "over budget"));
 		assertThat(this.workflows.awaitAsync(job, Decision.class, HOUR)).isCompletedWithValue(Decision.REJECTED);
 	}
+
+	// tag::approval[]
+	@Test
+	void largeExpenseWaitsForItsReview() {
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.jobs.advance(Duration.ofDays(2)); // the handler starts, and waits
+
+		this.expenses.decide(job, Decision.REJECTED, new Audit("grace", "Over budget"));
+
+		Decision result = this.workflows.await(job, Decision.class, Duration.ofSeconds(1));
+		assertThat(result).isEqualTo(Decision.REJECTED);
+	}
+
+	@Test
+	void expenseThatNobodyReviewsFails() {
+		this.queue.enqueue(new Expense(500));
+		this.jobs.ignoringFailures().advance(Duration.ofDays(4));
+		assertThat(this.jobs).hasFailed(Expense.class).withError(PermanentFailureException.class);
+	}
+	// end::approval[]
 
 	@Test
 	void signalThatIsSentBeforeTheJobStartsIsKept() {

@@ -1,0 +1,26 @@
+package dev.workhorse.docs;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpMethod;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
+
+// tag::chain[]
+@Configuration(proxyBeanMethods = false)
+class PageSecurity {
+
+	@Bean
+	SecurityFilterChain security(HttpSecurity http) {
+		http.authorizeHttpRequests((requests) -> {
+			requests.requestMatchers(HttpMethod.GET, "/actuator/workhorse/**").hasAnyRole("SUPPORT", "OPS");
+			requests.requestMatchers("/actuator/workhorse/**").hasRole("OPS");
+			requests.requestMatchers("/actuator/health/**").permitAll();
+			requests.anyRequest().authenticated();
+		});
+		return http.formLogin(Customizer.withDefaults()).build();
+	}
+
+}
+// end::chain[]

@@ -1,0 +1,62 @@
+package dev.workhorse.docs;
+
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobType;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+// tag::outbox[]
+@Service
+class Shipments {
+
+	private final JdbcTemplate jdbc;
+
+	private final Queue queue;
+
+	private final Broker broker; // your client of Kafka, RabbitMQ or another broker
+
+	// end::outbox[]
+	Shipments(JdbcTemplate jdbc, Queue queue, Broker broker) {
+		this.jdbc = jdbc;
+		this.queue = queue;
+		this.broker = broker;
+	}
+
+	// tag::outbox[]
+	@Transactional
+	public void update(String id, String status) {
+		this.jdbc.update("update shipment set status = ? where id = ?", status, id);
+		this.queue.enqueue(new ShipmentChanged(id, status), EnqueueOptions.defaults().concurrencyKey(id));
+	}
+
+	@JobHandler
+	public void publish(ShipmentChanged message, JobContext job) throws Exception {
+		// the job's id is the message's id, and the job succeeds only once the broker has
+		// confirmed the message
+		this.broker.send("shipments", job.jobId(), message).get(30, TimeUnit.SECONDS);
+	}
+
+	@JobType(value = "shipment.publish", queue = "outbox")
+	record ShipmentChanged(String id, String status) {
+	}
+
+	// end::outbox[]
+	interface Broker {
+
+		Future<?> send(String topic, UUID messageId, Object message);
+
+	}
+
+	// tag::outbox[]
+
+}
+// end::outbox[]
