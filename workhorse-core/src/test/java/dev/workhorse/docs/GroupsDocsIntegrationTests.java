@@ -51,6 +51,17 @@ class GroupsDocsIntegrationTests {
 		assertThat(this.node.jobs().find(mail).orElseThrow().result()).contains("4711.pdf");
 	}
 
+	@Test
+	void queryForARollbackListsHeldJobsUntilTheyHaveRun() {
+		String held = Docs.page("upgrade.md").split("### Roll back to 0.2.0", 2)[1].split("```(sql)?", 3)[1];
+		Queue queue = this.node.queue();
+		UUID pdf = queue.enqueue("invoice.render", 4712);
+		UUID mail = queue.enqueue("invoice.mail", 4712, EnqueueOptions.defaults().after(pdf));
+		assertThat(database.jdbc().queryForList(held)).extracting((job) -> job.get("job_id")).containsExactly(mail);
+		runDue();
+		assertThat(database.jdbc().queryForList(held)).isEmpty();
+	}
+
 	// tag::group[]
 	UUID importFile(String file, List<String> rows) {
 		EnqueueRequest callback = new EnqueueRequest("import.done", file, EnqueueOptions.idempotencyKey(file));
