@@ -69,7 +69,7 @@ for each row execute function public.note_outcome();
 do $$
 begin
   execute regexp_replace(
-    pg_get_functiondef('workhorse.check_waiters'::regproc),
+    pg_get_functiondef('workhorse.check_waiters(timestamptz, integer, integer)'::regprocedure),
     '\mbegin\n',
     'begin max_links := least(max_links, 5);'
   );

@@ -55,14 +55,15 @@ public final class LinkChecker {
 	/**
 	 * Check the next waiters that are due.
 	 * @param untilDue the time until the next check, {@code null} if there is none
+	 * @param since the time from which to read, as PostgreSQL writes it
 	 * @return how long to wait before looking for more, {@code null} for no limit
 	 */
-	public @Nullable Duration checkIfDue(@Nullable Duration untilDue) {
+	public @Nullable Duration checkIfDue(@Nullable Duration untilDue, String since) {
 		if (untilDue == null || untilDue.compareTo(Duration.ZERO) > 0) {
 			this.backOffMillis = 0;
 			return untilDue;
 		}
-		List<Check> checks = check(CHECK_WAITERS, new MapSqlParameterSource());
+		List<Check> checks = check(CHECK_WAITERS, new MapSqlParameterSource("since", since));
 		boolean advanced = checks.size() == MAX_WAITERS || checks.stream().anyMatch((check) -> !check.is("locked"));
 		this.backOffMillis = (advanced) ? 0 : Math.min(2 * this.backOffMillis + 1, MAX_BACK_OFF_MILLIS);
 		return Duration.ofMillis(this.backOffMillis);

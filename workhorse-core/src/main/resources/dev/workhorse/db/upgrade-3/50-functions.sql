@@ -2,6 +2,8 @@
 
 -- Generated from db/functions by .ci/generate-schema. Do not edit.
 --changeset workhorse:3-functions splitStatements:false
+drop function ${schema}.take_link_notices(timestamp with time zone, integer);
+
 create or replace function ${schema}.end_session_as_login(holder integer) returns boolean
 language plpgsql volatile strict
 set role = none
@@ -312,7 +314,7 @@ begin
 end
 $$;
 
-create or replace function ${schema}.check_waiters(max_waiters integer, max_links integer)
+create or replace function ${schema}.check_waiters(since timestamptz, max_waiters integer, max_links integer)
 returns table (id uuid, queue text, type text, verdict text, wake_queue text)
 language plpgsql
 set enable_seqscan = off
@@ -325,10 +327,10 @@ declare
 begin
   perform pg_advisory_xact_lock(hashtextextended('workhorse links of ${schema}', 0));
   moment := ${schema}.clock();
-  perform ${schema}.take_link_notices(moment, max_links);
+  perform ${schema}.take_link_notices(since, moment, max_links);
   return query
   select * from ${schema}.check_each_waiter(array(
-    select waiter from ${schema}.job_waiter as waiter where waiter.check_at <= moment
+    select waiter from ${schema}.job_waiter as waiter where waiter.check_at between since and moment
     order by waiter.check_at, waiter.job_id limit max_waiters for update skip locked
   ), moment, max_links);
 end
@@ -626,7 +628,7 @@ as $$
 select pg_catalog.hashtextextended(of_key, pg_catalog.hashtextextended(of_queue, 0))
 $$;
 
-create or replace function ${schema}.take_link_notices(moment timestamptz, max_rows integer) returns void
+create or replace function ${schema}.take_link_notices(since timestamptz, moment timestamptz, max_rows integer) returns void
 language plpgsql
 as $$
 declare
@@ -635,8 +637,8 @@ declare
 begin
   for notice in
     select id, job_id from ${schema}.link_notice
-    where case when locked then not ${schema}.is_locked(job_id) else true end
-    order by id limit max_rows
+    where noted_at >= since and case when locked then not ${schema}.is_locked(job_id) else true end
+    order by noted_at, id limit max_rows
   loop
     update ${schema}.job_waiter
     set watched_id = null, check_at = moment
@@ -895,4 +897,11 @@ begin
       )
   );
 end
+$$;
+
+create or replace function ${schema}.check_waiters(max_waiters integer, max_links integer)
+returns table (id uuid, queue text, type text, verdict text, wake_queue text)
+language sql
+as $$
+  select * from ${schema}.check_waiters(cast('-infinity' as timestamptz), max_waiters, max_links)
 $$;

@@ -2,6 +2,6 @@
 -- is repeated, and the claim of a released job flushes it.
 -- Locks: an advisory lock, which a frozen node cannot keep because this is one statement; then waiters, jobs and runs,
 -- skipping locked ones.
--- Indexes: link_notice_pk, job_waiter_watched_idx, job_waiter_check_idx, job_link_pk.
+-- Indexes: link_notice_noted_idx, job_waiter_watched_idx, job_waiter_check_idx, job_link_pk.
 select checked.*, set_config('synchronous_commit', 'off', true)
-from workhorse.check_waiters(:max_waiters, :max_links) as checked
+from workhorse.check_waiters(cast(:since as timestamptz), :max_waiters, :max_links) as checked

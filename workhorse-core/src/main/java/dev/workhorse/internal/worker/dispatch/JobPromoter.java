@@ -85,7 +85,8 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 			wake(nextPauseCheck);
 		}
 		wakeQueues(promotion);
-		Duration nextLinkCheck = this.links.checkIfDue(promotion.nextLinkCheck());
+		Duration nextLinkCheck = this.links.checkIfDue(promotion.nextLinkCheck(),
+				Lookback.text(promotion.progress().since()));
 		followUp(promotion);
 		if (promotion.progress().polled()) {
 			// recovered jobs keep their position

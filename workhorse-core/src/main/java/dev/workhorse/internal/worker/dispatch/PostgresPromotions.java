@@ -72,13 +72,13 @@ final class PostgresPromotions {
 			.addValue("types", SqlArrays.text(this.types))
 			.addValue("declared", SqlArrays.text(this.dispatchers.recurring().declared()))
 			.addValue("unknown_zones", SqlArrays.text(this.dispatchers.recurring().unknownZones()));
-		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promotion.of(row, polls));
+		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promotion.of(row, since, polls));
 	}
 
 	private void keepUp(Progress progress) {
 		this.snapshot.onClock(progress.at());
-		if (progress.dueLeftSince() != null) {
-			this.lookback.moveBack(progress.dueLeftSince());
+		if (progress.workLeftSince() != null) {
+			this.lookback.moveBack(progress.workLeftSince());
 		}
 		if (progress.deadAttempts() != null) {
 			this.snapshot.onCount(progress.deadAttempts());

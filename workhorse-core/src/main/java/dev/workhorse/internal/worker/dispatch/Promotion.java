@@ -40,13 +40,13 @@ record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Dura
 				|| this.occurrencesRecovered || this.eventsPending || this.leasesExpired;
 	}
 
-	static Promotion of(ResultSet row, boolean polled) throws SQLException {
+	static Promotion of(ResultSet row, Instant since, boolean polled) throws SQLException {
 		return new Promotion(SqlValues.texts(row, "queues"), SqlValues.texts(row, "crowded_queues"),
 				(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
 				millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
 				row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
 				row.getBoolean("events_pending"), row.getBoolean("leases_expired"), row.getBoolean("pauses_to_check"),
-				LimitsJson.parse(row.getString("overrides")), Progress.of(row, polled));
+				LimitsJson.parse(row.getString("overrides")), Progress.of(row, since, polled));
 	}
 
 	private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {
@@ -57,20 +57,21 @@ record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Dura
 	/**
 	 * The facts of a promotion that later scans need.
 	 *
+	 * @param since the time from which it has read
 	 * @param at the database's time
 	 * @param polled whether it was a poll
 	 * @param promotedSince the earliest due time of the jobs that it made ready
-	 * @param dueLeftSince from when on it has left due jobs, {@code null} if it left none
+	 * @param workLeftSince from when on it may have left jobs, requests or links, {@code null} if it left none
 	 * @param deadAttempts how many an old snapshot keeps, {@code null} if not counted
 	 */
-	record Progress(Instant at, boolean polled, Instant promotedSince, @Nullable Instant dueLeftSince,
+	record Progress(Instant since, Instant at, boolean polled, Instant promotedSince, @Nullable Instant workLeftSince,
 			@Nullable Long deadAttempts) {
 
-		private static Progress of(ResultSet row, boolean polled) throws SQLException {
+		private static Progress of(ResultSet row, Instant since, boolean polled) throws SQLException {
 			Instant at = SqlValues.instant(row, "at");
-			return new Progress(at, polled,
+			return new Progress(since, at, polled,
 					Objects.requireNonNullElse(SqlValues.instantOrNull(row, "promoted_since"), at),
-					SqlValues.instantOrNull(row, "due_left_since"), row.getObject("dead_attempts", Long.class));
+					SqlValues.instantOrNull(row, "work_left_since"), row.getObject("dead_attempts", Long.class));
 		}
 
 	}

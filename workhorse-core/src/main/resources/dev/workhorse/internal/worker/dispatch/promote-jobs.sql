@@ -4,11 +4,12 @@
 -- Also returns everything else that a node polls for, so that an idle node sends one statement: the queues with ready
 -- jobs, the times until the next job, occurrence and link check, the overridden limits, and whether there are children
 -- to cancel, recovered occurrences, pending events, pauses that end or, with :polls, expired leases and dead attempts.
--- Under an old snapshot, it reads due times and events from :since on (see Lookback). Leases are in no index, so
--- between sweeps it reads them only while a node has just died, or with :leases_were_expired.
+-- Under an old snapshot, it reads due times, requests, links and events from :since on (see Lookback). Leases are in no
+-- index, so between sweeps it reads them only while a node has just died, or with :leases_were_expired.
 -- Locks: due runs, wake-up requests, then the runs to wake. Skips locked ones; the request for a locked run stays.
 -- Indexes: job_run_scheduled_idx, job_run_ready_idx, job_run_running_idx, job_run_schedule_idx, job_run_pk,
--- follow_up_pk, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx.
+-- follow_up_noted_idx, follow_up_pk, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx,
+-- link_notice_noted_idx.
 with moment as materialized (
   select workhorse.clock() as at, cast(:since as timestamptz) as since
 ),
@@ -27,7 +28,8 @@ requested as materialized (
   select follow_up.id, follow_up.job_id
   from workhorse.follow_up
   where follow_up.kind = 'wake'
-  order by follow_up.id
+    and follow_up.noted_at >= (select moment.since from moment)
+  order by follow_up.noted_at, follow_up.id
   limit :max_jobs
   for update skip locked
 ),
@@ -82,6 +84,13 @@ polled as materialized (
     limit 1
   ) as first
 ),
+earliest as materialized (
+  select
+    (select min(noted_at) from workhorse.follow_up where noted_at >= moment.since) as follow_up_at,
+    (select min(noted_at) from workhorse.link_notice where noted_at >= moment.since) as notice_at,
+    (select min(check_at) from workhorse.job_waiter where check_at >= moment.since) as check_at
+  from moment
+),
 done as (
   delete from workhorse.follow_up
   using requested
@@ -94,7 +103,10 @@ done as (
 select
   (select moment.at from moment),
   (select min(promoted.run_at) from promoted where promoted.state = 'ready') as promoted_since,
-  (select max(due.run_at) from due having count(*) = :max_jobs) as due_left_since,
+  least(
+    (select max(due.run_at) from due having count(*) = :max_jobs),
+    (select least(earliest.follow_up_at, earliest.notice_at, earliest.check_at) from earliest)
+  ) as work_left_since,
   case
     when :polls and (select moment.since from moment) = '-infinity'
     then workhorse.count_dead_attempts(:min_dead_attempts)
@@ -124,14 +136,18 @@ select
       and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
       and recurring_job.zone <> all (:unknown_zones)
   ) as next_occurrence_ms,
-  case when (select min(link_notice.id) from workhorse.link_notice) is not null then 0 else (
-    select ceil(extract(epoch from min(job_waiter.check_at) - (select moment.at from moment)) * 1000)
-    from workhorse.job_waiter
-  ) end as next_link_check_ms,
+  (
+    select case
+      when earliest.notice_at is not null then 0
+      else ceil(extract(epoch from earliest.check_at - (select moment.at from moment)) * 1000)
+    end
+    from earliest
+  ) as next_link_check_ms,
   exists (
     select
     from workhorse.follow_up
     where follow_up.kind = 'cancel-children'
+      and follow_up.noted_at >= (select moment.since from moment)
       and (select true from workhorse.job_run where job_run.job_id = follow_up.job_id) is null
   ) as children_to_cancel,
   (select min(job_run.schedule) from workhorse.job_run) is not null as occurrences_recovered,

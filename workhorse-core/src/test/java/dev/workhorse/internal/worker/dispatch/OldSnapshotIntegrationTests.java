@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -14,6 +15,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.accept.Acceptance;
 import dev.workhorse.internal.loop.Loop;
@@ -55,6 +57,12 @@ class OldSnapshotIntegrationTests {
 			update workhorse.job_run
 			set state = 'running', attempt = 1, worker = job_id, started_at = run_at, lease_until = run_at
 			where type = 'ended';
+			insert into workhorse.follow_up (job_id, kind, noted_at) select id, 'wake', created_at from workhorse.job;
+			insert into workhorse.link_notice (job_id, noted_at) select id, created_at from workhorse.job;
+			insert into workhorse.job_waiter (job_id, check_at) select id, created_at from workhorse.job;
+			delete from workhorse.follow_up;
+			delete from workhorse.link_notice;
+			delete from workhorse.job_waiter;
 			delete from workhorse.job_run;
 			analyze workhorse.job;
 			delete from workhorse.job""";
@@ -185,6 +193,43 @@ class OldSnapshotIntegrationTests {
 	}
 
 	@Test
+	void linksFarBehindTheCursorAreAllCheckedAfterOneSweep() {
+		try (Node node = new Node().withoutSweeps()) {
+			UUID root = enqueue(options().delay(Duration.ofHours(1)));
+			database.queue().enqueueAll(Collections.nCopies(450, new EnqueueRequest("work", 1, options().after(root))));
+			database.jdbc().update("update workhorse.job_waiter set check_at = check_at - interval '2 hours'");
+			node.poll();
+			assertThat(database.count("job_waiter where check_at is not null")).isEqualTo(450);
+			node.snapshot().onCount(1);
+			node.poll();
+			node.snapshot().onCount(Integer.MAX_VALUE);
+			node.poll();
+			node.poll();
+			assertThat(database.count("job_waiter where check_at is not null")).isZero();
+			database.jobs().cancel(root, new Audit("operator", "test"));
+			Polling.await("the cancelled dependents").atMost(Duration.ofSeconds(20)).until(() -> {
+				node.poll();
+				return database.count("job_run where state = 'waiting'") == 0;
+			});
+		}
+	}
+
+	@Test
+	void dependentThatAnotherNodeReleasesIsClaimedWithoutAHintOrASweep() {
+		try (Node node = new Node().withoutSweeps()) {
+			UUID first = enqueue(options());
+			UUID dependent = enqueue(options().runAt(Instant.now().minusSeconds(7_200)).after(first));
+			database.jobs().cancel(first, new Audit("operator", "test"));
+			database.jdbc()
+				.update("update workhorse.job_outcome set state = 'succeeded', error = null, attempt = 1,"
+					+ " started_at = finished_at where job_id = ?", first);
+			// as a node of schema version 2 does
+			database.jdbc().execute("select workhorse.check_waiters(200, 1000)");
+			Polling.await("the claim").atMost(Duration.ofSeconds(20)).until(() -> node.claim(10).contains(dependent));
+		}
+	}
+
+	@Test
 	void jobOfADeadNodeIsRecoveredWithoutASweep() {
 		try (Node node = new Node().withoutSweeps(); Node dying = new Node()) {
 			UUID job = enqueue(options().runAt(Instant.now().minusSeconds(7_200)));
@@ -230,6 +275,8 @@ class OldSnapshotIntegrationTests {
 			// as after a real start, the node may recover leases at once
 			new DirectFieldAccessor(heartbeat).setPropertyValue("steadySince",
 					System.nanoTime() - Duration.ofDays(1).toNanos());
+			// until it knows the database's time, a node reads from the start
+			snapshot().onClock(Instant.now());
 			poll();
 		}
 
