@@ -1,5 +1,6 @@
 package dev.workhorse.internal.link;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -7,8 +8,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -17,6 +20,9 @@ import dev.workhorse.testsupport.TestSize;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,17 +70,21 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 			last = enqueue("link", NOW.after(last));
 		}
 		runDue();
-		database.clock().advance(Duration.ofHours(1));
 		StatementCounter counter = StatementCounter.on(database.dataSource());
-		Workhorse worker = builder().workerDataSource(counter.dataSource()).pollInterval(Duration.ofMinutes(1)).build();
-		long start = System.nanoTime();
+		Workhorse worker = builder().workerDataSource(counter.dataSource()).lease(Duration.ofHours(1)).build();
 		worker.start();
 		try {
+			// Polls depend on the time that passes. The chain must not need them.
+			Object pool = poolOf(worker);
+			JobPromoter promoter = (JobPromoter) field(pool, "promoter");
+			Polling.await("the first poll").until(() -> promoter.sincePoll() != null);
+			promoter.stop(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+			counter.reset();
+			this.jobs.runNow(first, AUDIT);
+			((Loop) field(pool, "dispatchers[default]")).wake();
 			Polling.await("the chain").until(() -> this.ran.size() > links);
-			// The start takes a few. Five times a second the promoter clears notices,
-			// and may check and claim a link a second time.
-			long others = 40 + 30 * Duration.ofNanos(System.nanoTime() - start).toMillis() / 1_000;
-			assertThat((long) counter.statements()).isBetween(2L * links, 3L * links + others);
+			// the first job, and a few statements with which the other loops start
+			assertThat(counter.statements()).isBetween(3 * links, 3 * links + 12);
 		}
 		finally {
 			worker.stop(Duration.ZERO);
@@ -96,6 +106,17 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		assertThat(database.count("job_waiter where not released")).isZero();
 	}
 
+	private static Object poolOf(Workhorse worker) {
+		Object stores = field(worker, "stores");
+		Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
+		current.setAccessible(true);
+		return field(ReflectionUtils.invokeMethod(current, stores), "pool");
+	}
+
+	private static Object field(Object owner, String name) {
+		return new DirectFieldAccessor(owner).getPropertyValue(name);
+	}
+
 	/** Check until nothing is due, and return how many rows that read. */
 	private long checkAll() {
 		LinkChecker checker = new LinkChecker(new SchemaJdbc(database.dataSource(), "workhorse"), (queue, types) -> {
@@ -104,7 +125,7 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		while (database.count("job_waiter where check_at is not null") + database.count("link_notice") > 0) {
 			total += database.transaction().execute((status) -> {
 				long before = rowsRead();
-				checker.checkIfDue(Duration.ZERO);
+				checker.checkIfDue(Duration.ZERO, "-infinity");
 				return rowsRead() - before;
 			});
 		}
