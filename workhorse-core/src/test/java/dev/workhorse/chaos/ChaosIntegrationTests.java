@@ -8,6 +8,7 @@ import java.util.Random;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.DeadAttempts;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.OwnPostgresServer;
@@ -25,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that promises are kept whatever breaks: nodes, connections and the database.
  * {@link Traffic} has a class for each feature that is covered. Short by default;
  * {@code -Dworkhorse.chaos.duration=10m} makes it long, and
- * {@code -Dworkhorse.chaos.seed=…} repeats the order of the faults.
+ * {@code -Dworkhorse.chaos.seed=…} repeats the order of the faults. An even seed also
+ * holds an old snapshot.
  */
 class ChaosIntegrationTests {
 
@@ -36,8 +38,11 @@ class ChaosIntegrationTests {
 
 	private static final int REQUESTS = 1_700;
 
+	private static final int DEAD_ATTEMPTS = 20_000;
+
 	/** What is paused while it logs in must not keep the server from stopping. */
-	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s");
+	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",
+			"max_prepared_transactions", "1");
 
 	private final long seed = Long.getLong("workhorse.chaos.seed", System.nanoTime());
 
@@ -52,6 +57,12 @@ class ChaosIntegrationTests {
 			JdbcTemplate direct = new JdbcTemplate(database.dataSource());
 			System.out.printf("Chaos for %s with seed %d on PostgreSQL %s%n", DURATION, this.seed,
 					direct.queryForObject("show server_version", String.class));
+			boolean oldSnapshot = this.seed % 2 == 0;
+			if (oldSnapshot) {
+				// unlike a session's snapshot, it outlasts a crash of the server
+				direct.execute("begin; select pg_current_xact_id(); prepare transaction 'report'");
+				DeadAttempts.add(direct, DEAD_ATTEMPTS);
+			}
 			Faults faults = new Faults(new Random(this.seed), own, proxy, database.jdbcUrl(), Pools.values().length);
 			try {
 				faults.nodes().forEach((node) -> node.awaitLine("working", PATIENCE));
@@ -71,9 +82,15 @@ class ChaosIntegrationTests {
 				setAsideGivenUp(direct);
 				callers.check(database.dataSource());
 				checkThatItWasChaos(direct, faults);
+				if (oldSnapshot) {
+					assertThat(DeadAttempts.areKept(direct, DEAD_ATTEMPTS)).as("the old snapshot was held").isTrue();
+				}
 			}
 			finally {
 				faults.close();
+				if (oldSnapshot) {
+					direct.execute("rollback prepared 'report'");
+				}
 			}
 		}
 	}
