@@ -30,12 +30,7 @@ select
   job_outcome.finished_at,
   job_outcome.result,
   job.redrive_of, job.parent_id, job_outcome.dismissed,
-  coalesce(
-    job.newer_id,
-    case job_outcome.state
-      when 'failed' then workhorse.successor(workhorse.served_parent(job.parent_id, job.redrive_of))
-    end
-  ) as newer_id,
+  case job_outcome.state when 'failed' then workhorse.replaced_by(job.id) else job.newer_id end as newer_id,
   array(
     select cast(job_event.details ->> 'as' as uuid)
     from workhorse.job_event
