@@ -53,9 +53,12 @@ public final class LinkQueries {
 	}
 
 	public GroupProgress progress(UUID jobId) {
-		return find(COUNT_LINKS, jobId,
-				(row, index) -> new GroupCounts(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
-						row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
+		return this.transaction
+			.queryMany(COUNT_LINKS, new MapSqlParameterSource("id", jobId),
+					(row, index) -> new GroupCounts(row.getInt("total"), row.getInt("pending"), row.getInt("succeeded"),
+							row.getInt("failed"), row.getInt("cancelled"), row.getInt("removed")))
+			.stream()
+			.findFirst()
 			.orElseThrow(() -> unknown(jobId));
 	}
 

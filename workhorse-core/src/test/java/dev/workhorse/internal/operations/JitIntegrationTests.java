@@ -1,11 +1,17 @@
 package dev.workhorse.internal.operations;
 
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.EnqueueRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +62,30 @@ class JitIntegrationTests {
 			assertThat(database.jdbc().queryForObject("show jit", String.class)).isEqualTo("on");
 		});
 		assertThat(database.jdbc().queryForList("select jit from seen", String.class)).containsOnly("off");
+	}
+
+	@Test
+	void listsAndCountsOfManyJobsRunWithoutJit() {
+		EnqueueRequest request = new EnqueueRequest("member", 1, EnqueueOptions.defaults());
+		Workflows workflows = database.builder().build().workflows();
+		UUID group = workflows.enqueueGroup(request, List.of(request)).jobId();
+		database.transaction().executeWithoutResult((status) -> {
+			status.setRollbackOnly();
+			database.jdbc().execute("set local jit = on");
+			hideFromJit("job_link");
+			assertThat(workflows.progress(group).total()).isOne();
+			assertThat(workflows.prepareCancelMembers(group).total()).isOne();
+			hideFromJit("job");
+			assertThat(database.jobs().list(JobFilter.all().ofType("member"), null, 10).items()).hasSize(2);
+		});
+	}
+
+	// The embedded server has no JIT, so the table looks empty wherever JIT is allowed.
+	private static void hideFromJit(String table) {
+		database.jdbc().execute("""
+				alter table workhorse.%1$s rename to hidden_%1$s;
+				create view workhorse.%1$s as select * from workhorse.hidden_%1$s where current_setting('jit') = 'off'
+				""".formatted(table));
 	}
 
 }

@@ -159,11 +159,11 @@ public final class BulkEngine {
 			MapSqlParameterSource values = new MapSqlParameterSource("id", groupId)
 				.addValue("before", Integer.MAX_VALUE)
 				.addValue("max_rows", MEMBERS_AT_ONCE);
-			List<Member> page = this.transaction.query(LIST_OWN_MEMBERS, values, Member::read);
+			List<Member> page = this.transaction.queryMany(LIST_OWN_MEMBERS, values, Member::read);
 			while (!page.isEmpty()) {
 				pages.accept(page.stream().map(Member::jobId).toList());
 				values.addValue("before", page.get(page.size() - 1).position());
-				page = this.transaction.query(LIST_OWN_MEMBERS, values, Member::read);
+				page = this.transaction.queryMany(LIST_OWN_MEMBERS, values, Member::read);
 			}
 		};
 	}

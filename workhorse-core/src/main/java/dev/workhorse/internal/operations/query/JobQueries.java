@@ -120,10 +120,10 @@ public abstract class JobQueries implements Jobs {
 			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
 			.addValue("from", firstId(filter.acceptedFrom()), Types.OTHER)
 			.addValue("until", firstId(filter.acceptedUntil()), Types.OTHER);
-		List<Listed<JobSummary>> rows = this.transaction.query(statement, values, ListedJob::read);
+		List<Listed<JobSummary>> rows = this.transaction.queryMany(statement, values, ListedJob::read);
 		if (filter.tag() != null && rows.size() < max) {
 			// The tag is rare among the latest jobs, so use its index.
-			rows = this.transaction.query(LIST_TAGGED_JOBS, values, ListedJob::read);
+			rows = this.transaction.queryMany(LIST_TAGGED_JOBS, values, ListedJob::read);
 		}
 		return Listed.page(rows, max);
 	}
