@@ -61,7 +61,8 @@ record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Dura
 	 * @param at the database's time
 	 * @param polled whether it was a poll
 	 * @param promotedSince the earliest due time of the jobs that it made ready
-	 * @param workLeftSince from when on it may have left jobs, requests or links, {@code null} if it left none
+	 * @param workLeftSince from when on it may have left jobs, requests or links,
+	 * {@code null} if it left none
 	 * @param deadAttempts how many an old snapshot keeps, {@code null} if not counted
 	 */
 	record Progress(Instant since, Instant at, boolean polled, Instant promotedSince, @Nullable Instant workLeftSince,

@@ -222,7 +222,7 @@ class OldSnapshotIntegrationTests {
 			database.jobs().cancel(first, new Audit("operator", "test"));
 			database.jdbc()
 				.update("update workhorse.job_outcome set state = 'succeeded', error = null, attempt = 1,"
-					+ " started_at = finished_at where job_id = ?", first);
+						+ " started_at = finished_at where job_id = ?", first);
 			// as a node of schema version 2 does
 			database.jdbc().execute("select workhorse.check_waiters(200, 1000)");
 			Polling.await("the claim").atMost(Duration.ofSeconds(20)).until(() -> node.claim(10).contains(dependent));
