@@ -25,7 +25,8 @@ const ACTIONS = {
   },
   retry: {
     label: 'Run again…', command: 'Run # again', result: '# retried.', states: ['failed'],
-    text: 'Applies to failed jobs that were not dismissed or replaced. They continue at the failed step, oldest first.',
+    text: 'Applies to failed jobs that were not dismissed or replaced. They continue at the failed step, oldest first. '
+      + 'A job is skipped until its failure job has finished. If a failure handler has undone steps, use “Start over”.',
   },
   redrive: {
     label: 'Start over…', command: 'Start # over', result: '# started over.', states: ['failed'], danger: true,
@@ -34,7 +35,7 @@ const ACTIONS = {
   },
   dismiss: {
     label: 'Dismiss…', command: 'Dismiss #', result: '# dismissed.', states: ['failed'],
-    text: 'Applies to failed jobs. They no longer need attention, but you can still run each of them again.',
+    text: 'Applies to failed jobs. They no longer need attention, but you can still run each of them again, except failure jobs.',
   },
   cancel: {
     label: 'Cancel…', command: 'Cancel #', result: '# cancelled.', states: ['scheduled', 'ready', 'running', 'waiting'], danger: true,
