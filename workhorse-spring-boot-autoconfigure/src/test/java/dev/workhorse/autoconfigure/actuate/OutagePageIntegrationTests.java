@@ -82,23 +82,22 @@ class OutagePageIntegrationTests {
 	@Test
 	void operatorPausesUntilATime() throws Exception {
 		Browser browser = page.open("queue/default");
+		browser.click("Pause…");
+		browser.awaitText("Until (optional)");
+		page.inspect("outage-pause");
 		pauseUntil(browser, "2001-02-03T04:05");
-		browser.awaitText("later than the current time");
+		assertThat(browser.run("document.querySelector('dialog[open] [name=until]').validity.rangeUnderflow").asBoolean()).isTrue();
 		pauseUntil(browser, "2099-02-03T04:05");
 		browser.awaitText("by ada: ticket 4711. It resumes at");
 		Instant typed = Instant.parse(browser.run("new Date('2099-02-03T04:05').toISOString()").asText());
 		assertThat(this.jobs.pauses()).extracting(QueuePause::queue, QueuePause::until)
 			.contains(tuple("default", typed));
 		this.jobs.resume("default");
-		assertThat(browser.takeComplaints()).allMatch((complaint) -> complaint.contains("400"));
 	}
 
 	private static void pauseUntil(Browser browser, String time) throws Exception {
-		browser.click("Pause…");
-		browser.awaitText("Until (optional)");
 		// Keys for a date depend on the browser's locale.
 		browser.run("document.querySelector('dialog [name=until]').value = '%s'".formatted(time));
-		page.inspect("outage-pause");
 		page.confirm("Pause");
 	}
 

@@ -16,11 +16,15 @@ const LATE = 10000;
 const DAY = 24 * 3600 * 1000;
 
 export function concerns(queues, failures, handlers) {
+  // A pause that no operator asked for is an outage in progress.
+  const pauses = (/** @type {boolean} */ byOperator) => queues
+    .filter((queue) => queue.paused && (queue.paused.source === 'operator') === byOperator).map(pausedQueue);
   return [
+    ...pauses(false),
     ...failures.filter(({ latestAt }) => Date.now() - Date.parse(latestAt) < DAY).map(failed),
     ...queues.flatMap(({ unhandled }) => unhandled).map(unhandled),
     ...lingering(handlers),
-    ...queues.filter(({ paused }) => paused).map(pausedQueue),
+    ...pauses(true),
     ...queues.filter(isLate).map(late),
   ];
 }

@@ -25,6 +25,9 @@ export const Resume = ({ queue }) => html`
   <${Act} label="Resume…" title=${`Resume ${queue}?`} text="Its jobs start again." confirm="Resume"
     run=${send(queue, 'resume', `${queue} was resumed.`)} />`;
 
+/** The next minute in local time, as a field for a date and time takes it. */
+const nextMinute = () => new Date(Date.now() + (1 - new Date().getTimezoneOffset()) * 60000).toISOString().slice(0, 16);
+
 /** @param {{ queue: string }} props */
 function Pause({ queue }) {
   /** @param {{ until: string }} fields */
@@ -32,7 +35,7 @@ function Pause({ queue }) {
   return html`
     <${Act} label="Pause…" title=${`Pause ${queue}?`} confirm="Pause" run=${run}
       text="Running jobs finish. No other job of this queue starts until you resume it, or the time below has come."
-      fields=${html`<label>Until (optional)<input type="datetime-local" name="until" /></label>`} />`;
+      fields=${html`<label>Until (optional)<input type="datetime-local" name="until" min=${nextMinute()} /></label>`} />`;
 }
 
 /** An operator can take over a pause that would end by itself. @param {Queue} queue */
