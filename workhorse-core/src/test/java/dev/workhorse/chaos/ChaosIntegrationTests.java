@@ -159,7 +159,8 @@ class ChaosIntegrationTests {
 				  (select count(*) from workhorse.job_event where kind = 'lease-expired') as takeovers
 				""");
 		assertThat(jdbc.queryForList("select distinct queue from counted", String.class)).as("queues with evidence")
-			.containsExactlyInAnyOrder("limited", "exclusive", "rated", "ordered", "recurring", "retried", "bulk");
+			.containsExactlyInAnyOrder("limited", "exclusive", "rated", "ordered", "recurring", "retried", "bulk",
+					"charges");
 		assertThat(faults.counts()).as("kinds of faults").containsOnlyKeys(Faults.Kind.values());
 		assertThat((Long) counts.get("takeovers")).as("jobs taken over: %s", counts)
 			.isGreaterThanOrEqualTo((faults.counts().get(Faults.Kind.KILL) + 1) / 2);

@@ -44,7 +44,8 @@ interface Traffic {
 				new RatedTraffic(), new LimitedTraffic(), new PlainTraffic(), new IdempotentTraffic(),
 				new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(),
 				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new LinkedTraffic(),
-				new PostingTraffic(), new BatchTraffic(), new SignalTraffic(), new RedriveTraffic());
+				new PostingTraffic(), new BatchTraffic(), new SignalTraffic(), new RedriveTraffic(),
+				new FailureTraffic());
 	}
 
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed change of a job, as {@code history.sql} records it.
  *
- * @param detail the dead letter of a redrive, the error type of a failure, the work that
- * replaced another, or whether a claim was made ahead
+ * @param detail the dead letter of a redrive or failure job, the error type of a failure,
+ * the work that replaced another, or whether a claim was made ahead
  * @param call the call that made the change, {@code null} if a worker did
  */
 record Change(UUID job, Kind kind, @Nullable String detail, long at, long transactionStart, String transaction,
@@ -46,7 +46,7 @@ record Change(UUID job, Kind kind, @Nullable String detail, long at, long transa
 	enum Kind {
 
 		SCHEDULED, READY, RUNNING, WAITING, SUCCEEDED, FAILED, CANCELLED, SUPERSEDED, PURGED, REPLACED, MOVED,
-		ASKED_TO_STOP, RETRIED, REDRIVE, DISMISSED
+		ASKED_TO_STOP, RETRIED, REDRIVE, DISMISSED, FAILURE_JOB
 
 	}
 

@@ -101,10 +101,10 @@ final class Recoveries implements Feature {
 					COUNTS, call);
 		}
 		this.listed.forEach((call, letters) -> letters.forEach((letter) -> {
-			// Keys, links and children can be obstacles.
+			// Keys, links, children and failure handlers can be obstacles.
 			if (call.committed && history.onlyRequest(letter.id())
-				.filter((request) -> request.key == null && !request.isLinked()
-						&& !request.type.equals(Children.PARENT))
+				.filter((request) -> request.key == null && !request.isLinked() && !request.type.equals(Children.PARENT)
+						&& !request.type.equals(Failures.TYPE))
 				.isPresent()) {
 				long handled = history.next(letter.id(), Time.of(letter.failedAt()),
 						(change) -> change.is(Kind.RETRIED, Kind.DISMISSED));

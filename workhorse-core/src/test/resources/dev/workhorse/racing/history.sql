@@ -22,6 +22,8 @@ begin
     insert into public.change (job_id, kind, detail) values (new.id, 'replaced', new.payload ->> 'number');
   elsif new.redrive_of is not null then
     insert into public.change (job_id, kind, detail) values (new.id, 'redrive', new.redrive_of);
+  elsif new.options ->> 'failureOf' is not null then
+    insert into public.change (job_id, kind, detail) values (new.id, 'failure_job', new.options ->> 'failureOf');
   end if;
   return null;
 end

@@ -1,5 +1,6 @@
 package dev.workhorse.docs.shipping
 
+import dev.workhorse.EnqueueOptions
 import dev.workhorse.Queue
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration
 import dev.workhorse.event.DurableEventListener
@@ -67,6 +68,13 @@ class KotlinIntegrationTests @Autowired constructor(
 		jobs.runDue()
 		assertThat(carrier.booked).containsExactly(parcel)
 		assertThat(find(id).result()).isEqualTo("\"label-7\"")
+	}
+
+	@Test
+	fun `failure handler may suspend`() {
+		val id = queue.enqueue("parcel.weigh", "heavy", EnqueueOptions.defaults().maxAttempts(1))
+		jobs.ignoringFailures().runDue()
+		assertThat(find(find(id).failureJob()!!).result()).isEqualTo("\"heavy after 1 attempt\"")
 	}
 
 	@Test

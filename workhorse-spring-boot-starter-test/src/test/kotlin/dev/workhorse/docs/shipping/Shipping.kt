@@ -4,6 +4,8 @@ import dev.workhorse.JobKey
 import dev.workhorse.JobType
 import dev.workhorse.Queue
 import dev.workhorse.event.DurableEventListener
+import dev.workhorse.handler.JobFailure
+import dev.workhorse.handler.JobFailureHandler
 import dev.workhorse.handler.JobHandler
 import kotlinx.coroutines.delay
 import org.springframework.stereotype.Service
@@ -26,6 +28,12 @@ class Shipping(private val queue: Queue, private val carrier: Carrier) {
 	@JobHandler("parcel.weigh")
 	fun weigh(grams: String): Result<Int> = runCatching { grams.toInt() }
 	// end::result[]
+
+	@JobFailureHandler("parcel.weigh")
+	suspend fun estimate(grams: String, failure: JobFailure): String {
+		delay(1)
+		return "$grams after ${failure.attempts()} attempt"
+	}
 
 	@DurableEventListener(id = "parcel.replace")
 	suspend fun replace(event: ParcelLost) {
