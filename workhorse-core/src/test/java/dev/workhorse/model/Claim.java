@@ -3,6 +3,7 @@ package dev.workhorse.model;
 import java.util.HashMap;
 import java.util.Map;
 
+import dev.workhorse.handler.JobContext;
 import org.jspecify.annotations.Nullable;
 
 /** One claim of a job, until its handler has returned and its result is recorded. */
@@ -38,6 +39,16 @@ final class Claim {
 
 	boolean purged;
 
+	final boolean probe;
+
+	/** Whether its failure is to cost no attempt. */
+	boolean postpones;
+
+	long postponement;
+
+	/** How long after a failure the job is due again. */
+	long delay = Time.minutes(Program.BACKOFF_MINUTES);
+
 	boolean failedAtChild;
 
 	int nextInstruction;
@@ -54,6 +65,7 @@ final class Claim {
 		this.options = job.options;
 		this.node = node;
 		this.held = held;
+		this.probe = held.isProbe();
 		this.claimedAt = now;
 		this.leaseUntil = now + Time.minutes(Node.LEASE_MINUTES);
 	}
@@ -62,6 +74,11 @@ final class Claim {
 	void end(Result result) {
 		if (this.result == null) {
 			this.result = result;
+			JobContext context = this.held.context();
+			if (result == Result.FAILED && !context.isCancelled() && !context.isLeaseLost()) {
+				this.node.failures++;
+				this.postpones = this.probe;
+			}
 		}
 	}
 

@@ -19,7 +19,7 @@ final class Claims {
 		List<Claim> claims = new ArrayList<>();
 		for (SteppedWorker.Held held : attempts) {
 			Job job = world.jobs.get(held.context().jobId());
-			Order.checkClaimable(world, job);
+			Order.checkClaimable(world, job, held.isProbe());
 			job.claims++;
 			job.dueAt = Math.min(job.dueAt, world.now);
 			job.attempts += (job.suspended) ? 0 : 1;

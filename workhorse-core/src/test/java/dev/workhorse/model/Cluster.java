@@ -85,6 +85,7 @@ final class Cluster {
 			boolean changed = true;
 			while (changed) {
 				world.nodes.get(this.node).worker.poll();
+				world.outages.onPoll();
 				world.schedules.checkOutdated(world);
 				changed = world.children.cancelOrphans();
 				for (Claim claim : world.claims((each) -> each.leaseUntil < world.now)) {

@@ -107,6 +107,7 @@ final class Handlers {
 					claim.end(Claim.Result.FAILED);
 				}
 			}
+			world.outages.onReturn(claim);
 			if (this.recordAtOnce) {
 				Results.record(world, claim.node);
 			}

@@ -49,6 +49,9 @@ final class Job {
 
 	int maxAttempts;
 
+	/** Whether it was postponed since it was accepted or retried. */
+	boolean postponed;
+
 	int claims;
 
 	int crashes;
@@ -173,7 +176,7 @@ final class Job {
 
 	/** Whether it waits for its first attempt. */
 	boolean isNew() {
-		return this.state == State.PENDING && this.attempts == 0 && this.retryRequests.isEmpty();
+		return this.state == State.PENDING && this.attempts == 0 && !this.postponed && this.retryRequests.isEmpty();
 	}
 
 	boolean isHeld() {

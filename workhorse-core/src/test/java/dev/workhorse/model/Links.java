@@ -57,6 +57,12 @@ final class Links {
 			.toList();
 		if (job.dueAt <= world.now) {
 			job.place = Place.atEndOfWindow(world.now);
+			if (job.options.group() != null) {
+				// it joins its key as of the end of its last prerequisite
+				job.place = job.place.or(job.prerequisites.stream()
+					.mapToLong((each) -> target(each).finishedAt)
+					.reduce(job.dueAt, Math::max));
+			}
 		}
 		if (job.options.deadlineTime() < world.now || required.contains(Job.State.FAILED)
 				|| required.contains(Job.State.REMOVED)) {
@@ -85,7 +91,8 @@ final class Links {
 
 	/** Waiters that have not begun wait again for a prerequisite that was recovered. */
 	static void holdAgain(World world, List<Job> recovered) {
-		world.jobs((job) -> job.state == Job.State.PENDING && job.attempts == 0 && !job.suspended && !job.holdsGroup
+		world.jobs((job) -> job.state == Job.State.PENDING && job.attempts == 0 && !job.postponed && !job.suspended
+				&& !job.holdsGroup
 				&& job.prerequisites.stream()
 					.map(Links::target)
 					.anyMatch((target) -> recovered.contains(target) || (recovered.contains(job) && target.isLive())))

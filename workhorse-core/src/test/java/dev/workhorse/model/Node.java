@@ -20,6 +20,9 @@ final class Node {
 
 	boolean crashed;
 
+	/** How many of its attempts have failed in a way that a breaker may count. */
+	int failures;
+
 	Node(World world) {
 		Duration retention = Duration.ofMinutes(Retention.MINUTES);
 		WorkhorseBuilder builder = world.store.builder()
@@ -30,6 +33,10 @@ final class Node {
 			.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(Program.BACKOFF_MINUTES)))
 			.retention(retention, Duration.ofDays(14), retention);
 		world.queues.forEach((queue, kind) -> world.configured.getOrDefault(queue, kind).configure(builder, queue));
+		// the first nodes have a breaker, and those that replace them have none
+		if (world.nodes.size() < World.NODES) {
+			world.queues.keySet().forEach((queue) -> builder.pauseAfterFailures(queue, Outages.THRESHOLD));
+		}
 		for (Program program : Program.values()) {
 			builder.handler(program.definition().executionTimeout(Duration.ofHours(1)));
 		}

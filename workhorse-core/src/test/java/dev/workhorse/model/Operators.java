@@ -129,7 +129,8 @@ final class Operators {
 		@Override
 		public Runnable send(World world) {
 			boolean changed = world.api().jobs().pause(this.queue, World.AUDIT);
-			return () -> Violation.expect(world.paused.add(this.queue), changed, "answer of pause", this.queue);
+			return () -> Violation.expect(world.outages.pause(this.queue, Time.NEVER), changed, "answer of pause",
+					this.queue);
 		}
 
 	}
@@ -140,7 +141,7 @@ final class Operators {
 		public Runnable send(World world) {
 			Step.assume(world.paused.contains(this.queue));
 			boolean changed = world.api().jobs().resume(this.queue);
-			return () -> Violation.expect(world.paused.remove(this.queue), changed, "answer of resume", this.queue);
+			return () -> Violation.expect(world.outages.resume(this.queue), changed, "answer of resume", this.queue);
 		}
 
 	}

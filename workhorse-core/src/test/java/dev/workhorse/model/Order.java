@@ -5,10 +5,10 @@ import java.util.List;
 /** The rules on which jobs a claim may take, and which it must not skip. */
 final class Order {
 
-	static void checkClaimable(World world, Job job) {
+	static void checkClaimable(World world, Job job, boolean probe) {
 		Violation.require(job.state == Job.State.PENDING, "Only waiting jobs are claimed", job);
 		Violation.require(job.dueAt <= world.now || job.mayRunEarly, "No job is claimed before it is due", job);
-		Violation.require(!world.paused.contains(job.options.queue()), "A paused queue is not claimed", job);
+		Violation.require(probe || !world.paused.contains(job.options.queue()), "A paused queue is not claimed", job);
 		Violation.require(!job.isHeld(), "A job waits for its prerequisites", job, job.prerequisites);
 		Violation.require(!job.isBehind(), "A job waits for the started job of its key", job, job.after);
 		for (Job other : orderedWith(world, job)) {

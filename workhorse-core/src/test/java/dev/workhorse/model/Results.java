@@ -61,8 +61,17 @@ final class Results {
 
 	private static void fail(World world, Claim claim) {
 		Job job = claim.job;
-		long backoff = Time.minutes(Program.BACKOFF_MINUTES);
+		long backoff = claim.delay;
 		job.suspended = false;
+		if (claim.postpones && !isFollowed(world, job)
+				&& claim.claimedAt + claim.postponement < job.options.deadlineTime()) {
+			requeue(job);
+			job.attempts--;
+			job.postponed = true;
+			job.makeDue(world.now + claim.postponement, world.now);
+			world.reached((claim.probe) ? "probe fails without using an attempt" : "postponed");
+			return;
+		}
 		job.failedAtChild = claim.failedAtChild;
 		if (isFollowed(world, job)) {
 			world.finish(job, Job.State.SUPERSEDED);

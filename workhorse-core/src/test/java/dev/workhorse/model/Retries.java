@@ -73,6 +73,7 @@ final class Retries {
 	private static void revive(World world, Job job, int request) {
 		job.state = Job.State.PENDING;
 		job.attempts = 0;
+		job.postponed = false;
 		job.crashes = 0;
 		job.recovered = true;
 		job.dismissed = false;

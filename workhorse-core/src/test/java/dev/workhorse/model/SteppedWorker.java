@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.internal.worker.lease.Heartbeat;
+import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,16 @@ final class SteppedWorker {
 		return accept(queue, (List<?>) call(claimer(queue), "ahead", max));
 	}
 
+	void storeOpening(String queue) {
+		part(this.pool, QueuePauses.class).storeOpening(queue);
+	}
+
+	List<Held> probe(String queue) {
+		Optional<?> job = (Optional<?>) call(claimer(queue), "probe",
+				part(this.pool, QueuePauses.class).breaker(queue));
+		return job.stream().map(ClaimedJob.class::cast).map(this.runner::acceptProbe).map(Held::new).toList();
+	}
+
 	/** Whether the last claim left some keys for the next one, which follows at once. */
 	boolean isWithinRound(String queue) {
 		Object limited = get(claimer(queue), "limited");
@@ -81,7 +93,9 @@ final class SteppedWorker {
 		List<Attempt> attempts = first.stream().map((each) -> each.attempt).toList();
 		Object claims = call(claimer(attempts.get(0).queue()), "batches");
 		this.timer.tasks = new ArrayList<>();
-		for (Object batch : (List<?>) call(claims, "form", attempts, attempts.size(), this.runner)) {
+		List<?> batches = (attempts.get(0).isProbe()) ? List.of(call(claims, "newBatch", attempts.get(0)))
+				: (List<?>) call(claims, "form", attempts, attempts.size(), this.runner);
+		for (Object batch : batches) {
 			call(this.runner.batches(), "run", call(batch, "attempts"), call(batch, "budget"));
 		}
 		return held.all()
@@ -207,6 +221,10 @@ final class SteppedWorker {
 			while (!this.timers.isEmpty()) {
 				this.timers.remove(0).run();
 			}
+		}
+
+		boolean isProbe() {
+			return this.attempt.isProbe();
 		}
 
 		void release() {

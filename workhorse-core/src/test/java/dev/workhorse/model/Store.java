@@ -4,6 +4,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -127,6 +128,17 @@ final class Store implements AutoCloseable {
 		if (++this.resets % RESETS_PER_VACUUM == 0) {
 			this.jdbc.execute("vacuum " + String.join(", ", this.tables));
 		}
+	}
+
+	Set<String> pausedQueues() {
+		return Set.copyOf(this.jdbc.queryForList("select queue from workhorse.queue_control", String.class));
+	}
+
+	/** When a job may probe the queue, or null if its breaker is closed. */
+	@Nullable Long nextProbe(String queue) {
+		return this.jdbc.queryForObject(
+				"select cast(extract(epoch from max(probe_at)) * 1000000 as bigint) from workhorse.queue_control where queue = ?",
+				Long.class, queue);
 	}
 
 	void setClock(long time) {

@@ -45,6 +45,8 @@ final class World implements AutoCloseable {
 
 	final Children children = new Children(this);
 
+	final Outages outages = new Outages(this);
+
 	final Events events = new Events();
 
 	final Schedules schedules = new Schedules();

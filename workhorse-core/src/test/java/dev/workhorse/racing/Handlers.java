@@ -10,6 +10,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
@@ -128,7 +129,7 @@ final class Handlers implements Feature {
 		return List.of(ONCE, EFFECTS);
 	}
 
-	private static final class DrawnFailure extends RuntimeException {
+	static final class DrawnFailure extends RuntimeException {
 
 	}
 

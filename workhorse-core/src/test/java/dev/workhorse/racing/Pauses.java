@@ -2,7 +2,9 @@ package dev.workhorse.racing;
 
 import java.util.List;
 
+import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.racing.Change.Kind;
+import dev.workhorse.racing.Feature.Move;
 
 /**
  * Paused queues, in which no job is claimed.
@@ -25,7 +27,13 @@ final class Pauses implements Feature {
 
 	@Override
 	public void unblock(Caller caller) {
-		caller.node().jobs().pausedQueues().forEach((paused) -> resume(caller, paused.queue()));
+		caller.node()
+			.jobs()
+			.pausedQueues()
+			.stream()
+			.map(PausedQueue::queue)
+			.filter(Round.QUEUES::contains)
+			.forEach((queue) -> resume(caller, queue));
 	}
 
 	@Override
