@@ -127,6 +127,7 @@ class EndpointInputIntegrationTests {
 			/queues/default | {"action":"pause"} {"action":"purge"} | not valid JSON
 			/bulk-actions | {"action":"cancel","ids":[]} | 'ids' is empty
 			/bulk-actions | {"action":"cancel","ids":[null]} | 'ids' must be a list of single values
+			/queues/default | {"action":"pause","until":null} | 'until' is null
 			/bulk-actions | {"action":"cancel","ids":{"a":1}} | 'ids' must be a list of single values
 			/bulk-actions | {"action":"cancel","ids":["a"]} | 'ids' must be of type UUID
 			/jobs?from=99999-01-01T00:00:00Z | | 'from' must be

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueRoutes {
 
-	private static final Parameter<Instant> UNTIL = Parameter.time("until");
+	/** Narrows a pause, which has no end without it. */
+	private static final Parameter<Instant> UNTIL = Parameter.time("until").asFilter();
 
 	private final Jobs jobs;
 
