@@ -18,7 +18,7 @@ final class Draw {
 		.of(Requests.moves(), Links.moves(), Claims.moves(), Handlers.moves(), Results.moves(), Cluster.moves(),
 				Operators.moves(), Bulk.moves(), Overrides.moves(), Lingering.moves(), Recovery.moves(),
 				Retries.moves(), Redrives.moves(), Events.moves(), Signals.moves(), AwaitResult.moves(),
-				Schedules.moves(), Outages.moves(), Retention.moves())
+				Schedules.moves(), Outages.moves(), Failures.moves(), Retention.moves())
 		.flatMap(List::stream)
 		.toList();
 
@@ -51,8 +51,8 @@ final class Draw {
 		List<Mode> all = List.of(Mode.values());
 		this.modes = List.of(oneOf(all), oneOf(all),
 				oneOf(List.of(Mode.ENQUEUE, Mode.DEDUPE, Mode.LATEST, Mode.FOLLOW_UP)));
-		Program main = (oneIn(6)) ? Program.PARENT : oneOf(List.of(Program.values()));
-		this.programs = List.of(main, main, main, oneOf(List.of(Program.values())));
+		Program main = (oneIn(6)) ? Program.PARENT : oneOf(Program.requested());
+		this.programs = List.of(main, main, main, oneOf(Program.requested()));
 		this.optionRarity = oneOf(List.of(3, 6, 30));
 		this.backlog = oneOf(List.of(2, 4, 8));
 	}

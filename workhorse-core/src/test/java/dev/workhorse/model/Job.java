@@ -139,6 +139,13 @@ final class Job {
 
 	boolean dismissed;
 
+	/** The job that handles its latest final failure. */
+	@Nullable Job failureJob;
+
+	@Nullable Job failureOf;
+
+	boolean compensated;
+
 	final Set<Integer> retryRequests = new HashSet<>();
 
 	Job(String name, UUID id) {

@@ -102,6 +102,7 @@ final class Links {
 	/** Whether a job failed because of one of these, and so is retried with them. */
 	static boolean failedWith(Job job, List<Job> others) {
 		return Recovery.isDead(job) && job.failedAtLink && !job.dismissed && !job.redriven
+				&& !Failures.preventsRetry(job)
 				&& job.prerequisites.stream().map(Links::target).anyMatch(others::contains);
 	}
 

@@ -1,6 +1,7 @@
 package dev.workhorse.model;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
@@ -9,7 +10,8 @@ import dev.workhorse.handler.Subscription;
 enum Program {
 
 	PLAIN("plain"), ONE_ATTEMPT("one-attempt"), TRANSACTIONAL("transactional"), SLEEPER("sleeper"), PARENT("parent"),
-	WAITER("waiter"), SIGNALLED("signalled"), BATCH("batch");
+	WAITER("waiter"), SIGNALLED("signalled"), BATCH("batch"), COMPENSATED("compensated"),
+	FAILURE("compensated:failure");
 
 	static final int DEFAULT_ATTEMPTS = 2;
 
@@ -21,9 +23,15 @@ enum Program {
 		this.type = type;
 	}
 
+	/** Those that callers can ask for. */
+	static List<Program> requested() {
+		return Stream.of(values()).filter((program) -> program != FAILURE).toList();
+	}
+
 	List<Instruction> instructions() {
 		return switch (this) {
-			case PLAIN, ONE_ATTEMPT, BATCH -> List.of();
+			case PLAIN, ONE_ATTEMPT, BATCH, COMPENSATED -> List.of();
+			case FAILURE -> List.of(new Failures.Compensate());
 			case TRANSACTIONAL -> List.of(new DurableSteps.Checkpoint());
 			case SLEEPER -> List.of(new DurableSteps.Checkpoint(), new DurableSteps.Sleep());
 			case PARENT ->
@@ -48,6 +56,7 @@ enum Program {
 			case ONE_ATTEMPT -> definition.maxAttempts(1);
 			case TRANSACTIONAL -> definition.inTransaction();
 			case BATCH -> Batches.definition(this.type);
+			case FAILURE -> COMPENSATED.definition().asFailureHandler();
 			default -> definition;
 		};
 	}

@@ -21,6 +21,7 @@ final class Recovery {
 
 	static void checkRecovered(World world, Job dead) {
 		Violation.require(isDead(dead), "Only dead letters are recovered", dead);
+		Violation.require(!Failures.preventsRecovery(dead), "A job and its failure job never both run again", dead);
 		Violation.require(!isUnwanted(world, dead), "Cancelled or redefined work is not recovered", dead);
 		for (Job newer : newer(world, dead)) {
 			Violation.require(!newer.isLive() && newer.firstPlace == null, "Old content never runs after newer content",
@@ -32,7 +33,7 @@ final class Recovery {
 	}
 
 	static void checkRefused(World world, Job dead) {
-		Violation.require(hasSuccessor(world, dead) || isUnwanted(world, dead),
+		Violation.require(hasSuccessor(world, dead) || isUnwanted(world, dead) || Failures.preventsRecovery(dead),
 				"A dead letter without a successor can be recovered", dead);
 		world.reached("recovery refused");
 	}

@@ -28,6 +28,7 @@ final class Redrives {
 		dead.redriven = true;
 		world.schedules.onRedrive(dead, job);
 		Links.onRedrive(dead, job);
+		Failures.onRedrive(dead, job);
 		Links.holdAgain(world, List.of(job));
 		if (dead.request != null && (dead.request.mode().replaces() || world.keys.wasReleasedFrom(dead))) {
 			job.request = dead.request;

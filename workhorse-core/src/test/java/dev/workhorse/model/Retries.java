@@ -26,6 +26,7 @@ final class Retries {
 	private static void revive(World world, List<Job> jobs, int request) {
 		for (Job job : jobs) {
 			Recovery.checkRecovered(world, job);
+			Violation.require(!job.compensated, "A compensated job is not retried", job);
 			Violation.require(!job.redriven, "A job that has started over is not also retried", job);
 			Violation.require(!lacksChild(job, jobs), "A parent is not retried only to fail again", job);
 			for (Job relative : world.jobs((other) -> failedBecauseOf(job, other)
@@ -45,6 +46,10 @@ final class Retries {
 	}
 
 	private static void checkRefused(World world, Job dead) {
+		if (Failures.preventsRetry(dead)) {
+			world.reached((dead.compensated) ? "retry of a compensated job refused" : "retry waits for a failure job");
+			return;
+		}
 		// a parent needs its dismissed child even if it failed for another reason
 		boolean needsDismissed = !dead.dismissed
 				&& dead.children.values().stream().anyMatch((child) -> child.dismissed);

@@ -51,6 +51,7 @@ final class Store implements AutoCloseable {
 
 	private static final String READ = """
 			select job.id, job.type, job.payload, job.redrive_of, job.occurrence ->> 'name' as schedule,
+			  cast(job.options ->> 'failureOf' as uuid) as failure_of,
 			  concat(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempts
 			from workhorse.job
 			left join workhorse.job_run as run on run.job_id = job.id
@@ -164,12 +165,12 @@ final class Store implements AutoCloseable {
 	}
 
 	record Row(UUID id, String type, int content, Job.State state, int attempts, @Nullable UUID redriveOf,
-			@Nullable String schedule) {
+			@Nullable String schedule, @Nullable UUID failureOf) {
 
 		static Row of(ResultSet row) throws SQLException {
 			return new Row((UUID) row.getObject("id"), row.getString("type"),
 					Integer.parseInt(row.getString("payload")), state(row.getString("state")), row.getInt("attempts"),
-					(UUID) row.getObject("redrive_of"), row.getString("schedule"));
+					(UUID) row.getObject("redrive_of"), row.getString("schedule"), (UUID) row.getObject("failure_of"));
 		}
 
 		private static Job.State state(String stored) {

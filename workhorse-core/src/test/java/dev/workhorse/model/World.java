@@ -131,6 +131,7 @@ final class World implements AutoCloseable {
 		job.holdsGroup = false;
 		job.mayHoldGroup = false;
 		this.children.onEnd(job);
+		Failures.onEnd(this, job);
 	}
 
 	/** The node that serves callers and operators. The others learn by heartbeats. */
