@@ -86,7 +86,9 @@ class OutagePageIntegrationTests {
 		browser.awaitText("Until (optional)");
 		page.inspect("outage-pause");
 		pauseUntil(browser, "2001-02-03T04:05");
-		assertThat(browser.run("document.querySelector('dialog[open] [name=until]').validity.rangeUnderflow").asBoolean()).isTrue();
+		assertThat(
+				browser.run("document.querySelector('dialog[open] [name=until]').validity.rangeUnderflow").asBoolean())
+			.isTrue();
 		pauseUntil(browser, "2099-02-03T04:05");
 		browser.awaitText("by ada: ticket 4711. It resumes at");
 		Instant typed = Instant.parse(browser.run("new Date('2099-02-03T04:05').toISOString()").asText());

@@ -194,7 +194,8 @@ final class DispatchedJobs {
 		}
 
 		boolean isStale() {
-			// another store may have taken the slot during a slow claim; a released probe would count as failed
+			// another store may have taken the slot during a slow claim; a released probe
+			// would count as failed
 			boolean mayWait = this.ahead || (owner().nodeSlots.isShared() && !this.attempt.isProbe());
 			return mayWait && (untilStale().isNegative() || this.sentAt - owner().recalledAt < 0);
 		}
