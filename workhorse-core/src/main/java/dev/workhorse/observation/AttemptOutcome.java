@@ -25,10 +25,10 @@ public enum AttemptOutcome implements Labeled {
 	/** The handler waits, and the attempt continues later. */
 	SUSPENDED,
 
-	/** The job was released to be run by another node. */
-	RELEASED,
-
-	/** The job runs again later, and this attempt is not counted. */
-	POSTPONED
+	/**
+	 * The job was released to run again: on another node, or later because it was
+	 * {@linkplain WorkhorseListener#onPostponement postponed}.
+	 */
+	RELEASED
 
 }

@@ -141,6 +141,14 @@ public interface WorkhorseListener {
 	}
 
 	/**
+	 * A job was postponed without using an attempt. {@link #onAttemptEnd} reports the
+	 * same attempt as {@link AttemptOutcome#RELEASED released}.
+	 * @param ended the attempt
+	 */
+	default void onPostponement(AttemptEnded ended) {
+	}
+
+	/**
 	 * A write of an attempt was refused because its lease had been lost.
 	 * @param jobId the job
 	 * @param queue the queue

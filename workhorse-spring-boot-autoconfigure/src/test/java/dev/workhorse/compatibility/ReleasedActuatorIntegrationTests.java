@@ -17,6 +17,7 @@ import javax.management.ObjectName;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
@@ -122,6 +123,8 @@ class ReleasedActuatorIntegrationTests {
 	void metersKeepTheirNamesKindsAndTags() throws IOException {
 		context.getBeansOfType(WorkhorseListener.class).values().forEach((listener) -> {
 			listener.onLeaseLost(UUID.randomUUID(), "default", "good");
+			listener.onPostponement(new WorkhorseListener.AttemptEnded(UUID.randomUUID(), "default", "good", 1,
+					AttemptOutcome.RELEASED, Duration.ZERO));
 			listener.onTimeout(UUID.randomUUID(), "default", "good");
 			listener.onLateReturn(UUID.randomUUID(), "default", "good", Duration.ofSeconds(1));
 			listener.onMaintenance(1, 1);

@@ -26,6 +26,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
@@ -111,6 +112,8 @@ class MetricsDocsIntegrationTests {
 		// as the worker says it when a lease is lost or a handler takes too long
 		context.getBeansOfType(WorkhorseListener.class).values().forEach((listener) -> {
 			listener.onLeaseLost(UUID.randomUUID(), "default", "good");
+			listener.onPostponement(new WorkhorseListener.AttemptEnded(UUID.randomUUID(), "default", "good", 1,
+					AttemptOutcome.RELEASED, Duration.ZERO));
 			listener.onTimeout(UUID.randomUUID(), "default", "good");
 			listener.onLateReturn(UUID.randomUUID(), "default", "good", Duration.ofSeconds(1));
 		});

@@ -134,6 +134,12 @@ final class WorkhorseMetrics implements WorkhorseListener {
 	}
 
 	@Override
+	public void onPostponement(AttemptEnded ended) {
+		count("workhorse.postponements", "Jobs postponed without using an attempt", 1, "queue", ended.queue(), "type",
+				ended.type());
+	}
+
+	@Override
 	public void onLeaseLost(UUID jobId, String queue, String type) {
 		leasesLost(queue, type).increment();
 	}

@@ -60,6 +60,9 @@ class OutagePageIntegrationTests {
 				.map((gauge) -> gauge.getId().getTag("source"))
 				.collect(Collectors.toSet())
 				.containsAll(List.of("breaker", "handler")));
+		assertThat(meters.get("workhorse.postponements").tag("type", "sms.send").counter().count()).isOne();
+		assertThat(meters.get("workhorse.handler").tags("type", "sms.send", "outcome", "released").timer().count())
+			.isOne();
 		Instant until = this.jobs.pauses().get(1).until();
 		assertThat(meters.get("workhorse.paused.until").tag("queue", "sms").gauge().value())
 			.isEqualTo(until.toEpochMilli() / 1000.0);

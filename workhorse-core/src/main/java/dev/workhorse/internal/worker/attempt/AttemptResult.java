@@ -60,11 +60,16 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * have decided otherwise, and so may a commit that was not confirmed.
 	 */
 	AttemptResult recordedAs(String label) {
-		if (label.equals(this.outcome.label())) {
-			return this;
+		if (label.equals(Postponements.POSTPONED)) {
+			return new AttemptResult(this.attempt, AttemptOutcome.RELEASED, null, null,
+					Objects.requireNonNullElse(postponement(), Duration.ZERO), this.duration, null, this.setback);
 		}
-		return new AttemptResult(this.attempt, Labeled.of(AttemptOutcome.class, label), null, null,
-				Objects.requireNonNullElse(postponement(), Duration.ZERO), this.duration, null);
+		return (label.equals(this.outcome.label())) ? this : new AttemptResult(this.attempt,
+				Labeled.of(AttemptOutcome.class, label), null, null, Duration.ZERO, this.duration, null);
+	}
+
+	boolean wasPostponed() {
+		return this.outcome == AttemptOutcome.RELEASED && postponement() != null;
 	}
 
 	AttemptResult with(@Nullable Setback setback) {

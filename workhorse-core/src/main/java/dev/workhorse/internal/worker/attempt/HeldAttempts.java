@@ -108,12 +108,14 @@ public final class HeldAttempts implements WakeUps.Listener {
 		AttemptEnded ended = new AttemptEnded(attempt.jobId(), attempt.queue(), attempt.type(), number,
 				result.outcome(), Objects.requireNonNullElse(result.duration(), Duration.ZERO));
 		this.listeners.tell((listener) -> listener.onAttemptEnd(ended));
+		if (result.wasPostponed()) {
+			this.listeners.tell((listener) -> listener.onPostponement(ended));
+		}
 	}
 
 	private void wake(Attempt attempt, AttemptResult result) {
 		AttemptOutcome outcome = result.outcome();
-		boolean runsAgain = outcome == AttemptOutcome.RETRIED || outcome == AttemptOutcome.POSTPONED
-				|| outcome == AttemptOutcome.RELEASED;
+		boolean runsAgain = outcome == AttemptOutcome.RETRIED || outcome == AttemptOutcome.RELEASED;
 		if (runsAgain) {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());

@@ -23,6 +23,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class Postponements {
 
+	/** The ending of an attempt whose job was postponed. */
+	static final String POSTPONED = "postponed";
+
 	private static final Logger logger = LoggerFactory.getLogger(Postponements.class);
 
 	private static final SqlStatement POSTPONE_ATTEMPTS = SqlStatement.load(Postponements.class,
@@ -60,7 +63,7 @@ final class Postponements {
 		this.jdbc.forEachRow(POSTPONE_ATTEMPTS, values(asking), (row) -> {
 			AttemptResult result = Objects.requireNonNull(asking.get(Lease.of(row, 0)));
 			if (row.getBoolean("postponed")) {
-				endings.put(result.attempt().lease(), AttemptOutcome.POSTPONED.label());
+				endings.put(result.attempt().lease(), POSTPONED);
 				result.attempt().awaitedBy(row.getBoolean("watched"), false);
 			}
 			else {
