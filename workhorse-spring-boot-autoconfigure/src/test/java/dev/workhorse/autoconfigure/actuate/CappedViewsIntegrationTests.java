@@ -50,7 +50,7 @@ class CappedViewsIntegrationTests {
 			.allSatisfy((queue) -> assertThat(((QueueDescriptor) queue).jobs()).containsEntry("scheduled",
 					new CountDescriptor(50_000, true)));
 		assertThat(json(get("queues"))).endsWith("\"capped\":true,\"pauses\":[]}");
-		assertThat(((QueueDescriptor) get("queues/Q0")).jobs()).containsEntry("scheduled",
+		assertThat(((QueueDescriptor) JavaCalls.released(get("queues/Q0"))).jobs()).containsEntry("scheduled",
 				new CountDescriptor(0, true));
 		assertThat(json(TestRoutes.post(this.workhorse, "queues/Q0", "pause"))).contains("\"outcome\":\"paused\"",
 				"could not count all jobs");
