@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long the handler ran, {@code null} if that does not count as an
  * attempt
  * @param waitsFor what a suspended attempt waits for as JSON text, otherwise {@code null}
- * @param setback what a failure that may pass means, otherwise {@code null}
+ * @param setback the effects of a temporary failure, otherwise {@code null}
  */
 public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable String result, @Nullable String error,
 		Duration delay, @Nullable Duration duration, @Nullable String waitsFor, @Nullable Setback setback) {

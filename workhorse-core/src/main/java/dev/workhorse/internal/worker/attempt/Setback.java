@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failure that may pass means besides another attempt. Permanent failures,
+ * The effects of a temporary failure on its job and its queue. Permanent failures,
  * unreadable payloads and cancelled attempts have none.
  *
  * @param errorType the class of the exception
