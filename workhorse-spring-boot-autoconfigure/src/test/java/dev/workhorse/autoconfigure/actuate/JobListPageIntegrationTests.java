@@ -149,7 +149,6 @@ class JobListPageIntegrationTests {
 		enqueue("survey", "surveys", 201);
 		Browser browser = page.open("jobs?type=survey");
 		browser.awaitText("All matching jobs");
-		browser.run("sessionStorage.clear()");
 		browser.click("Cancel…");
 		browser.awaitText("Cancel 201 jobs?");
 		assertThat(browser.run("document.activeElement.tagName").asText()).isEqualTo("INPUT");

@@ -32,20 +32,19 @@ export function AuditFields({ focus }) {
   }, []);
   return html`
     ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-    <label>Reason<input ref=${reason} name="reason" required maxlength="60" defaultValue=${sessionStorage.getItem('reason')} /></label>`;
+    <label>Reason<input ref=${reason} name="reason" required maxlength="60" /></label>`;
 }
 
 /**
- * Returns the filled fields of a form, and remembers the audit for the next one.
+ * Returns the filled fields of a form, and remembers the user's name for the next one.
  * @param {Submit} event
  * @returns {Record<string, string>}
  */
 export function submitted(event) {
   event.preventDefault();
   const fields = Object.fromEntries([...new FormData(event.target)].map(([name, value]) => [name, String(value)]).filter(([, value]) => value));
-  if (fields.reason) {
-    sessionStorage.setItem('reason', fields.reason);
-    localStorage.setItem('by', fields.by ?? '');
+  if (fields.by) {
+    localStorage.setItem('by', fields.by);
   }
   return fields;
 }

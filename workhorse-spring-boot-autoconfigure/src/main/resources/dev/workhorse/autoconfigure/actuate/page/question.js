@@ -41,7 +41,6 @@ export function Question() {
   async function run(event) {
     event.preventDefault();
     const audit = Object.fromEntries(new FormData(event.target));
-    sessionStorage.setItem('reason', audit.reason);
     localStorage.setItem('by', audit.by ?? '');
     dialog.current.close();
     setMessage('Working…');
@@ -67,7 +66,7 @@ export function Question() {
           ${action.warning && html`<p class="warning">${action.warning}</p>`}
           ${action.fields}
           ${!who && html`<label>Your name<input name="by" required maxlength="60" defaultValue=${localStorage.getItem('by')} /></label>`}
-          <label>Reason<input name="reason" required maxlength="60" autofocus defaultValue=${sessionStorage.getItem('reason')} /></label>
+          <label>Reason<input name="reason" required maxlength="60" autofocus /></label>
           <p class="hint">Recorded in the timeline${who && ` as ${who}`}.</p>
           <div class="buttons">
             <button type="button" onClick=${() => dialog.current.close()}>Go back</button>
