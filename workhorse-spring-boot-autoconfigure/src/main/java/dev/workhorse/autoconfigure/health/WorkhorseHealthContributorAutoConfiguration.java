@@ -31,8 +31,8 @@ public final class WorkhorseHealthContributorAutoConfiguration {
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
 	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse,
 			ObjectProvider<PropertyWarnings> warnings) {
-		return new WorkhorseHealthIndicator(workhorse,
-				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages());
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse,
+				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
 	}
 
 }

@@ -35,7 +35,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	void isUpWhileTheHeartbeatReachesTheDatabase() {
 		try (OwnPostgresServer server = PostgresServer.startOwn(); HikariDataSource dataSource = pool(server)) {
 			Workhorse workhorse = workhorse(dataSource, true);
-			WorkhorseHealthIndicator indicator = new WorkhorseHealthIndicator(workhorse);
+			WorkhorseHealthIndicator indicator = indicator(workhorse);
 			workhorse.prepareSchema();
 			assertThat(indicator.health()).isEqualTo(Health.outOfService().withDetail("worker", "stopped").build());
 			workhorse.start();
@@ -66,13 +66,13 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			workhorse.start();
 			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
 			workhorse.queue().enqueue("of the next version", 1);
-			WorkhorseHealthIndicator indicator = new WorkhorseHealthIndicator(workhorse);
+			WorkhorseHealthIndicator indicator = indicator(workhorse);
 			List<UnhandledType> one = List.of(new UnhandledType("default", "of the next version", 1));
 			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 			assertThat(indicator.health().getDetails()).containsEntry("unhandledTypes", one);
 			workhorse.queue().enqueue("of the next version", 2);
 			assertThat(indicator.health().getDetails()).containsEntry("unhandledTypes", one);
-			assertThat(new WorkhorseHealthIndicator(workhorse).health().getDetails()).containsEntry("unhandledTypes",
+			assertThat(indicator(workhorse).health().getDetails()).containsEntry("unhandledTypes",
 					List.of(new UnhandledType("default", "of the next version", 2)));
 			workhorse.stop(Duration.ZERO);
 		}
@@ -89,7 +89,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			new JdbcTemplate(database.dataSource()).update(
 					"update workhorse.recurring_job set unsuccessful_since = '2026-01-01T06:00Z' where name = 'failing'");
 			Polling.await("working").until(() -> workhorse.workerStatus().working());
-			assertThat(new WorkhorseHealthIndicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
+			assertThat(indicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
 					List.of("failing has not succeeded since 2026-01-01T06:00:00Z"));
 			workhorse.stop(Duration.ZERO);
 		}
@@ -107,7 +107,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 			Polling.await("working").until(() -> !workhorse.jobs().workers().isEmpty());
 			proxy.refuse();
 			long start = System.nanoTime();
-			new WorkhorseHealthIndicator(workhorse).health();
+			indicator(workhorse).health();
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE);
 			proxy.heal();
 			workhorse.stop(Duration.ZERO);
@@ -118,8 +118,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	void nodeWithoutAWorkerIsUp() {
 		try (HikariDataSource dataSource = new HikariDataSource()) {
 			Workhorse workhorse = workhorse(dataSource, false);
-			assertThat(new WorkhorseHealthIndicator(workhorse).health())
-				.isEqualTo(Health.up().withDetail("worker", "disabled").build());
+			assertThat(indicator(workhorse).health()).isEqualTo(Health.up().withDetail("worker", "disabled").build());
 		}
 	}
 
@@ -137,6 +136,10 @@ class WorkhorseHealthIndicatorIntegrationTests {
 		config.setMinimumIdle(0);
 		config.setConnectionTimeout(2_000);
 		return new HikariDataSource(config);
+	}
+
+	private static WorkhorseHealthIndicator indicator(Workhorse workhorse) {
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, List.of()));
 	}
 
 }
