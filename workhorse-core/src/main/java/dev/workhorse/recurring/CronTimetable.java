@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Collections;
+import java.util.regex.Pattern;
 
 import dev.workhorse.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ final class CronTimetable implements Timetable {
 
 	private static final String[] FIELD_NAMES = { "seconds", "minutes", "hours", "day of the month", "month",
 			"day of the week" };
+
+	private static final Pattern RANGE = Pattern.compile("(\\w+)-(\\w+)");
 
 	private final CronExpression cron;
 
@@ -65,14 +68,32 @@ final class CronTimetable implements Timetable {
 		if (fields.length == FIELDS - 1) {
 			return "which has no seconds; write '0 %s'".formatted(expression.strip());
 		}
+		if (fields.length == FIELDS + 1) {
+			return "which has seven fields; leave out the year";
+		}
 		for (int i = 0; i < fields.length && fields.length == FIELDS; i++) {
-			String[] alone = Collections.nCopies(FIELDS, "*").toArray(String[]::new);
-			alone[i] = fields[i];
-			if (!CronExpression.isValidExpression(String.join(" ", alone))) {
-				return "whose %s '%s' cannot be read".formatted(FIELD_NAMES[i], fields[i]);
+			if (!isValid(i, fields[i])) {
+				return "whose %s '%s' cannot be read%s".formatted(FIELD_NAMES[i], fields[i], (wraps(i, fields[i]))
+						? "; split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON" : "");
 			}
 		}
 		return "which cannot be read: " + ex.getMessage();
+	}
+
+	private static boolean isValid(int index, String field) {
+		String[] alone = Collections.nCopies(FIELDS, "*").toArray(String[]::new);
+		alone[index] = field;
+		return CronExpression.isValidExpression(String.join(" ", alone));
+	}
+
+	/**
+	 * Whether a field has a range that is only valid backwards. Quartz accepts those.
+	 */
+	private static boolean wraps(int index, String field) {
+		return RANGE.matcher(field)
+			.results()
+			.anyMatch(
+					(range) -> !isValid(index, range.group()) && isValid(index, range.group(2) + "-" + range.group(1)));
 	}
 
 	private static String[] fields(String expression) {

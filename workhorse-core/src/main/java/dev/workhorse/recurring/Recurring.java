@@ -28,7 +28,8 @@ public @interface Recurring {
 	/**
 	 * A cron expression as in Spring's {@code @Scheduled}: second, minute, hour, day of
 	 * the month, month and day of the week, for example {@code 0 0 6 * * MON-FRI}, or a
-	 * macro such as {@code @daily}.
+	 * macro such as {@code @daily}. Unlike in Unix cron, a day must match both the day of
+	 * the month and the day of the week.
 	 * @return the cron expression; {@code -} switches the annotation off
 	 */
 	String cron() default "";

@@ -83,6 +83,19 @@ class RecurrenceTests {
 		assertThat(times(Recurrence.cron(cron).zone(zone))).containsExactlyElementsOf(expected);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			0 0 22-2 * * ?      | split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON
+			0 0 6 ? * FRI-MON   | split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON
+			0 0 6 1 6,NOV-FEB ? | split a range that wraps around, as in 22-23,0-2 or FRI-SUN,MON
+			0 0 22-25 * * ?     | whose hours '22-25' cannot be read
+			0 0 6 * * ? 2027    | which has seven fields; leave out the year
+			""")
+	void refusalOfAQuartzExpressionNamesTheCure(String cron, String cure) {
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> Recurrence.cron(cron))
+			.withMessageContaining(cure + "; correct the request");
+	}
+
 	private static List<Instant> times(Recurrence recurrence) {
 		List<Instant> times = new ArrayList<>();
 		for (Instant at = recurrence.next(BEGIN); at.isBefore(END); at = recurrence.next(at)) {

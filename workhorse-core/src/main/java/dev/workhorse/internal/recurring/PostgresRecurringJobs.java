@@ -81,6 +81,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 
 	private final WakeUps wakeUps;
 
+	private final ScheduleWarnings warnings = new ScheduleWarnings();
+
 	public PostgresRecurringJobs(CallerTransaction transaction, JobReader reader, @Nullable ZoneId defaultZone,
 			WakeUps wakeUps) {
 		this.transaction = transaction;
@@ -117,6 +119,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 				if (recurrence.namesHour() && recurrence.zone() == null && this.defaultZone == null) {
 					logZone(definition);
 				}
+				this.warnings.check(name, definition.recurrence());
 			});
 		}
 		return List.copyOf(declared.values());
@@ -173,6 +176,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 					"'" + recurrence.store() + "'");
 		}
 		RecurringDefinition definition = read(name, type, payload, recurrence);
+		this.warnings.checkUnlessRepeated(name, definition.recurrence());
 		boolean stored = this.transaction.write("put a recurring job",
 				(session) -> store(session.jdbc(), List.of(definition), null, false) == 1);
 		if (!stored) {

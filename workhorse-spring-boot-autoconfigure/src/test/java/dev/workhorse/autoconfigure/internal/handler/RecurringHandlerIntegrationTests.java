@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Occurrence;
+import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
@@ -82,6 +83,20 @@ class RecurringHandlerIntegrationTests {
 		assertThat(output).doesNotContain("runs next at");
 	}
 
+	@Test
+	void scheduleThatSkipsMonthsIsWarnedOfAtStartAndOncePerExpressionAtRunTime(CapturedOutput output) {
+		application().withUserConfiguration(BothDays.class).run((context) -> {
+			assertThat(output).containsOnlyOnce("skips months")
+				.containsPattern("WARN.*Recurring job 'copied' skips months: .*'0 0 6 2-31 \\* MON'");
+			RecurringJobs recurringJobs = context.getBean(RecurringJobs.class);
+			for (String name : List.of("ada", "grace")) {
+				recurringJobs.put(name, "audit", null, Recurrence.cron("0 0 6 15 * FRI"));
+				recurringJobs.remove(name);
+			}
+			assertThat(output).contains("'ada' skips months").doesNotContain("'grace' skips months");
+		});
+	}
+
 	@ParameterizedTest
 	@ValueSource(classes = { BadCron.class, Never.class, BadZone.class, BadInterval.class, Neither.class, Both.class,
 			WithPayload.class, Twice.class, InTwoHandlers.class })
@@ -115,6 +130,16 @@ class RecurringHandlerIntegrationTests {
 		@Recurring(name = "off", cron = "${shop.off:-}")
 		@Recurring(name = "without a zone", cron = "0 0 4 * * *")
 		void report(@Nullable String title) {
+		}
+
+	}
+
+	static class BothDays {
+
+		@JobHandler("audit")
+		@Recurring(name = "copied", cron = "0 0 6 1 * MON")
+		@Recurring(name = "first Monday", cron = "0 0 6 1-7 * MON")
+		void audit() {
 		}
 
 	}

@@ -1,0 +1,140 @@
+package dev.workhorse.internal.recurring;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.workhorse.recurring.Recurrence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two day fields of a cron expression. A day must match both here, and either in Unix
+ * cron, so an expression that is copied from there can lose most of its runs.
+ */
+final class DayFields {
+
+	private static final int DAY = 3;
+
+	private static final int WEEKDAY = 5;
+
+	private static final int DAYS = 31;
+
+	/** Months of 31 days that begin on a Monday, a Tuesday, and so on. */
+	private static final List<YearMonth> MONTHS = IntStream.of(2018, 2019, 2020, 2026, 2021, 2022, 2023)
+		.mapToObj((year) -> YearMonth.of(year, 1))
+		.toList();
+
+	private final Recurrence recurrence;
+
+	private final List<String> fields;
+
+	private DayFields(Recurrence recurrence, List<String> fields) {
+		this.recurrence = recurrence;
+		this.fields = fields;
+	}
+
+	/**
+	 * Read the day fields of a recurrence.
+	 * @return {@code null} unless it has a cron expression that sets both
+	 */
+	static @Nullable DayFields ifBothAreSet(Recurrence recurrence) {
+		String cron = recurrence.cron();
+		List<String> fields = (cron != null) ? List.of(cron.strip().split("\\s+")) : List.of();
+		boolean both = fields.size() > WEEKDAY && isSet(fields.get(DAY)) && isSet(fields.get(WEEKDAY));
+		return (both) ? new DayFields(recurrence, fields) : null;
+	}
+
+	private static boolean isSet(String field) {
+		return !field.equals("*") && !field.equals("?");
+	}
+
+	/**
+	 * Whether both fields restrict the days, and do not meet in every month. Those who
+	 * combine them on purpose pick a weekday from a range of days, as in
+	 * {@code 1-7 * MON}, and so have a run however the month begins.
+	 */
+	boolean lookUnintended() {
+		Recurrence ofMonth = ofMonth();
+		Recurrence ofWeek = Recurrence.cron("0 0 0 * * " + this.fields.get(WEEKDAY));
+		return days(ofMonth, MONTHS.get(0)).cardinality() < DAYS
+				&& MONTHS.stream().anyMatch((month) -> !days(ofMonth, month).intersects(days(ofWeek, month)));
+	}
+
+	/**
+	 * Say what the expression does, and how to run on either kind of day.
+	 */
+	String explain(Instant now) {
+		List<LocalDate> next = Stream.iterate(this.recurrence.next(now), (time) -> this.recurrence.next(endOfDay(time)))
+			.limit(3)
+			.map(this::date)
+			.toList();
+		String otherDays = otherDays();
+		return ("its cron expression '%s' requires both the day of the month and the day of the week, so it runs next "
+				+ "on %s, %s and %s. Unix cron and JobRunr require only one of them. To run on either day, use two "
+				+ "schedules, '%s' and '%s'%s")
+			.formatted(this.recurrence.cron(), next.get(0), next.get(1), next.get(2), with(WEEKDAY, "*"),
+					with(DAY, Objects.requireNonNullElse(otherDays, "*")),
+					(otherDays != null) ? "" : ", which both run on a day that matches both");
+	}
+
+	private LocalDate date(Instant time) {
+		return LocalDate.ofInstant(time, zone());
+	}
+
+	private Instant endOfDay(Instant time) {
+		return date(time).plusDays(1).atStartOfDay(zone()).toInstant().minusSeconds(1);
+	}
+
+	private ZoneId zone() {
+		return Objects.requireNonNullElse(this.recurrence.zone(), ZoneOffset.UTC);
+	}
+
+	/**
+	 * The days of the month that the expression leaves out, as a cron field.
+	 * @return {@code null} if they differ from month to month
+	 */
+	private @Nullable String otherDays() {
+		if (this.fields.get(DAY).contains("L") || this.fields.get(DAY).contains("W")) {
+			return null;
+		}
+		BitSet others = days(ofMonth(), MONTHS.get(0));
+		others.flip(1, DAYS + 1);
+		List<String> ranges = new ArrayList<>();
+		int first = others.nextSetBit(1);
+		while (first > 0) {
+			int last = others.nextClearBit(first) - 1;
+			ranges.add((first == last) ? String.valueOf(first) : first + "-" + last);
+			first = others.nextSetBit(last + 1);
+		}
+		return String.join(",", ranges);
+	}
+
+	private String with(int index, String field) {
+		List<String> changed = new ArrayList<>(this.fields);
+		changed.set(index, field);
+		return String.join(" ", changed);
+	}
+
+	private Recurrence ofMonth() {
+		return Recurrence.cron("0 0 0 " + this.fields.get(DAY) + " * *");
+	}
+
+	private static BitSet days(Recurrence atMidnight, YearMonth month) {
+		BitSet days = new BitSet();
+		Instant start = month.atDay(1).atStartOfDay().toInstant(ZoneOffset.UTC);
+		Stream.iterate(atMidnight.next(start.minusSeconds(1)), atMidnight::next)
+			.map((time) -> LocalDate.ofInstant(time, ZoneOffset.UTC))
+			.takeWhile((date) -> YearMonth.from(date).equals(month))
+			.forEach((date) -> days.set(date.getDayOfMonth()));
+		return days;
+	}
+
+}
