@@ -15,6 +15,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Race;
+import dev.workhorse.testsupport.TestSize;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -255,7 +256,7 @@ class DebounceIntegrationTests {
 
 	@Test
 	void replaceAndClaimRaceToOneOfTwoEnds() throws Exception {
-		for (int round = 0; round < 100; round++) {
+		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-claim-" + round;
 			UUID job = this.queue.enqueue("type", "old", EnqueueOptions.debounce(Debounce.reset(hot, WINDOW)));
 			database.jdbc().update("update workhorse.job_run set state = 'ready' where job_id = ?", job);
@@ -280,7 +281,7 @@ class DebounceIntegrationTests {
 
 	@Test
 	void replaceAndCancelRaceToAReplacedJobThatIsCancelledOrToANewOne() throws Exception {
-		for (int round = 0; round < 100; round++) {
+		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-cancel-" + round;
 			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW));
 			UUID job = this.queue.enqueue("type", "old", options);
@@ -300,7 +301,7 @@ class DebounceIntegrationTests {
 
 	@Test
 	void replaceAndPurgeRaceToAReplacedJobThatIsGoneOrToANewOne() throws Exception {
-		for (int round = 0; round < 100; round++) {
+		for (int round = 0; round < TestSize.of(20, 100); round++) {
 			String hot = this.key + "-purge-" + round;
 			EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset(hot, WINDOW)).queue(hot);
 			UUID job = this.queue.enqueue("type", "old", options);

@@ -2,6 +2,7 @@ package dev.workhorse.benchmarks;
 
 import java.nio.file.Path;
 
+import dev.workhorse.testsupport.Nightly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs a few workloads for a moment, so that they cannot rot. What they measure means
  * nothing here.
  */
+@Nightly
 class BenchmarksIntegrationTests {
 
 	@Test

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The application, processed ahead of time as for a native image, but run by a JVM.
  */
+@Nightly
 class AotIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -17,6 +17,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests what happens when a standby takes over that has not got the latest commits.
  */
+@Nightly
 class AsynchronousStandbyIntegrationTests {
 
 	private static final String REPLAYED = """

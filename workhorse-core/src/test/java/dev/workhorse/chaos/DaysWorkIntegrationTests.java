@@ -21,6 +21,7 @@ import dev.workhorse.Invariants;
 import dev.workhorse.Queue;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * default; {@code -Dworkhorse.day.requests=10000000 -Dworkhorse.day.kept=PT1M
  * -Dworkhorse.day.kill-every=PT1M} makes it a whole day's work.
  */
+@Nightly
 class DaysWorkIntegrationTests {
 
 	private static final int REQUESTS = Integer.getInteger("workhorse.day.requests", TestSize.of(15_000, 60_000));

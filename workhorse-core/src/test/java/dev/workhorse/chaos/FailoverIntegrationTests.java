@@ -12,6 +12,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
@@ -24,6 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Tests that a synchronous standby takes over under load with everything that was
  * acknowledged. {@code -Dworkhorse.failover.rounds=20} repeats it.
  */
+@Nightly
 class FailoverIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -6,6 +6,7 @@ import java.util.List;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests with two nodes that are restarted one after the other while jobs come in.
  */
+@Nightly
 class RollingRestartIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);

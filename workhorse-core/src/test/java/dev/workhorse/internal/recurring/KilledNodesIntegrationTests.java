@@ -8,6 +8,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Nodes that are killed at any moment leave no occurrence out and run none twice.
  */
+@Nightly
 class KilledNodesIntegrationTests {
 
 	private static final int JOBS = 20;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The application decides the version of Liquibase. The build copies the oldest that
  * Workhorse supports; {@code -Dworkhorse.liquibase.jar} names another.
  */
+@Nightly
 class OldLiquibaseIntegrationTests {
 
 	private static final Path JAR = Path

@@ -21,6 +21,7 @@ import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -60,6 +61,7 @@ class ReleasedSchemaIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "VERSION_0", "VERSION_1" })
+	@Nightly
 	void killDuringTheUpgradeLosesNothing(ReleasedDump dump) throws Exception {
 		restore(dump);
 		List<String> jobs = jobs();

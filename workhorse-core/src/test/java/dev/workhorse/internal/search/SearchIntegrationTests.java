@@ -27,6 +27,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Nightly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	@Nightly
 	void stepEndsAfterABoundedNumberOfBytes() {
 		UUID oldest = this.node.queue().enqueue("work", "needle");
 		for (int i = 0; i < 60; i++) {

@@ -12,6 +12,7 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,7 @@ class CrashRecoveryIntegrationTests {
 	}
 
 	@Test
+	@Nightly
 	void jobsThatNeverBeganLoseNoAttemptWithTheirNode() {
 		EnqueueOptions options = EnqueueOptions.defaults().queue("innocent");
 		try (ChildJvm child = start("innocent", "60000")) {

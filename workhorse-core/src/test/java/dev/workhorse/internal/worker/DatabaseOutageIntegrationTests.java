@@ -18,6 +18,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests with a database server that goes away under running handlers and comes back.
  */
+@Nightly
 class DatabaseOutageIntegrationTests {
 
 	@ParameterizedTest

@@ -13,6 +13,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the time, while some that run are superseded. The table has no constraint: nothing but
  * the transaction keeps a row from being there twice, or not at all.
  */
+@Nightly
 class ExactlyOnceEffectsIntegrationTests {
 
 	@RegisterExtension

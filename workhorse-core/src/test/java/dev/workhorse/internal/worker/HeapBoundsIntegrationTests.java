@@ -4,11 +4,13 @@ import java.time.Duration;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Nightly
 class HeapBoundsIntegrationTests {
 
 	@RegisterExtension

@@ -6,6 +6,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for payloads that together are larger than the heap of the worker.
  */
+@Nightly
 class LargePayloadsIntegrationTests {
 
 	private static final int LARGE = 150;

@@ -19,6 +19,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A handler of five steps whose process is killed with {@code kill -9} between any two of
  * its lines: each step takes effect once.
  */
+@Nightly
 class StepsUnderKillIntegrationTests {
 
 	@RegisterExtension
