@@ -14,8 +14,9 @@ public interface JobHold {
 	 * Return what holds the job. It waits for an {@code event}, a {@code signal}, a
 	 * {@code sleep}, its {@code children}, its {@code prerequisites}, a
 	 * {@code predecessor} with its key, another occurrence of its {@code schedule}, its
-	 * {@code debounce} window or a {@code lingering-handler}; its queue is
-	 * {@code paused}; its type is {@code unhandled}; or a setting of its queue holds it:
+	 * {@code debounce} window, a {@code retry}, a full {@code batch} or a
+	 * {@code lingering-handler}; it was {@code postponed}; its queue is {@code paused};
+	 * its type is {@code unhandled}; or a setting of its queue holds it:
 	 * {@code concurrency}, {@code total-concurrency}, {@code concurrency-per-key},
 	 * {@code ordered}, {@code rate-limit} or {@code rate-limit-per-key}.
 	 * @return the kind; later releases may add others
@@ -23,7 +24,8 @@ public interface JobHold {
 	String kind();
 
 	/**
-	 * Return the name of the event, signal, step or schedule.
+	 * Return the name of the event, signal, step or schedule, or the type of the live
+	 * prerequisite that {@link #jobId()} names.
 	 * @return the name, or {@code null}
 	 */
 	@Nullable String name();
@@ -41,7 +43,7 @@ public interface JobHold {
 	@Nullable String concurrencyKey();
 
 	/**
-	 * Return the limit that is reached.
+	 * Return the limit that is reached, or the size of a full batch.
 	 * @return the number of jobs or starts, or {@code null}
 	 */
 	@Nullable Integer limit();
@@ -57,5 +59,46 @@ public interface JobHold {
 	 * @return the time, or {@code null} if there is none
 	 */
 	@Nullable Instant until();
+
+	/**
+	 * Return the queue of the waiting job.
+	 * @return the queue
+	 */
+	default @Nullable String queue() {
+		return null;
+	}
+
+	/**
+	 * Count the live prerequisites, the used attempts before a retry, the postponements,
+	 * or the jobs that are ready for a batch.
+	 * @return the count, or {@code null} for other kinds
+	 */
+	default @Nullable Long count() {
+		return null;
+	}
+
+	/**
+	 * Return whether counting stopped early, so that {@link #count()} is a lower bound.
+	 * @return whether more prerequisites may be live
+	 */
+	default boolean isCapped() {
+		return false;
+	}
+
+	/**
+	 * Count all prerequisites, live or finished.
+	 * @return the count, or {@code null} for other kinds
+	 */
+	default @Nullable Long total() {
+		return null;
+	}
+
+	/**
+	 * Return whether the prerequisites are the members of a group.
+	 * @return whether the job is the callback of a group
+	 */
+	default boolean isGroup() {
+		return false;
+	}
 
 }

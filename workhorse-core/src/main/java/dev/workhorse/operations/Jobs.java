@@ -2,6 +2,7 @@ package dev.workhorse.operations;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,16 @@ public interface Jobs {
 	 */
 	default Optional<JobDiagnosis> diagnose(UUID jobId) {
 		throw notImplemented("diagnose");
+	}
+
+	/**
+	 * Explain why jobs wait, in a fixed number of statements.
+	 * @param jobIds up to 1,000 jobs
+	 * @return the reasons of each job; an empty list if it only waits for its time or its
+	 * turn, is running, has finished or is not stored
+	 */
+	default Map<UUID, List<JobHold>> holds(Collection<UUID> jobIds) {
+		throw notImplemented("holds");
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import dev.workhorse.internal.operations.control.QueueOverrides;
 import dev.workhorse.internal.operations.control.SubscriptionControl;
 import dev.workhorse.internal.operations.query.DeadLetters;
 import dev.workhorse.internal.operations.query.JobCounts;
+import dev.workhorse.internal.operations.query.JobHolds;
 import dev.workhorse.internal.operations.query.JobQueries;
 import dev.workhorse.internal.operations.query.KeyQueries;
 import dev.workhorse.internal.operations.query.VacuumBlockers;
@@ -42,6 +44,7 @@ import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
@@ -82,6 +85,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final QueueOverrides overrides;
 
+	private final JobHolds holds;
+
 	private final JobScanner scanner;
 
 	private final BulkEngine bulk;
@@ -107,6 +112,7 @@ public final class PostgresJobs extends JobQueries {
 		this.dismissals = new Dismissals(transaction);
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.overrides = new QueueOverrides(transaction, wakeUps);
+		this.holds = new JobHolds(transaction, this.overrides::find);
 		this.scanner = new JobScanner(transaction, hasher);
 		this.bulk = new BulkEngine(transaction, hasher, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
@@ -114,6 +120,11 @@ public final class PostgresJobs extends JobQueries {
 		this.counts = new JobCounts(transaction);
 		this.vacuumBlockers = new VacuumBlockers(transaction);
 		this.activity = activity;
+	}
+
+	@Override
+	public Map<UUID, List<JobHold>> holds(Collection<UUID> jobIds) {
+		return this.holds.find(jobIds);
 	}
 
 	@Override

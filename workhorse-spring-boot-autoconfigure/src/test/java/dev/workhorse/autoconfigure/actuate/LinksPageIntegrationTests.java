@@ -39,8 +39,8 @@ class LinksPageIntegrationTests {
 		this.queue.enqueue("invoice.archive", 1, NOW.after(mail));
 		this.queue.enqueue("files.clean", 1, NOW.afterEnd(mail));
 		Browser browser = page.open("job/" + mail);
-		assertThat(browser.awaitText("Waiting for 1 prerequisite: invoice.render")).containsSubsequence("scheduled",
-				"must succeed", "succeeded", "must end", "this job", "invoice.archive", "files.clean");
+		assertThat(browser.awaitText("Waiting for 1 of 2 prerequisites: invoice.render")).containsSubsequence(
+				"scheduled", "must succeed", "succeeded", "must end", "this job", "invoice.archive", "files.clean");
 		page.inspect("dependencies");
 		browser.click("invoice.archive");
 		browser.awaitText("Waiting for 1 prerequisite: invoice.mail");
@@ -54,7 +54,7 @@ class LinksPageIntegrationTests {
 		UUID group = page.bean(Workflows.class).enqueueGroup(new EnqueueRequest("import.done", 1), rows).jobId();
 		Browser browser = page.open("job/" + group);
 		browser.awaitText("16 of 20 ended · 15 succeeded · 1 failed");
-		assertThat(browser.awaitText("and 15 more")).contains("Waiting for 4 members, including import.row");
+		assertThat(browser.awaitText("and 15 more")).contains("Waiting for 4 of 20 members, including import.row");
 		assertThat(
 				browser.run("getComputedStyle(document.querySelector('progress')).getPropertyValue('--ends')").asText())
 			.contains("93.75% + 6.25%");

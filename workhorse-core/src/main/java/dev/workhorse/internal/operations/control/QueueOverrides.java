@@ -6,13 +6,17 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
@@ -46,9 +50,16 @@ public final class QueueOverrides {
 	}
 
 	public QueueTuning find(String queue) {
-		return this.transaction
-			.query(FIND_QUEUE_LIMITS, new MapSqlParameterSource("queue", Bounds.name("queue", queue)), Tuning::read)
-			.get(0);
+		return find(Set.of(Bounds.name("queue", queue))).values().iterator().next();
+	}
+
+	public Map<String, QueueTuning> find(Set<String> queues) {
+		Map<String, QueueTuning> found = new HashMap<>();
+		this.transaction
+			.query(FIND_QUEUE_LIMITS, new MapSqlParameterSource("queues", SqlArrays.text(queues)),
+					(row, index) -> Map.entry(row.getString("queue"), Tuning.read(row)))
+			.forEach((queue) -> found.put(queue.getKey(), queue.getValue()));
+		return found;
 	}
 
 	public List<String> queues() {
@@ -72,7 +83,7 @@ public final class QueueOverrides {
 
 	private record Tuning(QueueLimits configured, boolean isOrdered, QueueLimits override,
 			List<QueueTuning.Change> changes) implements QueueTuning {
-		static Tuning read(ResultSet row, int index) throws SQLException {
+		static Tuning read(ResultSet row) throws SQLException {
 			JsonNode configured = LimitsJson.parse(row.getString("configured"));
 			List<QueueTuning.Change> changes = new ArrayList<>();
 			for (JsonNode change : LimitsJson.parse(row.getString("changes"))) {

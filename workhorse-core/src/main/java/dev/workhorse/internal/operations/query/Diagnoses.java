@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -18,7 +17,6 @@ import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.operations.QueueTuning;
 import dev.workhorse.operations.TimelineEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -41,17 +39,17 @@ final class Diagnoses {
 
 	private final CallerTransaction transaction;
 
-	private final Function<String, QueueTuning> limits;
+	private final Jobs jobs;
 
-	Diagnoses(CallerTransaction transaction, Function<String, QueueTuning> limits) {
+	Diagnoses(CallerTransaction transaction, Jobs jobs) {
 		this.transaction = transaction;
-		this.limits = limits;
+		this.jobs = jobs;
 	}
 
 	Optional<JobDiagnosis> find(UUID jobId) {
 		return this.transaction
 			.query(LOCATE_JOB, new MapSqlParameterSource("id", jobId),
-					(row, index) -> new Location(row.getString("queue"), row.getString("node")))
+					(row, index) -> new Location(row.getString("node")))
 			.stream()
 			.findFirst()
 			.map((location) -> diagnose(jobId, location));
@@ -64,8 +62,7 @@ final class Diagnoses {
 		boolean fewChildren = counts.values().stream().mapToLong(Long::longValue).sum() <= MAX_CHILDREN;
 		List<ChildJob> shown = List.copyOf(children.subList(0, Math.min(MAX_CHILDREN, children.size())));
 		JobHistory history = new JobHistory(this.transaction, jobId);
-		return new Diagnosis(location.node(),
-				JobHolds.find(this.transaction, jobId, this.limits.apply(location.queue())),
+		return new Diagnosis(location.node(), this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()),
 				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
 				new Excerpt<>(shown, !fewChildren), history.latestSteps(MAX_ENTRIES, fewChildren),
 				history.latestEntries(MAX_ENTRIES, fewChildren));
@@ -80,7 +77,7 @@ final class Diagnoses {
 						row.getString("error_message"), row.getLong("jobs")));
 	}
 
-	private record Location(String queue, @Nullable String node) {
+	private record Location(@Nullable String node) {
 	}
 
 	private record Child(UUID id, String name, JobState state, @Nullable String errorType,

@@ -2,12 +2,21 @@ package dev.workhorse.internal.operations.query;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.job.BatchScan;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -19,45 +28,96 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds out what keeps a job from running.
+ * Finds out what keeps jobs from running, in at most three statements for any set.
  */
-final class JobHolds {
+public final class JobHolds {
 
 	private static final SqlStatement FIND_HOLDS = SqlStatement.load(JobHolds.class, "find-holds.sql");
 
 	private static final SqlStatement FIND_REACHED_LIMITS = SqlStatement.load(JobHolds.class,
 			"find-reached-limits.sql");
 
-	private JobHolds() {
+	private final CallerTransaction transaction;
+
+	private final Function<Set<String>, Map<String, QueueTuning>> limits;
+
+	public JobHolds(CallerTransaction transaction, Function<Set<String>, Map<String, QueueTuning>> limits) {
+		this.transaction = transaction;
+		this.limits = limits;
 	}
 
-	static List<JobHold> find(CallerTransaction transaction, UUID jobId, QueueTuning queue) {
-		QueueLimits limits = queue.effective();
-		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("ordered", queue.isOrdered())
-			.addValue("concurrency", limits.concurrency(), Types.INTEGER)
-			.addValue("total", limits.totalConcurrency(), Types.INTEGER)
-			.addValue("per_key", limits.concurrencyPerKey(), Types.INTEGER);
-		addRate(values, "starts", "period_ms", limits.rate());
-		addRate(values, "key_starts", "key_period_ms", limits.ratePerKey());
-		List<JobHold> holds = new ArrayList<>(transaction.query(FIND_HOLDS, values, JobHolds::hold));
-		holds.addAll(transaction.query(FIND_REACHED_LIMITS, values, JobHolds::hold));
-		return List.copyOf(holds);
+	public Map<UUID, List<JobHold>> find(Collection<UUID> jobIds) {
+		if (jobIds.size() > Bounds.MAX_PAGE) {
+			throw new InvalidRequestException("jobIds", "at most %d ids in one call".formatted(Bounds.MAX_PAGE),
+					String.valueOf(jobIds.size()));
+		}
+		Map<UUID, List<JobHold>> holds = new LinkedHashMap<>();
+		jobIds.forEach((id) -> holds.put(id, new ArrayList<>()));
+		for (Row row : (holds.isEmpty()) ? List.<Row>of() : rows(holds.keySet())) {
+			if (row.hold() != null) {
+				holds.computeIfAbsent(row.heldId(), (id) -> new ArrayList<>()).add(row.hold());
+			}
+		}
+		holds.replaceAll((id, found) -> List.copyOf(found));
+		return holds;
 	}
 
-	private static void addRate(MapSqlParameterSource values, String starts, String period,
-			QueueLimits.@Nullable Rate rate) {
-		values.addValue(starts, (rate != null) ? rate.starts() : null, Types.INTEGER)
-			.addValue(period, (rate != null) ? rate.period().toMillis() : null, Types.BIGINT);
+	private List<Row> rows(Set<UUID> jobIds) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
+			.addValue("max_scanned", Listed.MAX_SCANNED)
+			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
+		List<Row> rows = new ArrayList<>(
+				this.transaction.queryMany(FIND_HOLDS, values, (row, index) -> Row.read(row, row.getBoolean("ready"))));
+		Set<String> queues = rows.stream().filter(Row::ready).map(Row::queue).collect(Collectors.toSet());
+		if (!queues.isEmpty()) {
+			addLimits(values, this.limits.apply(queues));
+			rows.addAll(this.transaction.queryMany(FIND_REACHED_LIMITS, values, (row, index) -> Row.read(row, true)));
+		}
+		return rows;
 	}
 
-	private static JobHold hold(ResultSet row, int index) throws SQLException {
-		return new Hold(row.getString("kind"), row.getString("name"), row.getString("filter"),
-				row.getString("concurrency_key"), row.getObject("max", Integer.class),
-				row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"));
+	private static void addLimits(MapSqlParameterSource values, Map<String, QueueTuning> queues) {
+		List<QueueLimits> limits = queues.values().stream().map(QueueTuning::effective).toList();
+		values.addValue("queues", SqlArrays.text(queues.keySet()))
+			.addValue("ordered", SqlArrays.of("boolean", queues.values(), QueueTuning::isOrdered))
+			.addValue("concurrency", SqlArrays.of("integer", limits, QueueLimits::concurrency))
+			.addValue("total", SqlArrays.of("integer", limits, QueueLimits::totalConcurrency))
+			.addValue("per_key", SqlArrays.of("integer", limits, QueueLimits::concurrencyPerKey))
+			.addValue("starts", SqlArrays.of("integer", limits, (limit) -> starts(limit.rate())))
+			.addValue("period_ms", SqlArrays.of("bigint", limits, (limit) -> millis(limit.rate())))
+			.addValue("key_starts", SqlArrays.of("integer", limits, (limit) -> starts(limit.ratePerKey())))
+			.addValue("key_period_ms", SqlArrays.of("bigint", limits, (limit) -> millis(limit.ratePerKey())));
 	}
 
-	private record Hold(String kind, @Nullable String name, @Nullable String filter, @Nullable String concurrencyKey,
-			@Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until) implements JobHold {
+	private static @Nullable Integer starts(QueueLimits.@Nullable Rate rate) {
+		return (rate != null) ? rate.starts() : null;
+	}
+
+	private static @Nullable Long millis(QueueLimits.@Nullable Rate rate) {
+		return (rate != null) ? rate.period().toMillis() : null;
+	}
+
+	private record Row(UUID heldId, String queue, boolean ready, @Nullable JobHold hold) {
+
+		static Row read(ResultSet row, boolean ready) throws SQLException {
+			return new Row(row.getObject("held_id", UUID.class), row.getString("queue"), ready,
+					(row.getString("kind") != null) ? Hold.read(row) : null);
+		}
+
+	}
+
+	private record Hold(String kind, String queue, @Nullable String name, @Nullable String filter,
+			@Nullable String concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
+			@Nullable Long count, @Nullable Long total, boolean isGroup, boolean isCapped) implements JobHold {
+
+		static Hold read(ResultSet row) throws SQLException {
+			return new Hold(row.getString("kind"), row.getString("queue"), row.getString("name"),
+					row.getString("filter"), row.getString("concurrency_key"), row.getObject("max", Integer.class),
+					row.getObject("job_id", UUID.class), SqlValues.instantOrNull(row, "until"),
+					row.getObject("count", Long.class), row.getObject("total", Long.class), row.getBoolean("is_group"),
+					row.getBoolean("capped"));
+		}
+
 	}
 
 }

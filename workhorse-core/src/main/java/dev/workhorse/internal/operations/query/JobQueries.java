@@ -101,7 +101,7 @@ public abstract class JobQueries implements Jobs {
 
 	@Override
 	public Optional<JobDiagnosis> diagnose(UUID jobId) {
-		return new Diagnoses(this.transaction, this::limits).find(jobId);
+		return new Diagnoses(this.transaction, this).find(jobId);
 	}
 
 	@Override

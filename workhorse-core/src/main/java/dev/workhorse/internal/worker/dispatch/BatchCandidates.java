@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.job.BatchScan;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -29,8 +30,6 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 	private static final SqlStatement FIND_BATCH_CANDIDATES = SqlStatement.load(BatchCandidates.class,
 			"find-batch-candidates.sql");
 
-	private static final int LOOKED = 5_000;
-
 	/**
 	 * Find enough candidates for one batch.
 	 * @param types all job types of this node
@@ -40,7 +39,7 @@ record BatchCandidates(List<Integer> maxSizes, Duration longestWait, boolean cut
 			.addValue("types", SqlArrays.text(types))
 			.addValue("type", handler.type())
 			.addValue("max_jobs", Objects.requireNonNull(handler.batching()).size())
-			.addValue("looked", LOOKED);
+			.addValue("looked", BatchScan.MAX_CANDIDATES);
 		return jdbc.extract(FIND_BATCH_CANDIDATES, values, (rows) -> read(rows, handler));
 	}
 

@@ -10,6 +10,7 @@ import java.util.UUID;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.handler.Batching;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -78,9 +79,21 @@ public final class PostgresLeases {
 			.addValue("max_attempts", maxAttempts.toString())
 			.addValue("cancelled_retention_ms", cancelledRetentions.toString())
 			.addValue("failed_retention_ms", failedRetentions.toString())
+			.addValue("batch_linger", batchLinger(node).toString())
 			.addValue("slots", node.slots())
 			.addValue("lease_ms", this.leaseMillis);
 		return this.jdbc.queryOne(RECORD_HEARTBEAT, values, (row, index) -> SqlValues.texts(row, "paused"));
+	}
+
+	private static ObjectNode batchLinger(Node node) {
+		ObjectNode byType = JsonNodeFactory.instance.objectNode();
+		node.handlers().forEach((type, handler) -> {
+			Batching batching = handler.batching();
+			if (batching != null && !batching.linger().isZero()) {
+				byType.putObject(type).put("size", batching.size()).put("lingerMs", batching.linger().toMillis());
+			}
+		});
+		return byType;
 	}
 
 	void removeWorker(UUID worker) {

@@ -1,54 +1,166 @@
--- Lists what keeps a live job from running: a step that it waits in, another job, its debounce window, a lingering
--- handler, a pause, or the lack of a handler. find-reached-limits.sql covers the limits of its queue.
+-- Lists what keeps live jobs from running: a step that they wait in, other jobs, a retry, a postponement, a debounce
+-- window, a batch that is not full, a lingering handler, a pause, or the lack of a handler. Each job that is not
+-- running has at least one row, with a null kind if nothing holds it. find-reached-limits.sql covers the queue limits.
+-- All waiters together read about :max_scanned links on either side of their cursors.
 -- Locks: none.
--- Indexes: job_run_pk, job_pk, job_wait_pk, queue_control_pk; it scans worker, which is small.
-with run as materialized (
-  select * from workhorse.job_run where job_id = :id and worker is null
+-- Indexes: job_run_pk, job_pk, job_wait_pk, job_event_pk, job_waiter_pk, job_link_pk, job_link_unsuccessful_idx,
+-- job_run_ready_idx, queue_control_pk; it scans worker, which is small.
+with moment as materialized (
+  select workhorse.clock() as at
 ),
-hold (kind, name, filter, job_id, until) as (
-  (
-    -- an attempt waits for one step, or for several children with one timeout
-    select
-      case
-        when wait.kind = 'child' then 'children'
-        when workhorse.signal_name(wait.event) is not null then 'signal'
-        else wait.kind
-      end,
-      case when wait.kind <> 'child' then coalesce(workhorse.signal_name(wait.event), wait.event, wait.name) end,
-      cast(nullif(wait.filter, '{}') as text), cast(null as uuid), wait.until
-    from run
-    join workhorse.job_wait as wait on wait.job_id = run.job_id and wait.fence = run.fence
-    where run.state = 'waiting' and wait.ended_at is null
-    limit 1
-  )
-  union all
-  select 'predecessor', null, null, after_id, null from run where after_id <> job_id
-  union all
-  select 'schedule', schedule, null, null, null from run where after_id = job_id and schedule is not null
-  union all
-  select 'prerequisites', null, null, null, null from run where after_id = job_id and schedule is null
-  union all
-  select 'debounce', null, null, null, run_at
+run as materialized (
+  select found.*
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (select * from workhorse.job_run where job_id = given.id and worker is null limit 1) as found
+),
+waiter as materialized (
+  select job_id, greatest(10, :max_scanned / count(*) over ()) as max_links
   from run
-  where state = 'scheduled' and attempt = 0 and (select key_mode like '%debounce%' from workhorse.job where id = :id)
-    and (select true from workhorse.postponement(:id)) is null
+  where after_id = job_id and schedule is null
+),
+-- The nodes that may run each type. Its jobs linger only if all of them wait for a batch.
+served as materialized (
+  select kind.queue, kind.type, nodes.*
+  from (select distinct queue, type from run) as kind
+  cross join lateral (
+    select
+      count(*) as nodes, bool_and(worker.batch_linger -> kind.type is not null) as lingers,
+      min(cast(worker.batch_linger -> kind.type ->> 'size' as integer)) as size,
+      min(cast(worker.batch_linger -> kind.type ->> 'lingerMs' as bigint)) * interval '1 millisecond' as linger
+    from workhorse.worker
+    where kind.queue = any (worker.queues) and kind.type = any (worker.types)
+      and worker.alive_until > (select at from moment)
+  ) as nodes
+),
+open_batch as materialized (
+  select served.queue, served.type, served.size, ready.jobs, ready.oldest + served.linger as until
+  from served
+  cross join lateral (
+    select
+      count(*) as scanned, count(*) filter (where front.type = served.type) as jobs,
+      min(front.run_at) filter (where front.type = served.type) as oldest
+    from (
+      select job_run.type, job_run.run_at
+      from workhorse.job_run
+      where served.lingers and job_run.queue = served.queue and job_run.state = 'ready'
+      limit :max_batch_candidates
+    ) as front
+  ) as ready
+  where ready.scanned < :max_batch_candidates and ready.jobs < served.size
+    and ready.oldest + served.linger > (select at from moment)
+),
+hold (held_id, rank, kind, name, filter, job_id, until, count, max, total, is_group, capped) as (
+  -- An attempt waits for one step, or for several children with one timeout.
+  select
+    run.job_id, 1,
+    case
+      when wait.kind = 'child' then 'children'
+      when workhorse.signal_name(wait.event) is not null then 'signal'
+      else wait.kind
+    end,
+    case when wait.kind <> 'child' then coalesce(workhorse.signal_name(wait.event), wait.event, wait.name) end,
+    cast(nullif(wait.filter, '{}') as text), cast(null as uuid), wait.until, cast(null as bigint),
+    cast(null as integer), cast(null as bigint), false, false
+  from run
+  cross join lateral (
+    select * from workhorse.job_wait where job_id = run.job_id and fence = run.fence and ended_at is null limit 1
+  ) as wait
+  where run.state = 'waiting'
   union all
-  select 'lingering-handler', null, null, null, null from run where job_id = any (workhorse.held_back_jobs())
+  select job_id, 2, 'predecessor', null, null, after_id, null, null, null, null, false, false
+  from run
+  where after_id <> job_id
   union all
-  select 'paused', null, null, null, case when probe_at is null then nullif(queue_control.until, 'infinity') end
+  select job_id, 2, 'schedule', schedule, null, null, null, null, null, null, false, false
+  from run
+  where after_id = job_id and schedule is not null
+  union all
+  -- Up to the cursor, only a job that has failed can be live again.
+  select
+    waiter.job_id, 2, 'prerequisites', (select type from workhorse.job where id = links.live[1]), null, links.live[1],
+    null, coalesce(cardinality(links.live), 0), null, last.place, coalesce(last.kind = 'member', false),
+    coalesce(last.place - cursor.checked > waiter.max_links, false) or links.unsuccessful = waiter.max_links
+  from waiter
+  cross join lateral (
+    select coalesce((select checked from workhorse.job_waiter where job_id = waiter.job_id), 0) as checked offset 0
+  ) as cursor
+  left join lateral (
+    select place, kind from workhorse.job_link where waiter_id = waiter.job_id order by place desc limit 1
+  ) as last on true
+  cross join lateral (
+    select
+      array_agg(target.id order by link.place)
+        filter (where target.state in ('scheduled', 'ready', 'running', 'waiting')) as live,
+      count(*) filter (where link.place <= cursor.checked) as unsuccessful
+    from (
+      (
+        select place, job_id
+        from workhorse.job_link
+        where waiter_id = waiter.job_id and place <= cursor.checked and ended is not null
+        order by place
+        limit waiter.max_links
+      )
+      union all
+      (
+        select place, job_id
+        from workhorse.job_link
+        where waiter_id = waiter.job_id and place > cursor.checked
+        order by place
+        limit waiter.max_links
+      )
+    ) as link
+    cross join lateral workhorse.link_target(link.job_id) as target
+  ) as links
+  union all
+  select job_id, 3, 'retry', null, null, null, run_at, attempt, null, null, false, false
+  from run
+  where
+    \ir awaits-retry.part.sql
+  union all
+  select run.job_id, 4, 'postponed', null, null, null, run.run_at, postponed.times, null, null, false, false
+  from run
+  cross join lateral workhorse.postponement(run.job_id) as postponed
+  where run.state = 'scheduled'
+    and (
+      select true
+      from workhorse.job_event
+      where job_id = run.job_id and id > postponed.event_id and kind = 'attempt-failed'
+      limit 1
+    ) is null
+  union all
+  select job_id, 4, 'debounce', null, null, null, run_at, null, null, null, false, false
+  from run
+  where state = 'scheduled' and attempt = 0
+    and (select key_mode like '%debounce%' from workhorse.job where id = run.job_id)
+    and (select true from workhorse.postponement(run.job_id)) is null
+  union all
+  select job_id, 4, 'batch', null, null, null, open_batch.until, open_batch.jobs, open_batch.size, null, false, false
+  from run
+  join open_batch using (queue, type)
+  where run.state = 'ready'
+  union all
+  select job_id, 5, 'lingering-handler', null, null, null, null, null, null, null, false, false
+  from run
+  where job_id in (select unnest(workhorse.held_back_jobs()))
+  union all
+  select
+    job_id, 6, 'paused', null, null, null, case when probe_at is null then nullif(queue_control.until, 'infinity') end,
+    null, null, null, false, false
   from run
   join workhorse.queue_control using (queue)
-  cross join (select workhorse.clock() as at) as moment
+  cross join moment
   where
     \ir ../../worker/pause/pause-holds.part.sql
   union all
-  select 'unhandled', null, null, null, null
+  select job_id, 7, 'unhandled', null, null, null, null, null, null, null, false, false
   from run
-  where not exists (
-    select
-    from workhorse.worker
-    where run.queue = any (queues) and run.type = any (types) and alive_until > (select workhorse.clock())
-  )
+  join served using (queue, type)
+  where served.nodes = 0
 )
-select hold.*, cast(null as text) as concurrency_key, cast(null as integer) as max
-from hold
+select
+  run.job_id as held_id, run.queue, run.state = 'ready' as ready, hold.kind, hold.name, hold.filter, hold.job_id,
+  hold.until, hold.count, hold.max, hold.total, hold.is_group, hold.capped, cast(null as text) as concurrency_key
+from run
+-- A full join is never a nested loop.
+full join hold on hold.held_id = run.job_id
+order by hold.rank

@@ -1,57 +1,80 @@
--- Lists the limits that keep a ready job from starting. It counts as a claim does. A limit that is null does not apply.
+-- Lists the limits that keep ready jobs from starting. It counts as a claim does. The arrays after :queues hold the
+-- limits of each queue, and a limit that is null does not apply.
 -- Locks: none.
--- Indexes: job_run_pk, job_run_running_idx, job_run_order_idx, start_log_pk.
-with run as materialized (
-  select job_id, queue, concurrency_key, workhorse.clock() as at
-  from workhorse.job_run
-  where job_id = :id and concat(state) = 'ready'
+-- Indexes: job_run_pk, job_run_running_idx, job_run_order_idx, start_log_pk; it scans worker, which is small.
+with limits as materialized (
+  select *, workhorse.clock() as at
+  from unnest(
+    cast(:queues as text[]), cast(:ordered as boolean[]), cast(:concurrency as integer[]), cast(:total as integer[]),
+    cast(:per_key as integer[]), cast(:starts as integer[]), cast(:period_ms as bigint[]),
+    cast(:key_starts as integer[]), cast(:key_period_ms as bigint[])
+  ) as given (queue, ordered, concurrency, total, per_key, starts, period_ms, key_starts, key_period_ms)
+),
+run as materialized (
+  select found.*
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (
+    select job_id, queue, concurrency_key
+    from workhorse.job_run
+    where job_id = given.id and concat(state) = 'ready'
+    limit 1
+  ) as found
 ),
 active as materialized (
-  select job_id, concurrency_key from workhorse.job_run where state = 'running' and queue = (select queue from run)
-  union all
-  select job_id, concurrency_key from workhorse.live_lingering_handler where queue = (select queue from run)
+  select limits.queue, busy.*
+  from limits
+  cross join lateral (
+    select job_id, concurrency_key from workhorse.job_run where state = 'running' and queue = limits.queue
+    union all
+    select job_id, concurrency_key from workhorse.live_lingering_handler where queue = limits.queue
+    offset 0
+  ) as busy
 ),
-of_key as (
-  select active.job_id from active join run using (concurrency_key)
+of_queue as materialized (
+  select
+    limits.*, (select count(*) from active where active.queue = limits.queue) as used,
+    (select count(*) from workhorse.worker where limits.queue = any (queues) and alive_until > limits.at) as nodes
+  from limits
 ),
-usage (kind, max, used, concurrency_key, job_id, until) as (
+of_key as materialized (
+  select queue, concurrency_key, count(*) as used, (array_agg(job_id))[1] as job_id
+  from active
+  group by queue, concurrency_key
+)
+select
+  run.job_id as held_id, run.queue, usage.kind, usage.max, usage.concurrency_key, usage.job_id, usage.until,
+  cast(null as text) as name, cast(null as text) as filter, cast(null as bigint) as count,
+  cast(null as bigint) as total, false as is_group, false as capped
+from run
+join of_queue on of_queue.queue = run.queue
+left join of_key on of_key.queue = run.queue and of_key.concurrency_key = run.concurrency_key
+cross join lateral (
   select
-    'total-concurrency', cast(:total as integer), (select count(*) from active), cast(null as text),
-    cast(null as uuid), cast(null as timestamptz)
-  from run
+    'total-concurrency', of_queue.total, of_queue.used, cast(null as text), cast(null as uuid),
+    cast(null as timestamptz)
   union all
-  select
-    'concurrency-per-key', cast(:per_key as integer), (select count(*) from of_key), concurrency_key,
-    (select job_id from of_key limit 1), null
-  from run
-  where not :ordered
+  select 'concurrency-per-key', of_queue.per_key, of_key.used, run.concurrency_key, of_key.job_id, null
+  where not of_queue.ordered
   union all
   select 'ordered', 1, 1, run.concurrency_key, ahead.job_id, null
-  from run
-  cross join lateral (
-    select coalesce((select job_id from of_key limit 1), (
+  from (
+    select coalesce(of_key.job_id, (
       select job_id
       from workhorse.job_run
       where ctid = (select row_id from workhorse.first_in_order(run.queue, run.concurrency_key))
     )) as job_id
+    where of_queue.ordered
+    offset 0
   ) as ahead
-  where :ordered and ahead.job_id <> run.job_id
+  where ahead.job_id <> run.job_id
   union all
-  select 'rate-limit', cast(:starts as integer), recent.count, null, null, recent.fewer_at
-  from run
-  cross join workhorse.recent_starts(run.queue, '', cast(:period_ms as bigint), run.at) as recent
+  select 'rate-limit', of_queue.starts, recent.count, null, null, recent.fewer_at
+  from workhorse.recent_starts(run.queue, '', of_queue.period_ms, of_queue.at) as recent
   union all
-  select 'rate-limit-per-key', cast(:key_starts as integer), recent.count, run.concurrency_key, null, recent.fewer_at
-  from run
-  cross join workhorse.recent_starts(run.queue, run.concurrency_key, cast(:key_period_ms as bigint), run.at) as recent
+  select 'rate-limit-per-key', of_queue.key_starts, recent.count, run.concurrency_key, null, recent.fewer_at
+  from workhorse.recent_starts(run.queue, run.concurrency_key, of_queue.key_period_ms, of_queue.at) as recent
   union all
-  select 'concurrency', cast(:concurrency * nodes.count as integer), (select count(*) from active), null, null, null
-  from run
-  cross join lateral (
-    select count(*) from workhorse.worker where run.queue = any (queues) and alive_until > run.at
-  ) as nodes
-  where nodes.count > 0
-)
-select kind, max, concurrency_key, job_id, until, cast(null as text) as name, cast(null as text) as filter
-from usage
-where used >= max
+  select 'concurrency', cast(of_queue.concurrency * of_queue.nodes as integer), of_queue.used, null, null, null
+  where of_queue.nodes > 0
+) as usage (kind, max, used, concurrency_key, job_id, until)
+where usage.used >= usage.max

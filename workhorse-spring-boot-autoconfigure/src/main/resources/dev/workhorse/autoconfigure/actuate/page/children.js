@@ -3,19 +3,20 @@
 import { html } from './preact.js';
 import { ErrorText } from './error.js';
 import { number } from './format.js';
+import { Why } from './holds.js';
 import { JobLink, State, Table } from './parts.js';
 import { Progress } from './progress.js';
 import { link } from './route.js';
 
-/** @typedef {import('./error.js').Failure & { id: string, name: string, state: string }} Child */
+/** @typedef {import('./error.js').Failure & { id: string, name: string, state: string, holds: import('./holds.js').Hold[] }} Child */
 
 const STATES = ['failed', 'running', 'scheduled', 'waiting', 'ready', 'cancelled', 'succeeded'];
 
 /** @type {{ name: string, kind?: string, cell: (child: Child) => unknown }[]} */
 const columns = [
   { name: 'child', cell: ({ id, name }) => html`<${JobLink} id=${id}>${name}<//>` },
-  { name: 'state', cell: ({ state }) => html`<${State} state=${state} />` },
-  { name: 'error', kind: 'main error', cell: (child) => child.errorType && ErrorText(child) },
+  { name: 'state', cell: ({ state, holds }) => html`<${State} state=${state} holds=${holds} />` },
+  { name: 'why', kind: 'main error', cell: (child) => (child.errorType ? ErrorText(child) : Why(child)) },
 ];
 
 /** @param {{ parent: string, counts: Record<string, number>, countsCapped: boolean, items: Child[], capped: boolean }} props */

@@ -1,11 +1,14 @@
-// Says what keeps a job from running.
+// Says what keeps a job from running. Every view takes these words from here.
 
 import { html } from './preact.js';
-import { many } from './format.js';
+import { many, number } from './format.js';
 import { JobLink, Time } from './parts.js';
 import { link } from './route.js';
 
-/** @typedef {{ kind: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number, jobId?: string, until?: string }} Hold */
+/**
+ * @typedef {{ kind: string, queue: string, name?: string, filter?: object | string, concurrencyKey?: string, limit: number,
+ *   jobId?: string, until?: string, count: number, capped: boolean, total: number, group: boolean }} Hold
+ */
 
 /** @param {Hold} hold */
 const timeout = ({ until }) => (until ? html`It times out at <${Time} at=${until} />.` : 'There is no timeout.');
@@ -20,12 +23,26 @@ const key = ({ concurrencyKey }) => html`key <code>${concurrencyKey}</code>`;
 /** @param {Hold} hold */
 const rate = ({ kind, limit, until }) => html`has used its <code>${kind}</code> of ${many(limit, 'start')} until <${Time} at=${until} />`;
 
+/** @param {Hold} hold */
+function prerequisites({ count, capped, total, group, jobId, name }) {
+  const noun = group ? 'member' : 'prerequisite';
+  if (!count) {
+    return `Waiting for the check of its ${many(total ?? 0, noun)}.`;
+  }
+  return html`Waiting for ${capped && 'at least '}${count < total && `${number(count)} of `}${many(total, noun)}${
+    count > 1 || capped ? ', including ' : ': '}<${JobLink} id=${jobId}>${name}<//>.`;
+}
+
 /** @type {Record<string, (hold: Hold, queue: unknown) => unknown>} */
 const SENTENCES = {
   event: (hold) => html`Waiting for the event <code>${hold.name}</code>${conditions(hold)}. ${timeout(hold)}`,
   signal: (hold) => html`Waiting for the signal <code>${hold.name}</code>. ${timeout(hold)}`,
   children: (hold) => html`Waiting for its children. ${timeout(hold)}`,
   sleep: ({ name, until }) => html`The step <code>${name}</code> is sleeping until <${Time} at=${until} />.`,
+  prerequisites,
+  retry: ({ count, until }) => html`Attempt ${count} failed. The next one starts at <${Time} at=${until} />.`,
+  postponed: ({ count, until }) => html`It was postponed until <${Time} at=${until} />${count > 1 && `, ${number(count)} times so far`}.`,
+  batch: ({ count, limit, until }) => html`Lingering for a batch, with ${number(count)} of ${many(limit, 'job')} ready. It starts by <${Time} at=${until} />.`,
   predecessor: ({ jobId }) => html`Waiting for <${JobLink} id=${jobId}>an earlier job with its key<//> to end.`,
   schedule: ({ name }) => html`Waiting for another run of <code>${name}</code> to end.`,
   debounce: ({ until }) => html`Debouncing: later requests with its key are merged into this job until <${Time} at=${until} />.`,
@@ -41,9 +58,20 @@ const SENTENCES = {
   'rate-limit-per-key': (hold, queue) => html`In ${queue}, the ${key(hold)} ${rate(hold)}.`,
 };
 
-/** @param {{ holds: Hold[], queue: string }} props */
-export const Holds = ({ holds, queue }) => holds.length > 0 && html`
+/** @param {Hold} hold */
+const sentence = (hold) => SENTENCES[hold.kind]?.(hold, html`<a href=${link('queue', hold.queue)}>${hold.queue}</a>`) ?? hold.kind;
+
+/**
+ * The reasons as running text, for a row or a node of a picture.
+ * @param {{ holds?: Hold[] }} props
+ */
+export const Why = ({ holds = [] }) => holds.map((hold, index) => html`${index > 0 && ' '}${sentence(hold)}`);
+
+/**
+ * The reasons as a list, for the page of a job.
+ * @param {{ holds: Hold[] }} props
+ */
+export const Holds = ({ holds }) => holds.length > 0 && html`
   <ul class="concerns" aria-label="Why the job is waiting">
-    ${holds.map((hold) => html`
-      <li key=${hold.kind}><div><p>${SENTENCES[hold.kind]?.(hold, html`<a href=${link('queue', queue)}>${queue}</a>`) ?? hold.kind}</p></div></li>`)}
+    ${holds.map((hold) => html`<li key=${hold.kind}><div><p>${sentence(hold)}</p></div></li>`)}
   </ul>`;

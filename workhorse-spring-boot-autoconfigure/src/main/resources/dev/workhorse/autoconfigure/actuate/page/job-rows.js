@@ -2,13 +2,14 @@
 
 import { html } from './preact.js';
 import { simpleName } from './format.js';
+import { Why } from './holds.js';
 import { link } from './route.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 
 /**
  * @typedef {{ id: string, type: string, queue: string, state: string, attempt: number, tags: string[], createdAt: string,
  *   runAt?: string, finishedAt?: string, name?: string, originId?: string, matchedBy?: string, errorType?: string,
- *   dismissed: boolean, preview: Record<string, string> }} Hit
+ *   dismissed: boolean, preview: Record<string, string>, holds: import('./holds.js').Hold[] }} Hit
  */
 
 /** @param {Hit} job */
@@ -28,11 +29,12 @@ const Summary = (job) => html`
       <span>${path.replace(/^payload\.?/, '')} <${path === job.matchedBy ? 'mark' : 'b'}>${value}<//></span>`)}
     <${Match} ...${job} />
     ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
-  </p>`;
+  </p>
+  ${job.holds.length > 0 && html`<p class="job-facts"><span><${Why} holds=${job.holds} /></span></p>`}`;
 
 /** @type {{ name: string, kind?: string, cell: (job: Hit) => unknown }[]} */
 const columns = [
-  { name: 'state', cell: ({ state }) => html`<${State} state=${state} />` },
+  { name: 'state', cell: ({ state, holds }) => html`<${State} state=${state} holds=${holds} />` },
   { name: 'job', kind: 'main', cell: Summary },
   { name: 'queue', kind: 'wide', cell: ({ queue }) => html`<a href=${link('queue', queue)}>${queue}</a>` },
   { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },

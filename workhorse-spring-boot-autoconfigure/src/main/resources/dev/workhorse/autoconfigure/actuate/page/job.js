@@ -14,7 +14,7 @@ import { Holds } from './holds.js';
 import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
-import { AwaitedPrerequisites, Links, withLinks } from './links.js';
+import { Links, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
@@ -26,14 +26,13 @@ export const title = ({ name }) => `Job ${name}`;
 export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).then(withLinks).then(withLingering).then(withFailure);
 
 export const View = ({ data: job }) => html`
-  <h1>${job.type} <${State} state=${job.state} /></h1>
+  <h1>${job.type} <${State} state=${job.state} holds=${job.holds} /></h1>
   <p class="lead">${stands(job)}</p>
   <${Failure} job=${job} />
   <${Concerns} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
-  <${AwaitedPrerequisites} job=${job} />
   <${ReportedProgress} value=${job.progress} />
-  <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} queue=${job.queue} />
+  <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
   <${Links} job=${job} />
   <div class="columns wide-first">
@@ -50,14 +49,13 @@ export const View = ({ data: job }) => html`
     </div>
   </div>`;
 
-const hasOwnSection = ({ kind }, job) => kind === 'prerequisites' || (kind === 'signal' && job.signalWait);
+const hasOwnSection = ({ kind }, job) => kind === 'signal' && job.signalWait;
 
-function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed, timeline }) {
-  const last = timeline.findLast(({ kind }) => kind === 'postponed' || kind === 'attempt-failed' || kind === 'retried');
+function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
   const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
-    case 'scheduled': return last?.kind === 'postponed' ? html`It was postponed until <${Time} at=${runAt} />.`
-      : html`${attempt ? `Attempt ${attempt} failed. The next one starts` : 'It starts'} at <${Time} at=${runAt} />.`;
+    case 'scheduled': return holds.some(({ until }) => until === runAt) ? `It has used ${attempt} of ${maxAttempts} attempts.`
+      : html`It starts at <${Time} at=${runAt} />.`;
     case 'ready': return `It has been due for ${since(runAt)}${holds.length ? '' : ' and is waiting for its turn'}.`;
     case 'running': return `Attempt ${attempt} of ${maxAttempts} has been running for ${since(startedAt)}${node ? ` on ${node}` : ''}.`;
     case 'waiting': return 'It does not occupy a worker while waiting.';

@@ -79,7 +79,7 @@ export const View = ({ route: { filter }, data }) => html`
   <div key=${JSON.stringify(filter)}>
     <${JobFilter} filter=${filter} />
     ${data.exact && html`
-      <p class="hint">This is the id of <${JobLink} id=${data.exact.id}>${data.exact.type}<//> <${State} state=${data.exact.state} /></p>`}
+      <p class="hint">This is the id of <${JobLink} id=${data.exact.id}>${data.exact.type}<//> <${State} state=${data.exact.state} holds=${data.exact.holds} /></p>`}
     <${Results} filter=${filter} data=${data} />
   </div>
   <${HowToAct} />`;

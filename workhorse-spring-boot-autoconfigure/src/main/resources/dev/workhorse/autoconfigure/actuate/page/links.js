@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { get } from './api.js';
 import { BulkButton } from './bulk.js';
-import { many, number } from './format.js';
+import { number } from './format.js';
 import { JobLink, State } from './parts.js';
 import { Progress } from './progress.js';
 
@@ -11,10 +11,6 @@ import { Progress } from './progress.js';
 /** @typedef {Record<'total' | 'pending' | 'succeeded' | 'failed' | 'cancelled' | 'removed', number>} Counts */
 /** @typedef {{ progress: Counts, prerequisites: Linked[], dependents: Linked[], dependentsCapped: boolean }} Graph */
 /** @typedef {{ id: string, type: string, state: string, attempt: number, links: Graph }} Job */
-
-const MAX_NAMED = 3;
-
-const LIVE = ['scheduled', 'ready', 'running', 'waiting'];
 
 /** @type {Record<string, string>} */
 const AS_PREREQUISITE = { after: 'must succeed', 'after-end': 'must end', member: 'member' };
@@ -27,19 +23,6 @@ export const withLinks = async (job) => ({ ...job, links: await get(`links/${job
 
 /** @param {Graph} links */
 const isGroup = ({ prerequisites }) => prerequisites[0]?.kind === 'member';
-
-/** @param {{ job: Job }} props */
-export function AwaitedPrerequisites({ job: { state, attempt, links } }) {
-  const { pending } = links.progress;
-  const live = links.prerequisites.filter((job) => LIVE.includes(job.state));
-  const named = live.filter((job) => job === live.find(({ type }) => type === job.type)).slice(0, MAX_NAMED);
-  const intro = named.length < pending ? ', including ' : ': ';
-  return state === 'waiting' && attempt === 0 && pending > 0 && html`
-    <ul class="concerns" aria-label="Unfinished prerequisites"><li><div>
-      <p>Waiting for ${many(pending, isGroup(links) ? 'member' : 'prerequisite')}${named.map(({ id, type }, index) =>
-        html`${index ? ', ' : intro}<${JobLink} id=${id}>${type}<//>`)}. <em>Run now</em> does not end this wait.</p>
-    </div></li></ul>`;
-}
 
 /** @param {{ job: Job }} props */
 export function Links({ job: { id, type, state, links } }) {

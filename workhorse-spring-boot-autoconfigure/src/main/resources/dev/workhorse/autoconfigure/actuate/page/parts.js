@@ -6,7 +6,14 @@ import { jobAddress, link } from './route.js';
 
 export const Time = ({ at }) => (at ? html`<time datetime=${at} title=${fullTime(at)}>${time(at)}</time>` : '–');
 
-export const State = ({ state }) => html`<span class="state ${state}">${state}</span>`;
+/**
+ * A scheduled job reads "retrying" if one of its holds is a retry.
+ * @param {{ state: string, holds?: { kind: string }[] }} props
+ */
+export function State({ state, holds }) {
+  const shown = state === 'scheduled' && holds?.some(({ kind }) => kind === 'retry') ? 'retrying' : state;
+  return html`<span class="state ${shown}">${shown}</span>`;
+}
 
 /** A plain click opens the job without reloading the page. */
 const openJob = (id) => (event) => {

@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDiagnosis;
-import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a job with its {@link JobDiagnosis}. Log lines, event filters and concurrency
- * keys are masked like payloads.
+ * Shows a job with its {@link JobDiagnosis}. Log lines are masked like payloads.
  */
 final class DiagnosisView {
 
@@ -29,36 +28,19 @@ final class DiagnosisView {
 
 	static @Nullable Extended find(Jobs jobs, UUID id, Values values) {
 		return jobs.find(id)
-			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, values)))
+			.flatMap((job) -> jobs.diagnose(id).map((diagnosis) -> of(job, diagnosis, jobs, values)))
 			.orElse(null);
 	}
 
-	private static Extended of(JobDetails job, JobDiagnosis diagnosis, Values values) {
-		return new Extended(JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(),
-				MAX_ERRORS, values))
-			.with("dismissed", job.isDismissed())
-			.with("postponements", job.postponements())
-			.with("failureJob", job.failureJob())
-			.with("failureOf", job.failureOf())
-			.with("compensated", job.isCompensated())
+	private static Extended of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, Values values) {
+		return JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS, values)
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())
-			.with("errorsCapped", job.errors().size() > MAX_ERRORS)
 			.with("node", diagnosis.node())
-			.with("holds", diagnosis.holds().stream().map((hold) -> Hold.of(hold, values)).toList())
+			.with("holds", Holds.describe(diagnosis.holds(), values))
 			.with("failedAttempts",
 					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, values)).toList())
-			.with("children", Children.of(diagnosis, values));
-	}
-
-	private record Hold(String kind, @Nullable String name, @Nullable Object filter, @Nullable Object concurrencyKey,
-			@Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until) {
-
-		static Hold of(JobHold hold, Values values) {
-			return new Hold(hold.kind(), hold.name(), values.filter(hold.filter()),
-					values.text("concurrencyKey", hold.concurrencyKey()), hold.limit(), hold.jobId(), hold.until());
-		}
-
+			.with("children", Children.of(diagnosis, jobs, values));
 	}
 
 	private record Failure(int attempt, Instant at, @Nullable String node, @Nullable String cause, List<String> log,
@@ -77,23 +59,25 @@ final class DiagnosisView {
 
 	private record Children(Map<String, Long> counts, boolean countsCapped, List<Child> items, boolean capped) {
 
-		static Children of(JobDiagnosis diagnosis, Values values) {
+		static Children of(JobDiagnosis diagnosis, Jobs jobs, Values values) {
 			Map<String, Long> counts = new LinkedHashMap<>();
 			diagnosis.childCounts().forEach((state, count) -> counts.put(state.label(), count));
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
+			List<ChildJob> shown = diagnosis.children().items();
+			Holds holds = Holds.find(jobs, shown.stream().map(ChildJob::id).toList(), values);
 			return new Children(counts, total >= Jobs.COUNT_LIMIT,
-					diagnosis.children().items().stream().map((child) -> Child.of(child, values)).toList(),
+					shown.stream().map((child) -> Child.of(child, holds, values)).toList(),
 					diagnosis.children().capped());
 		}
 
 	}
 
-	private record Child(UUID id, String name, String state, @Nullable String errorType,
-			@Nullable Object errorMessage) {
+	private record Child(UUID id, String name, String state, @Nullable String errorType, @Nullable Object errorMessage,
+			List<Holds.Hold> holds) {
 
-		static Child of(ChildJob child, Values values) {
+		static Child of(ChildJob child, Holds holds, Values values) {
 			return new Child(child.id(), child.name(), child.state().label(), child.errorType(),
-					values.text("error.message", child.errorMessage()));
+					values.text("error.message", child.errorMessage()), holds.of(child.id()));
 		}
 
 	}

@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.workhorse.autoconfigure.actuate.JobDescriptor;
 import dev.workhorse.autoconfigure.actuate.JobSummaryDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDetails.AttemptError;
@@ -24,8 +25,18 @@ final class JobDescriptors {
 				job.attempt(), job.tags(), job.createdAt(), job.runAt(), job.finishedAt());
 	}
 
-	static JobDescriptor details(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, int maxErrors,
+	static Extended details(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline, int maxErrors,
 			Values values) {
+		return new Extended(descriptor(job, steps, timeline, maxErrors, values)).with("dismissed", job.isDismissed())
+			.with("postponements", job.postponements())
+			.with("failureJob", job.failureJob())
+			.with("failureOf", job.failureOf())
+			.with("compensated", job.isCompensated())
+			.with("errorsCapped", job.errors().size() > maxErrors);
+	}
+
+	private static JobDescriptor descriptor(JobDetails job, List<JobStep> steps, List<TimelineEntry> timeline,
+			int maxErrors, Values values) {
 		return new JobDescriptor(job.id(), job.queue(), job.type(), job.state().label(), job.priority(), job.attempt(),
 				job.maxAttempts(), job.tags(), job.createdAt(), job.runAt(), job.startedAt(), job.finishedAt(),
 				job.redriveOf(), job.redrivenAs(), job.newerJob(), job.parentId(),

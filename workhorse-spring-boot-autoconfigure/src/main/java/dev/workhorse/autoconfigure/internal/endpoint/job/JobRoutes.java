@@ -6,6 +6,7 @@ import java.util.List;
 import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
@@ -60,14 +61,9 @@ public final class JobRoutes {
 		return this.jobs.find(request.id()).map((job) -> {
 			List<JobStep> steps = this.jobs.steps(job.id());
 			Excerpt<TimelineEntry> timeline = this.jobs.recentTimeline(job.id());
-			return new Extended(JobDescriptors.details(job, steps, timeline.items(), Bounds.MAX_PAGE, request.values()))
+			return JobDescriptors.details(job, steps, timeline.items(), Bounds.MAX_PAGE, request.values())
+				.with("holds", Holds.find(this.jobs, List.of(job.id()), request.values()).of(job.id()))
 				.with("timelineCapped", timeline.capped())
-				.with("errorsCapped", job.errors().size() > Bounds.MAX_PAGE)
-				.with("dismissed", job.isDismissed())
-				.with("postponements", job.postponements())
-				.with("failureJob", job.failureJob())
-				.with("failureOf", job.failureOf())
-				.with("compensated", job.isCompensated())
 				.with("stepsCapped", steps.size() >= Bounds.MAX_PAGE);
 		}).orElse(null);
 	}

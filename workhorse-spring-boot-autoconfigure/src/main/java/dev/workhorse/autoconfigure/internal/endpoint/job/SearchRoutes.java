@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
@@ -40,7 +41,11 @@ public final class SearchRoutes {
 
 	private Extended step(RouteRequest request) {
 		SearchStep step = this.jobs.search(JobCriteria.search(request), request.after(), request.size());
-		List<Extended> hits = step.hits().stream().map((hit) -> describe(hit, request.values())).toList();
+		Holds holds = Holds.find(this.jobs, step.hits().stream().map(SearchHit::id).toList(), request.values());
+		List<Extended> hits = step.hits()
+			.stream()
+			.map((hit) -> describe(hit, request.values()).with("holds", holds.of(hit.id())))
+			.toList();
 		return new Extended(new PageDescriptor<>(hits, step.next())).with("scanned", step.scanned())
 			.with("payloadsSearched", request.values().areShown());
 	}

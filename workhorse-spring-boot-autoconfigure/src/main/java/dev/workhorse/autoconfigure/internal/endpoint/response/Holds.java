@@ -1,0 +1,69 @@
+package dev.workhorse.autoconfigure.internal.endpoint.response;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.Jobs;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes why the jobs of a response wait, for their member {@code holds}. Event
+ * filters and concurrency keys are masked like payloads.
+ */
+public final class Holds {
+
+	private final Map<UUID, List<JobHold>> byJob;
+
+	private final Values values;
+
+	private Holds(Map<UUID, List<JobHold>> byJob, Values values) {
+		this.byJob = byJob;
+		this.values = values;
+	}
+
+	/**
+	 * Read the holds of up to 1,000 jobs.
+	 */
+	public static Holds find(Jobs jobs, Collection<UUID> jobIds, Values values) {
+		return new Holds(jobs.holds(jobIds), values);
+	}
+
+	public List<Hold> of(UUID jobId) {
+		return describe(this.byJob.getOrDefault(jobId, List.of()), this.values);
+	}
+
+	public static List<Hold> describe(List<JobHold> holds, Values values) {
+		return holds.stream()
+			.map((hold) -> new Hold(hold.kind(), hold.queue(), hold.name(), values.filter(hold.filter()),
+					values.text("concurrencyKey", hold.concurrencyKey()), hold.limit(), hold.jobId(), hold.until(),
+					hold.count(), hold.isCapped(), hold.total(), hold.isGroup()))
+			.toList();
+	}
+
+	/**
+	 * A {@link JobHold} as JSON.
+	 *
+	 * @param kind what holds the job
+	 * @param queue the queue of the job
+	 * @param name the event, signal, step or schedule, or the type of a prerequisite
+	 * @param filter the values that an awaited event must have
+	 * @param concurrencyKey the key that has reached its limit
+	 * @param limit the limit, or the size of a batch
+	 * @param jobId a job that this one waits for
+	 * @param until when the wait ends
+	 * @param count the live prerequisites, attempts, postponements or ready jobs
+	 * @param capped whether the count is a lower bound
+	 * @param total all prerequisites
+	 * @param group whether the prerequisites are members of a group
+	 */
+	public record Hold(String kind, @Nullable String queue, @Nullable String name, @Nullable Object filter,
+			@Nullable Object concurrencyKey, @Nullable Integer limit, @Nullable UUID jobId, @Nullable Instant until,
+			@Nullable Long count, boolean capped, @Nullable Long total, boolean group) {
+	}
+
+}
