@@ -1,5 +1,6 @@
 package dev.workhorse.operations;
 
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -33,6 +34,16 @@ public interface BulkProgress {
 	 * @return the count
 	 */
 	long relatives();
+
+	/**
+	 * Return what else the action will start or end. To ask about one job, prepare an
+	 * action with {@link JobSearch#among}, and discard it.
+	 * @return the consequences if the action was just prepared, and otherwise an empty
+	 * list
+	 */
+	default List<Consequence> consequences() {
+		return List.of();
+	}
 
 	/**
 	 * How many of the selected jobs the action has been applied to.

@@ -25,6 +25,10 @@ public final class JobSearch {
 
 	private @Nullable UUID parentId;
 
+	private @Nullable UUID groupId;
+
+	private @Nullable UUID workflowJobId;
+
 	private @Nullable Set<UUID> ids;
 
 	private @Nullable String text;
@@ -86,6 +90,31 @@ public final class JobSearch {
 	public JobSearch childrenOf(UUID parentId) {
 		JobSearch copy = copy();
 		copy.parentId = Objects.requireNonNull(parentId, "parentId");
+		return copy;
+	}
+
+	/**
+	 * Select the members of a group, or the prerequisites of a dependent job. A member
+	 * that was redriven or superseded is replaced by the job that took over.
+	 * @param groupId the callback or dependent job
+	 * @return the new search
+	 */
+	public JobSearch membersOf(UUID groupId) {
+		JobSearch copy = copy();
+		copy.groupId = Objects.requireNonNull(groupId, "groupId");
+		return copy;
+	}
+
+	/**
+	 * Select a job and all that are connected to it as parents, children, prerequisites
+	 * or members, at any distance. A search refuses a workflow with 500,000 jobs and
+	 * links or more.
+	 * @param jobId any job of the workflow
+	 * @return the new search
+	 */
+	public JobSearch inWorkflowOf(UUID jobId) {
+		JobSearch copy = copy();
+		copy.workflowJobId = Objects.requireNonNull(jobId, "jobId");
 		return copy;
 	}
 
@@ -183,6 +212,22 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Return the group that the jobs are members of.
+	 * @return the id of its callback, or {@code null} for any
+	 */
+	public @Nullable UUID groupId() {
+		return this.groupId;
+	}
+
+	/**
+	 * Return the job whose workflow is searched.
+	 * @return its id, or {@code null} for any
+	 */
+	public @Nullable UUID workflowJobId() {
+		return this.workflowJobId;
+	}
+
+	/**
 	 * The jobs to select among.
 	 * @return their ids, or {@code null} for all
 	 */
@@ -219,6 +264,8 @@ public final class JobSearch {
 		copy.retrying = this.retrying;
 		copy.error = this.error;
 		copy.parentId = this.parentId;
+		copy.groupId = this.groupId;
+		copy.workflowJobId = this.workflowJobId;
 		copy.ids = this.ids;
 		copy.text = this.text;
 		copy.searchableValues = this.searchableValues;

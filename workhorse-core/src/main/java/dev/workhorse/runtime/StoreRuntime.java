@@ -38,7 +38,9 @@ import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
+import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.UnhandledJobs;
+import dev.workhorse.internal.operations.query.WorkflowGraphs;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.schema.DatabaseWarnings;
@@ -181,7 +183,8 @@ final class StoreRuntime {
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
 				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
 				new LinkQueries(transaction, codec),
-				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)));
+				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)),
+				new OpenWorkflows(transaction, this.jobs::holds), new WorkflowGraphs(transaction, this.jobs::holds));
 		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
 
 		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);

@@ -15,6 +15,7 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
@@ -170,6 +171,30 @@ public interface Workflows {
 		throw new UnsupportedOperationException(
 				"%s does not implement Workflows.prepareCancelMembers; override that method"
 					.formatted(getClass().getName()));
+	}
+
+	/**
+	 * List the workflows in which a job waits for other jobs, or has failed because of
+	 * one and needs attention. Stuck ones come first, then the oldest. Branches that only
+	 * a finished job connects are listed separately.
+	 * @param max how many to list, 1 to 1,000
+	 * @return the workflows; capped if there are more, or if the store has so many
+	 * waiting or failed jobs that some were not read
+	 */
+	default Excerpt<WorkflowSummary> inProgress(int max) {
+		throw new UnsupportedOperationException(
+				"%s does not implement Workflows.inProgress; override that method".formatted(getClass().getName()));
+	}
+
+	/**
+	 * Read the whole workflow of a job. To list its jobs or act on them, use
+	 * {@link dev.workhorse.operations.JobSearch#inWorkflowOf}.
+	 * @param jobId any job of the workflow
+	 * @return the graph, or nothing if there is no such job
+	 */
+	default Optional<WorkflowGraph> graph(UUID jobId) {
+		throw new UnsupportedOperationException(
+				"%s does not implement Workflows.graph; override that method".formatted(getClass().getName()));
 	}
 
 }

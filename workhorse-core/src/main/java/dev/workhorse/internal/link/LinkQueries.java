@@ -27,6 +27,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class LinkQueries {
 
+	/** The max number of jobs and links that a walk through one workflow reads. */
+	public static final int MAX_WALKED = 500_000;
+
 	private static final SqlStatement COUNT_LINKS = SqlStatement.load(LinkQueries.class, "count-links.sql");
 
 	private static final SqlStatement FIND_LINKED_JOB = SqlStatement.load(LinkQueries.class, "find-linked-job.sql");

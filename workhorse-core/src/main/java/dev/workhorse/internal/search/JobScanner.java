@@ -15,6 +15,7 @@ import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Labeled;
 import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -100,6 +101,12 @@ public final class JobScanner {
 		if (search.parentId() != null) {
 			return read(search, Source.CHILDREN, after);
 		}
+		if (search.groupId() != null) {
+			return read(search, Source.MEMBERS, after);
+		}
+		if (search.workflowJobId() != null) {
+			return read(search, Source.WORKFLOW, after);
+		}
 		Scan scan = read(search, source, after);
 		boolean rareTag = search.filter().tag() != null && scan.lastId() != null && scan.ids().size() < RARE_TAG;
 		return (rareTag && source == Source.ALL) ? read(search, Source.TAGGED, after) : scan;
@@ -117,10 +124,13 @@ public final class JobScanner {
 			.addValue("tag", filter.tag(), Types.VARCHAR)
 			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
 			.addValue("parent_id", search.parentId(), Types.OTHER)
+			.addValue("group_id", search.groupId(), Types.OTHER)
+			.addValue("workflow_id", search.workflowJobId(), Types.OTHER)
+			.addValue("max_walked", LinkQueries.MAX_WALKED)
 			.addValue("retrying", search.isRetrying())
 			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
-		return this.transaction.query(SCAN_JOBS, values, Scan::read).get(0);
+		return this.transaction.queryMany(SCAN_JOBS, values, Scan::read).get(0);
 	}
 
 	// Ids begin with the time of acceptance.
@@ -157,6 +167,12 @@ public final class JobScanner {
 		/** Children of the parent of the search. */
 		CHILDREN,
 
+		/** Members of the group of the search. */
+		MEMBERS,
+
+		/** Jobs of the workflow of the search. */
+		WORKFLOW,
+
 		/** Jobs with the ids of the search. */
 		GIVEN
 
@@ -176,6 +192,10 @@ public final class JobScanner {
 			@Nullable UUID lastId) {
 
 		static Scan read(ResultSet row, int index) throws SQLException {
+			if (row.getBoolean("too_large")) {
+				throw new InvalidRequestException("workflow", "a workflow with fewer than " + LinkQueries.MAX_WALKED
+						+ " jobs and links; search one of its groups or parents instead", "a larger one");
+			}
 			return new Scan(List.of((UUID[]) row.getArray("ids").getArray()),
 					List.of((Long[]) row.getArray("row_nos").getArray()), Map.of(), row.getInt("scanned"),
 					row.getObject("last_id", UUID.class));

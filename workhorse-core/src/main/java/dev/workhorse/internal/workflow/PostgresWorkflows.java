@@ -12,14 +12,19 @@ import dev.workhorse.EnqueueResult;
 import dev.workhorse.internal.accept.PostgresQueue;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
+import dev.workhorse.internal.operations.query.OpenWorkflows;
+import dev.workhorse.internal.operations.query.WorkflowGraphs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
+import dev.workhorse.workflow.WorkflowGraph;
+import dev.workhorse.workflow.WorkflowSummary;
 import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +41,18 @@ public final class PostgresWorkflows implements Workflows {
 
 	private final Groups groups;
 
-	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, Groups groups) {
+	private final OpenWorkflows open;
+
+	private final WorkflowGraphs graphs;
+
+	public PostgresWorkflows(JobResults results, PostgresSignals signals, LinkQueries links, Groups groups,
+			OpenWorkflows open, WorkflowGraphs graphs) {
 		this.results = results;
 		this.signals = signals;
 		this.links = links;
 		this.groups = groups;
+		this.open = open;
+		this.graphs = graphs;
 	}
 
 	@Override
@@ -103,6 +115,16 @@ public final class PostgresWorkflows implements Workflows {
 	public BulkProgress prepareCancelMembers(UUID groupId) {
 		this.links.requireGroup(groupId);
 		return this.groups.cancellation().prepareCancelMembers(groupId);
+	}
+
+	@Override
+	public Excerpt<WorkflowSummary> inProgress(int max) {
+		return this.open.list(max);
+	}
+
+	@Override
+	public Optional<WorkflowGraph> graph(UUID jobId) {
+		return this.graphs.find(jobId);
 	}
 
 	/**

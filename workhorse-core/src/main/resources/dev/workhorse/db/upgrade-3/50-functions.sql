@@ -380,12 +380,12 @@ begin
     ), moment);
     return 'failed';
   end if;
-  select ${schema}.stand_in(job_id) as job_id, ended into cause
+  select ${schema}.stand_in(job_id) as job_id, ended, ${schema}.link_verdict(kind, ended) as verdict into cause
   from ${schema}.job_link
-  where waiter_id = of_waiter and ended is not null and kind = 'after'
-  order by ended = 'cancelled', place
+  where waiter_id = of_waiter and ended is not null and ${schema}.link_verdict(kind, ended) is not null
+  order by ${schema}.link_verdict(kind, ended) desc, place
   limit 1;
-  if cause.ended = 'cancelled' then
+  if cause.verdict = 'cancelled' then
     perform ${schema}.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
       'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
     ), moment);
@@ -557,6 +557,16 @@ begin
   perform from ${schema}.job_run where job_id = of_job for no key update skip locked;
   return not found and exists (select from ${schema}.job_run where job_id = of_job);
 end
+$$;
+
+create or replace function ${schema}.link_verdict(kind text, ended text) returns text
+language sql immutable
+as $$
+  select case
+    when kind <> 'after' or ended is null then null
+    when ended = 'cancelled' then 'cancelled'
+    else 'failed'
+  end
 $$;
 
 create or replace function ${schema}.stands_for(of_job uuid) returns uuid[]

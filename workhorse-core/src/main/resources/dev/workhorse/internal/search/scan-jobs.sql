@@ -1,12 +1,23 @@
 -- Scans the next :max_jobs jobs of one source, newest first, and returns those that meet all criteria except the text.
+-- Also returns whether the workflow to search has :max_walked jobs and links, which is too many.
 -- Locks: none.
--- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk.
-with listed as materialized (
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk, job_link_pk,
+-- job_link_job_idx, job_newer_idx.
+with recursive
+\ir ../link/walk-workflow.part.sql,
+walked as materialized (
+  select id, kind from walk limit :max_walked
+),
+listed as materialized (
   select job.id from workhorse.job where :source = 'tagged' and job.tags @> array[cast(:tag as text)]
   union all
   select job.id from workhorse.job where :source = 'children' and job.parent_id = :parent_id
   union all
   select unnest(cast(:ids as uuid[]))
+  union all
+  select id from walked where :source = 'workflow' and kind is null
+  union all
+  select distinct link.job_id from workhorse.links_of(:group_id) as link where :source = 'members'
 ),
 candidate as materialized (
   (
@@ -66,6 +77,17 @@ passing as materialized (
         )
       )
     )
+    and (
+      cast(:group_id as uuid) is null
+      or :source = 'members'
+      or (select true from workhorse.links_to(candidate.id) as link where link.waiter_id = :group_id limit 1)
+    )
+    and (
+      cast(:workflow_id as uuid) is null
+      or :source = 'workflow'
+      -- A subquery hides the size of the array, which keeps the lookup hashed.
+      or candidate.id in (select unnest((select array_agg(id) from walked where kind is null)))
+    )
     and (not :retrying or (select attempt > 0 from workhorse.job_run where job_id = candidate.id))
     and (
       (not :retrying and cast(:error as text) is null)
@@ -79,6 +101,6 @@ passing as materialized (
 select
   array(select id from passing order by row_no) as ids,
   array(select row_no from passing order by row_no) as row_nos,
-  count(*) as scanned,
+  count(*) as scanned, (select count(*) from walked) = :max_walked as too_large,
   case when count(*) = :max_jobs then (select id from candidate order by id limit 1) end as last_id
 from candidate

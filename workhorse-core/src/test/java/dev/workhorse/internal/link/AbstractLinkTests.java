@@ -14,6 +14,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
@@ -68,6 +69,10 @@ abstract class AbstractLinkTests {
 			.maxAttempts(1)
 			.retryPolicy(RetryPolicy.fixed(Duration.ofHours(1)))
 			.handler(HandlerDefinition.of("work", String.class, (payload, job) -> work(payload)))
+			.handler(HandlerDefinition.of("delegate", String.class, (payload, job) -> {
+				job.invokeChild("child", "work", payload, ChildOptions.defaults().cancelWithParent());
+				return job.awaitChild("child", String.class);
+			}))
 			.handler(
 					HandlerDefinition.of("join", String.class, (payload, job) -> work(payload + results(job.jobId()))));
 	}
@@ -94,7 +99,7 @@ abstract class AbstractLinkTests {
 		}
 		finally {
 			List.of("job_waiter", "job_link", "job", "job_run", "job_outcome", "job_event", "follow_up", "link_notice",
-					"worker", "checkpoint", "job_wait")
+					"worker", "queue_control", "checkpoint", "job_wait")
 				.forEach((table) -> this.store.jdbc().update("delete from workhorse." + table));
 		}
 	}

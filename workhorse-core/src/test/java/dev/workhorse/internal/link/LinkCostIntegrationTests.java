@@ -4,13 +4,16 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -45,11 +48,26 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		assertThat(this.workflows.dependents(root).map(LinkedJob::jobId).distinct()).hasSize(size);
 		long rows = checkAll();
 		assertThat(database.count("job_waiter where check_at is not null")).isZero();
+		assertThat(rowsReadBy(() -> this.workflows.graph(group))).isBetween((long) size, 25L * size);
+		assertThat(rowsReadBy(() -> this.workflows.inProgress(10))).isBetween((long) size, 25L * size);
+
 		this.jobs.cancel(root, AUDIT);
 		rows += checkAll();
+		assertThat(rowsReadBy(() -> this.workflows.inProgress(10))).as("with only finished workflows").isLessThan(10);
 		assertThat(state(group)).isEqualTo(JobState.READY);
 		assertThat(this.workflows.progress(group).cancelled()).isEqualTo(size);
 		assertThat(rows).isBetween((long) size, 50L * size);
+	}
+
+	@Test
+	void listOfWorkflowsReadsFewMembersOfAGroup() {
+		this.workflows.enqueueGroup(request("done", NOW),
+				Collections.nCopies(TestSize.of(500, 100_000), request("member", NOW)));
+		checkAll();
+		// The holds of the listed jobs have a bound of their own.
+		OpenWorkflows open = new OpenWorkflows(new CallerTransaction(database.dataSource(), "workhorse"),
+				(ids) -> Map.of());
+		assertThat(rowsReadBy(() -> assertThat(open.list(10).items()).hasSize(1))).isLessThan(200);
 	}
 
 	@Test
@@ -123,13 +141,17 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		}, new Listeners(List.of()));
 		long total = 0;
 		while (database.count("job_waiter where check_at is not null") + database.count("link_notice") > 0) {
-			total += database.transaction().execute((status) -> {
-				long before = rowsRead();
-				checker.checkIfDue(Duration.ZERO, "-infinity");
-				return rowsRead() - before;
-			});
+			total += rowsReadBy(() -> checker.checkIfDue(Duration.ZERO, "-infinity"));
 		}
 		return total;
+	}
+
+	private static long rowsReadBy(Runnable call) {
+		return database.transaction().execute((status) -> {
+			long before = rowsRead();
+			call.run();
+			return rowsRead() - before;
+		});
 	}
 
 	private static long rowsRead() {

@@ -1,5 +1,7 @@
 package dev.workhorse.internal.operations.bulk;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -12,9 +14,11 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.Consequence;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -43,12 +47,20 @@ final class BulkSelection {
 
 	private static final SqlStatement NOTE_RELATIVES = SqlStatement.load(BulkSelection.class, "note-relatives.sql");
 
-	private static final SqlStatement COUNT_BULK_RELATIVES = SqlStatement
-		.load(BulkSelection.class, "count-bulk-relatives.sql")
+	private static final SqlStatement FIND_CONSEQUENCES = SqlStatement
+		.load(BulkSelection.class, "find-consequences.sql")
 		.plannedAnew();
+
+	private static final SqlStatement STORE_BULK_RELATIVES = SqlStatement.load(BulkSelection.class,
+			"store-bulk-relatives.sql");
 
 	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class,
 			"discard-bulk-action.sql");
+
+	private static final int MAX_TYPES = 5;
+
+	/** The consequences that {@code relatives} does not count. */
+	private static final Set<String> CONTINUING = Set.of("started", "resumed");
 
 	private final CallerTransaction transaction;
 
@@ -77,17 +89,32 @@ final class BulkSelection {
 	}
 
 	/**
-	 * Count the other jobs that change with the selected ones.
+	 * Count the other jobs that change with the selected ones, or continue without them.
 	 */
 	PreparedAction withRelatives(PreparedAction action) {
 		BulkOperation operation = this.operations.apply(action.kind());
-		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID());
+		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID())
+			.addValue("ending", (operation.effect() == BulkOperation.Effect.ENDS) ? "cancelled" : "removed")
+			.addValue("max_types", MAX_TYPES);
 		return this.transaction.writeMany("prepare a bulk action", (session) -> {
 			if (operation.effect() == BulkOperation.Effect.RECOVERS) {
 				noteRelatives(session.jdbc(), operation, values);
 			}
-			return session.jdbc().queryOne(COUNT_BULK_RELATIVES, values, PreparedAction::read);
+			List<Consequence> consequences = session.jdbc()
+				.query(FIND_CONSEQUENCES, values, BulkSelection::consequence);
+			long relatives = consequences.stream()
+				.filter((consequence) -> !CONTINUING.contains(consequence.kind()))
+				.mapToLong(Consequence::jobs)
+				.sum();
+			return session.jdbc()
+				.queryOne(STORE_BULK_RELATIVES, values.addValue("relatives", relatives), PreparedAction::read)
+				.with(consequences);
 		});
+	}
+
+	private static Consequence consequence(ResultSet row, int index) throws SQLException {
+		return new Consequence(row.getString("kind"), row.getLong("jobs"), SqlValues.texts(row, "types"),
+				row.getObject("job_id", UUID.class));
 	}
 
 	private static void noteRelatives(SchemaJdbc jdbc, BulkOperation operation, MapSqlParameterSource values) {

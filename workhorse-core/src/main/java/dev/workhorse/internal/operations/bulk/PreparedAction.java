@@ -4,12 +4,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.Labeled;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -24,17 +26,24 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param relatives the number of jobs that change with them
  * @param applied the number of changed jobs
  * @param skipped the number of jobs that were left alone
+ * @param consequences what happens to other jobs; not stored
  */
 record PreparedAction(UUID id, BulkAction.Kind kind, @Nullable Instant runAt, long total, long relatives, long applied,
-		long skipped) implements BulkProgress {
+		long skipped, List<Consequence> consequences) implements BulkProgress {
 	static PreparedAction read(ResultSet row, int index) throws SQLException {
 		return new PreparedAction(row.getObject("id", UUID.class),
 				Labeled.of(BulkAction.Kind.class, row.getString("kind")), SqlValues.instantOrNull(row, "run_at"),
-				row.getLong("total"), row.getLong("relatives"), row.getLong("applied"), row.getLong("skipped"));
+				row.getLong("total"), row.getLong("relatives"), row.getLong("applied"), row.getLong("skipped"),
+				List.of());
 	}
 
 	static PreparedAction of(BulkAction request) {
-		return new PreparedAction(UUID.randomUUID(), request.kind(), request.runAt(), 0, 0, 0, 0);
+		return new PreparedAction(UUID.randomUUID(), request.kind(), request.runAt(), 0, 0, 0, 0, List.of());
+	}
+
+	PreparedAction with(List<Consequence> found) {
+		return new PreparedAction(this.id, this.kind, this.runAt, this.total, this.relatives, this.applied,
+				this.skipped, List.copyOf(found));
 	}
 
 	MapSqlParameterSource values() {

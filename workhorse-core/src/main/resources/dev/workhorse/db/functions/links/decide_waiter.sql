@@ -26,12 +26,12 @@ begin
     return 'failed';
   end if;
 
-  select workhorse.stand_in(job_id) as job_id, ended into cause
+  select workhorse.stand_in(job_id) as job_id, ended, workhorse.link_verdict(kind, ended) as verdict into cause
   from workhorse.job_link
-  where waiter_id = of_waiter and ended is not null and kind = 'after'
-  order by ended = 'cancelled', place
+  where waiter_id = of_waiter and ended is not null and workhorse.link_verdict(kind, ended) is not null
+  order by workhorse.link_verdict(kind, ended) desc, place
   limit 1;
-  if cause.ended = 'cancelled' then
+  if cause.verdict = 'cancelled' then
     perform workhorse.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
       'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
     ), moment);

@@ -1,4 +1,4 @@
--- Notes each of the given jobs once, in a list of its own that count-bulk-relatives.sql deletes before the commit.
+-- Notes each of the given jobs once, in a list of its own that find-consequences.sql deletes before the commit.
 -- Locks: no existing row.
 -- Index: bulk_action_job_pk.
 insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)

@@ -29,6 +29,10 @@ final class JobCriteria {
 
 	private static final Parameter<UUID> PARENT = Parameter.of("parent", UUID.class).asFilter();
 
+	private static final Parameter<UUID> GROUP = Parameter.of("group", UUID.class).asFilter();
+
+	private static final Parameter<UUID> WORKFLOW = Parameter.of("workflow", UUID.class).asFilter();
+
 	private static final Parameter<List<UUID>> IDS = Parameter.parsed("ids", JobCriteria::ids)
 		.shaped(Parameter.Shape.LIST)
 		.asFilter();
@@ -39,7 +43,8 @@ final class JobCriteria {
 			Parameters.UNTIL);
 
 	static final List<Parameter<?>> SEARCH = Stream
-		.<Parameter<?>>concat(FILTER.stream(), Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, IDS, RETRYING))
+		.<Parameter<?>>concat(FILTER.stream(),
+				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, IDS, RETRYING))
 		.toList();
 
 	private JobCriteria() {
@@ -58,6 +63,8 @@ final class JobCriteria {
 		search = with(search, request.get(TEXT), JobSearch::matching);
 		search = with(search, request.get(Parameters.ERROR_TYPE), JobSearch::withError);
 		search = with(search, request.get(PARENT), JobSearch::childrenOf);
+		search = with(search, request.get(GROUP), JobSearch::membersOf);
+		search = with(search, request.get(WORKFLOW), JobSearch::inWorkflowOf);
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
 		Values values = request.values();

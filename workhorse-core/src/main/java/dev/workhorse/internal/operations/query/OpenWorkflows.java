@@ -1,0 +1,180 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.workflow.WorkflowJob;
+import dev.workhorse.workflow.WorkflowSummary;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Lists the workflows in progress, and decides which are stuck. No row stores a workflow:
+ * it is a set of jobs that wait for each other.
+ */
+public final class OpenWorkflows {
+
+	private static final SqlStatement LIST_WORKFLOW_WAITS = SqlStatement.load(OpenWorkflows.class,
+			"list-workflow-waits.sql");
+
+	private static final int MAX_SCANNED = 10_000;
+
+	private static final int MAX_AWAITED = 10;
+
+	private static final int MAX_WAITS = 30_000;
+
+	private static final Set<String> HOLDS_THAT_NEED_HELP = Set.of("unhandled", "paused", "lingering-handler");
+
+	private static final int MANY_ATTEMPTS = 3;
+
+	private static final Duration LONG_BACKOFF = Duration.ofMinutes(1);
+
+	private final WorkflowJobs jobs;
+
+	public OpenWorkflows(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
+		this.jobs = new WorkflowJobs(transaction, holds);
+	}
+
+	public Excerpt<WorkflowSummary> list(int max) {
+		Bounds.page(max);
+		MapSqlParameterSource values = new MapSqlParameterSource("max_scanned", MAX_SCANNED)
+			.addValue("max_awaited", MAX_AWAITED)
+			.addValue("max_rows", MAX_WAITS);
+		List<Wait> waits = new ArrayList<>();
+		boolean capped = this.jobs.query(LIST_WORKFLOW_WAITS, values, (row, index) -> {
+			if (row.getObject("waiter_id") != null) {
+				waits.add(Wait.read(row));
+			}
+			return row.getBoolean("capped");
+		}).contains(true);
+		Set<UUID> waiters = waits.stream().map(Wait::waiterId).collect(Collectors.toSet());
+		Map<UUID, List<JobHold>> holds = this.jobs
+			.holds(waits.stream().filter(Wait::mayBeHeld).map(Wait::jobId).distinct().toList());
+		List<Found> found = workflows(waits).stream()
+			.map((workflow) -> judge(workflow, waiters, holds))
+			.sorted(Comparator.comparing((Found workflow) -> !workflow.stuck()).thenComparing(Found::jobId))
+			.toList();
+		return new Excerpt<>(describe(found.subList(0, Math.min(max, found.size()))), capped || found.size() > max);
+	}
+
+	// Union-find over the jobs.
+	private static Collection<List<Wait>> workflows(List<Wait> waits) {
+		Map<UUID, UUID> joined = new HashMap<>();
+		for (Wait wait : waits) {
+			joined.put(root(joined, wait.waiterId()), root(joined, wait.jobId()));
+		}
+		return waits.stream().collect(Collectors.groupingBy((wait) -> root(joined, wait.jobId()))).values();
+	}
+
+	private static UUID root(Map<UUID, UUID> joined, UUID jobId) {
+		UUID root = jobId;
+		for (UUID next = joined.getOrDefault(root, root); !next.equals(root); next = joined.getOrDefault(root, root)) {
+			UUID skipped = joined.getOrDefault(next, next);
+			joined.put(root, skipped);
+			root = skipped;
+		}
+		return root;
+	}
+
+	private static Found judge(List<Wait> workflow, Set<UUID> waiters, Map<UUID, List<JobHold>> holds) {
+		List<Wait> open = workflow.stream().filter((wait) -> !wait.jobId().equals(wait.waiterId())).toList();
+		Set<UUID> awaited = open.stream().map(Wait::jobId).collect(Collectors.toSet());
+		UUID last = Collections.min(workflow.stream().map(Wait::waiterId).toList(),
+				Comparator.comparing((UUID id) -> awaited.contains(id)).thenComparing(Comparator.naturalOrder()));
+		// Prefer a job that needs help, then one that is not just waiting for others.
+		return open.stream()
+			.filter((wait) -> wait.state() != null)
+			.min(Comparator.comparing((Wait wait) -> !needsHelp(wait, holds))
+				.thenComparing((wait) -> waiters.contains(wait.jobId()))
+				.thenComparing((wait) -> !wait.isFailed())
+				.thenComparing(Wait::jobId))
+			.map((wait) -> new Found(last, needsHelp(wait, holds), wait.jobId()))
+			.orElse(new Found(last, false, null));
+	}
+
+	/**
+	 * The definition of stuck.
+	 */
+	private static boolean needsHelp(Wait wait, Map<UUID, List<JobHold>> holds) {
+		return wait.isFailed() || holds.getOrDefault(wait.jobId(), List.of())
+			.stream()
+			.anyMatch((hold) -> HOLDS_THAT_NEED_HELP.contains(hold.kind()) || isSlowRetry(hold, wait.at()));
+	}
+
+	private static boolean isSlowRetry(JobHold hold, Instant now) {
+		return hold.kind().equals("retry") && (Objects.requireNonNullElse(hold.count(), 0L) >= MANY_ATTEMPTS
+				|| Objects.requireNonNullElse(hold.until(), now).isAfter(now.plus(LONG_BACKOFF)));
+	}
+
+	private List<WorkflowSummary> describe(List<Found> workflows) {
+		Set<UUID> ids = new HashSet<>();
+		for (Found workflow : workflows) {
+			ids.add(workflow.jobId());
+			if (workflow.awaitedId() != null) {
+				ids.add(workflow.awaitedId());
+			}
+		}
+		Map<UUID, WorkflowJob> described = this.jobs.describe(ids);
+		List<WorkflowSummary> summaries = new ArrayList<>();
+		for (Found workflow : workflows) {
+			WorkflowJob job = described.get(workflow.jobId());
+			if (job != null) {
+				summaries.add(new WorkflowSummary(job, workflow.stuck(), described.get(workflow.awaitedId())));
+			}
+		}
+		return summaries;
+	}
+
+	/**
+	 * A job that waits for another.
+	 *
+	 * @param waiterId the waiting job
+	 * @param jobId the awaited job, or the waiter itself in a row that only lists it
+	 * @param state the state of the awaited job, {@code null} if it needs nothing more
+	 * @param at the time of the database
+	 */
+	private record Wait(UUID waiterId, UUID jobId, @Nullable String state, Instant at) {
+
+		static Wait read(ResultSet row) throws SQLException {
+			return new Wait(row.getObject("waiter_id", UUID.class), row.getObject("job_id", UUID.class),
+					row.getString("state"), SqlValues.instant(row, "at"));
+		}
+
+		boolean isFailed() {
+			return "failed".equals(this.state);
+		}
+
+		// A waiting job needs no handler yet, and a pause does not delay it.
+		boolean mayBeHeld() {
+			return "ready".equals(this.state) || "scheduled".equals(this.state);
+		}
+
+	}
+
+	private record Found(UUID jobId, boolean stuck, @Nullable UUID awaitedId) {
+
+	}
+
+}

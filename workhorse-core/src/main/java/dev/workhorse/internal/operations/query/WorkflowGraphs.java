@@ -1,0 +1,118 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.link.LinkQueries;
+import dev.workhorse.internal.operations.query.WorkflowLayout.Fold;
+import dev.workhorse.internal.operations.query.WorkflowLayout.Vertex;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobHold;
+import dev.workhorse.workflow.WorkflowGraph;
+import dev.workhorse.workflow.WorkflowJob;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reads the {@link WorkflowGraph} of a job.
+ */
+public final class WorkflowGraphs {
+
+	private static final SqlStatement READ_WORKFLOW = SqlStatement.load(WorkflowGraphs.class, "read-workflow.sql");
+
+	/** Bounds the memory that one graph needs to about 20 MB. */
+	private static final int MAX_ROWS = 50_000;
+
+	private static final List<String> WORST_FIRST = List.of("failed", "retrying", "running", "ready", "scheduled",
+			"waiting", "cancelled", "removed", "succeeded");
+
+	private final WorkflowJobs jobs;
+
+	public WorkflowGraphs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
+		this.jobs = new WorkflowJobs(transaction, holds);
+	}
+
+	public Optional<WorkflowGraph> find(UUID jobId) {
+		MapSqlParameterSource values = new MapSqlParameterSource("workflow_id", Objects.requireNonNull(jobId, "jobId"))
+			.addValue("max_walked", LinkQueries.MAX_WALKED)
+			.addValue("max_rows", MAX_ROWS);
+		WorkflowLayout layout = new WorkflowLayout();
+		List<Boolean> capped = this.jobs.query(READ_WORKFLOW, values, (row, index) -> {
+			add(layout, row);
+			return row.getBoolean("capped") || index + 1 == MAX_ROWS;
+		});
+		return (capped.isEmpty()) ? Optional.empty()
+				: Optional.of(new WorkflowGraph(nodes(layout.fold()), capped.contains(true)));
+	}
+
+	private static void add(WorkflowLayout layout, ResultSet row) throws SQLException {
+		UUID id = row.getObject("id", UUID.class);
+		String kind = row.getString("kind");
+		if (kind != null) {
+			layout.addEdge(id, row.getObject("to_id", UUID.class), kind);
+		}
+		else {
+			layout.add(new Vertex(id, row.getString("type"), row.getString("state"), row.getLong("jobs"),
+					row.getBoolean("has_start")));
+		}
+	}
+
+	private List<WorkflowGraph.Node> nodes(List<Fold> folds) {
+		Map<Vertex, Integer> indexes = new HashMap<>();
+		for (int i = 0; i < folds.size(); i++) {
+			for (Vertex vertex : folds.get(i).vertices()) {
+				indexes.put(vertex, i);
+			}
+		}
+		Map<UUID, WorkflowJob> firsts = this.jobs
+			.describe(folds.stream().flatMap((fold) -> byState(fold).stream()).map((part) -> part.get(0).id).toList());
+		List<WorkflowGraph.Node> nodes = new ArrayList<>();
+		for (Fold fold : folds) {
+			List<WorkflowGraph.Part> parts = byState(fold).stream()
+				.map((part) -> new WorkflowGraph.Part(part.get(0).state,
+						part.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(part.get(0).id)))
+				.toList();
+			nodes.add(new WorkflowGraph.Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
+					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
+					fold.common((vertex) -> vertex.parentId), fold.steps(),
+					fold.vertices().stream().anyMatch((vertex) -> vertex.hasStart)));
+		}
+		return nodes;
+	}
+
+	private static List<List<Vertex>> byState(Fold fold) {
+		return fold.vertices()
+			.stream()
+			.collect(Collectors.groupingBy((vertex) -> vertex.state, LinkedHashMap::new, Collectors.toList()))
+			.values()
+			.stream()
+			.sorted(Comparator.comparing((part) -> WORST_FIRST.indexOf(part.get(0).state)))
+			.toList();
+	}
+
+	private static List<WorkflowGraph.Edge> edges(Fold fold, int index, Map<Vertex, Integer> indexes) {
+		return fold.vertices()
+			.stream()
+			.flatMap((vertex) -> vertex.incoming.stream())
+			.map((edge) -> Map.entry(indexes.getOrDefault(edge.from(), index), edge.kind()))
+			.filter((edge) -> edge.getKey() != index)
+			.distinct()
+			.sorted(Map.Entry.comparingByKey())
+			.map((edge) -> new WorkflowGraph.Edge(edge.getKey(), edge.getValue()))
+			.toList();
+	}
+
+}

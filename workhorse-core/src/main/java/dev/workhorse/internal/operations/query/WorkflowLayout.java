@@ -1,0 +1,225 @@
+package dev.workhorse.internal.operations.query;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Arranges the jobs of a workflow in stages, and folds them until they fit a picture.
+ */
+final class WorkflowLayout {
+
+	private static final int MAX_STAGES = 30;
+
+	private static final int MAX_NODES_PER_STAGE = 8;
+
+	/** A chain is folded from this many steps in the same state. */
+	private static final int MIN_FOLDED_STEPS = 5;
+
+	/** What the jobs of a node have in common. The first that fits the stage applies. */
+	private static final List<Function<Vertex, List<?>>> FOLDINGS = List.of(
+			(vertex) -> Arrays.asList(vertex.type, vertex.groupId, vertex.parentId,
+					(vertex.groupId != null || vertex.parentId != null) ? null : vertex.sources()),
+			(vertex) -> Arrays.asList(vertex.type, vertex.groupId), (vertex) -> Arrays.asList(vertex.type),
+			(vertex) -> Arrays.asList(vertex.groupId, vertex.parentId), (vertex) -> List.of());
+
+	private final Map<UUID, Vertex> vertices = new TreeMap<>();
+
+	private final List<StoredEdge> edges = new ArrayList<>();
+
+	void add(Vertex vertex) {
+		this.vertices.put(vertex.id, vertex);
+	}
+
+	void addEdge(UUID from, UUID to, String kind) {
+		this.edges.add(new StoredEdge(from, to, kind));
+	}
+
+	/**
+	 * Return the nodes, ordered by stage. Call it once.
+	 */
+	List<Fold> fold() {
+		List<List<List<Vertex>>> stages = foldChains(layers());
+		int size = (stages.size() + MAX_STAGES - 1) / MAX_STAGES;
+		List<Fold> folds = new ArrayList<>();
+		for (int from = 0; from < stages.size(); from += size) {
+			List<List<Vertex>> layers = stages.subList(from, Math.min(stages.size(), from + size))
+				.stream()
+				.flatMap(List::stream)
+				.toList();
+			List<Vertex> stage = layers.stream().flatMap(List::stream).toList();
+			for (List<Vertex> node : (layers.size() > 1) ? List.of(stage) : foldLayer(stage)) {
+				folds.add(new Fold(from / size, layers.size(), node));
+			}
+		}
+		return folds;
+	}
+
+	// Kahn's algorithm: each job comes after all that lead to it.
+	private List<List<Vertex>> layers() {
+		Map<Vertex, List<Vertex>> followers = connect();
+		Map<Vertex, Integer> open = new LinkedHashMap<>();
+		this.vertices.values().forEach((vertex) -> open.put(vertex, vertex.incoming.size()));
+		Deque<Vertex> next = new ArrayDeque<>(
+				open.keySet().stream().filter((vertex) -> vertex.incoming.isEmpty()).toList());
+		next.forEach(open::remove);
+		while (!next.isEmpty() || !open.isEmpty()) {
+			// A job can close a cycle by taking over from its own prerequisite.
+			Vertex vertex = (next.isEmpty()) ? open.keySet().iterator().next() : next.remove();
+			open.remove(vertex);
+			for (Vertex follower : followers.getOrDefault(vertex, List.of())) {
+				if (open.containsKey(follower)) {
+					follower.layer = Math.max(follower.layer, vertex.layer + 1);
+					if (open.merge(follower, -1, Integer::sum) == 0) {
+						open.remove(follower);
+						next.add(follower);
+					}
+				}
+			}
+		}
+		return List.copyOf(this.vertices.values()
+			.stream()
+			.collect(Collectors.groupingBy((vertex) -> vertex.layer, TreeMap::new, Collectors.toList()))
+			.values());
+	}
+
+	private Map<Vertex, List<Vertex>> connect() {
+		Map<Vertex, List<Vertex>> followers = new HashMap<>();
+		for (StoredEdge edge : this.edges) {
+			Vertex from = this.vertices.get(edge.from());
+			Vertex to = this.vertices.get(edge.to());
+			if (from != null && to != null) {
+				followers.computeIfAbsent(from, (key) -> new ArrayList<>()).add(to);
+				to.incoming.add(new Incoming(from, edge.kind()));
+				if (edge.kind().equals("member") && from.groupId == null) {
+					from.groupId = to.id;
+				}
+				if (edge.kind().equals("child")) {
+					to.parentId = from.id;
+				}
+			}
+		}
+		return followers;
+	}
+
+	// Returns the layers of each stage.
+	private static List<List<List<Vertex>>> foldChains(List<List<Vertex>> layers) {
+		List<List<List<Vertex>>> stages = new ArrayList<>();
+		for (int from = 0; from < layers.size();) {
+			int to = from + 1;
+			while (to < layers.size() && states(layers.get(to)).equals(states(layers.get(from)))) {
+				to++;
+			}
+			if (to - from >= MIN_FOLDED_STEPS) {
+				stages.add(layers.subList(from, to));
+			}
+			else {
+				layers.subList(from, to).forEach((layer) -> stages.add(List.of(layer)));
+			}
+			from = to;
+		}
+		return stages;
+	}
+
+	private static Set<String> states(List<Vertex> layer) {
+		return layer.stream().map((vertex) -> vertex.state).collect(Collectors.toSet());
+	}
+
+	private static List<List<Vertex>> foldLayer(List<Vertex> layer) {
+		// Keeping the jobs of one source together avoids most crossings of edges.
+		List<Vertex> ordered = layer.stream()
+			.sorted(Comparator
+				.comparing((Vertex vertex) -> vertex.sources().stream().min(UUID::compareTo).orElse(vertex.id)))
+			.toList();
+		return FOLDINGS.stream()
+			.map((folding) -> List.copyOf(ordered.stream()
+				.collect(Collectors.groupingBy(folding, LinkedHashMap::new, Collectors.toList()))
+				.values()))
+			.filter((nodes) -> nodes.size() <= MAX_NODES_PER_STAGE)
+			.findFirst()
+			.orElseThrow();
+	}
+
+	/**
+	 * Jobs with the same type, state and neighbors, named after the oldest.
+	 */
+	static final class Vertex {
+
+		final UUID id;
+
+		final @Nullable String type;
+
+		final String state;
+
+		final long jobs;
+
+		final boolean hasStart;
+
+		final List<Incoming> incoming = new ArrayList<>();
+
+		@Nullable UUID groupId;
+
+		@Nullable UUID parentId;
+
+		private int layer;
+
+		Vertex(UUID id, @Nullable String type, String state, long jobs, boolean hasStart) {
+			this.id = id;
+			this.type = type;
+			this.state = state;
+			this.jobs = jobs;
+			this.hasStart = hasStart;
+		}
+
+		private Set<UUID> sources() {
+			return this.incoming.stream().map((edge) -> edge.from().id).collect(Collectors.toSet());
+		}
+
+	}
+
+	/**
+	 * An edge that leads to a vertex.
+	 *
+	 * @param from the prerequisite or parent
+	 * @param kind the kind of link, or {@code child}
+	 */
+	record Incoming(Vertex from, String kind) {
+
+	}
+
+	/**
+	 * A node of the picture.
+	 *
+	 * @param stage its stage
+	 * @param steps the number of layers in that stage
+	 * @param vertices its jobs, in the order of their layers
+	 */
+	record Fold(int stage, int steps, List<Vertex> vertices) {
+
+		<T> @Nullable T common(Function<Vertex, @Nullable T> property) {
+			T first = property.apply(this.vertices.get(0));
+			return (this.vertices.stream().allMatch((vertex) -> Objects.equals(first, property.apply(vertex)))) ? first
+					: null;
+		}
+
+	}
+
+	private record StoredEdge(UUID from, UUID to, String kind) {
+
+	}
+
+}

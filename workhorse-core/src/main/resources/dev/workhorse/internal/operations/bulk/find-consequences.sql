@@ -1,0 +1,104 @@
+-- Counts the unselected jobs that a bulk action will end or start, by kind, with a few of their types and one of the
+-- jobs. If the action :removes its jobs, they end in the state :ending, which spreads to children and dependents. A
+-- waiter or parent that is left with nothing to wait for continues. The relatives of a retry are in the list :notes_id,
+-- which this statement deletes.
+-- Locks: the entries of that list.
+-- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
+-- job_run_pk, job_outcome_pk, job_wait_pk.
+with recursive spreading (job_id, state, selected) as (
+  select listed.job_id, cast(:ending as text), true
+  from workhorse.bulk_action_job as listed
+  where listed.action_id = :id
+    and :removes
+    and (select true from workhorse.job_run where job_run.job_id = listed.job_id)
+  union
+  select other.job_id, other.state, false
+  from spreading
+  cross join lateral (
+    select job.id, 'cancelled'
+    from workhorse.job
+    where job.parent_id = spreading.job_id
+      and job.cancel_with_parent
+      and (select true from workhorse.job_run where job_run.job_id = job.id)
+    union all
+    select link.waiter_id, workhorse.link_verdict(link.kind, spreading.state)
+    from workhorse.links_to(spreading.job_id) as link
+    where workhorse.link_verdict(link.kind, spreading.state) is not null
+      and (select after_id = job_id from workhorse.job_run where job_id = link.waiter_id)
+    union all
+    -- Another prerequisite may have failed already.
+    select spreading.job_id, max(workhorse.link_verdict(link.kind, link.state))
+    from workhorse.links_of(spreading.job_id) as link
+    where not spreading.selected and link.state in ('failed', 'removed')
+    offset 0
+  ) as other (job_id, state)
+  where other.state is not null
+    and (select true from workhorse.bulk_action_job where job_id = other.job_id and action_id = :id limit 1) is null
+),
+ending as materialized (
+  select job_id, max(state) as state, bool_or(selected) as selected from spreading group by job_id
+),
+-- The jobs that wait for ending ones and do not end with them, and how many of their waits end.
+waiter as materialized (
+  select job_id, count(*) filter (where by_link) as links, count(*) filter (where not by_link) as children
+  from (
+    select link.waiter_id, true from ending cross join lateral workhorse.links_to(ending.job_id) as link
+    union all
+    select job.parent_id, false
+    from ending
+    cross join lateral (select parent_id, child_name from workhorse.job where id = ending.job_id limit 1) as job
+    where (
+      select wait.ended_at is null and wait.fence = (select fence from workhorse.job_run where job_id = wait.job_id)
+      from workhorse.job_wait as wait
+      where wait.job_id = job.parent_id and wait.name = job.child_name
+    )
+    union all
+    select ending.job_id, null from ending
+  ) as wait (job_id, by_link)
+  group by job_id
+  having count(by_link) = count(*)
+),
+freed as (
+  select waiter.job_id, case
+    when run.after_id = waiter.job_id then (
+      select coalesce(max(workhorse.link_verdict(link.kind, link.state)) filter (where not link.live), 'started')
+      from (
+        select kind, state, state in ('scheduled', 'ready', 'running', 'waiting') as live
+        from workhorse.links_of(waiter.job_id)
+        where state <> 'succeeded'
+      ) as link
+      having count(*) filter (where link.live) = waiter.links and waiter.links > 0
+    )
+    when run.state = 'waiting' and waiter.children > 0 then (
+      select 'resumed'
+      from workhorse.job_wait as wait
+      where wait.job_id = waiter.job_id
+        and wait.fence = run.fence
+        and wait.ended_at is null
+        and (select true from workhorse.job_run where job_run.job_id = wait.child_id)
+      having count(*) = waiter.children
+    )
+  end as kind
+  from waiter
+  cross join lateral (select * from workhorse.job_run where job_run.job_id = waiter.job_id limit 1) as run
+  offset 0
+),
+noted as (
+  delete from workhorse.bulk_action_job where action_id = :notes_id returning job_id
+),
+consequence as (
+  select job_id, state as kind from ending where not selected
+  union all
+  select job_id, kind from freed where kind is not null
+  union all
+  select job_id, 'retried'
+  from noted
+  where (select true from workhorse.bulk_action_job where action_id = :id and job_id = noted.job_id limit 1) is null
+)
+select
+  consequence.kind, count(*) as jobs, (array_agg(distinct job.type))[1 : :max_types] as types,
+  cast(min(cast(consequence.job_id as text) collate "C") as uuid) as job_id
+from consequence
+cross join lateral (select job.type from workhorse.job where job.id = consequence.job_id limit 1) as job
+group by consequence.kind
+order by consequence.kind

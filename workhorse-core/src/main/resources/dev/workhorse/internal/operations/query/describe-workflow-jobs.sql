@@ -1,0 +1,14 @@
+-- Reads what a workflow shows of the given jobs: the state, and the error or the reason for a cancellation, with up to
+-- :max_message characters.
+-- Locks: none.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk.
+select
+  job.id, job.queue, job.type, job.created_at, failure.error ->> 'type' as error_type,
+  coalesce(outcome.state, (select cast(state as text) from workhorse.job_run where job_id = job.id)) as state,
+  case when length(reason.message) > :max_message then left(reason.message, :max_message) || '…' else reason.message end
+    as error_message
+from unnest(cast(:ids as uuid[])) as given (id)
+cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
+left join lateral (select state, error from workhorse.job_outcome where job_id = job.id limit 1) as outcome on true
+left join lateral (select error from workhorse.current_error(job.id) limit 1) as failure on true
+cross join lateral (select coalesce(failure.error ->> 'message', outcome.error ->> 'reason') as message) as reason

@@ -1,0 +1,122 @@
+-- Lists which jobs wait for which, for the list of workflows. A waiter is a held dependent or callback, a parent that
+-- waits for children, or a dead letter that a retry of the awaited job would revive. It comes with the job that it
+-- watches, its first :max_awaited jobs that have not been seen to end, and those that are dead letters or retrying.
+-- Each of the four scans stops at :max_scanned rows. A row without a waiter says whether one did, or whether
+-- there were :max_rows rows. The state is null for a job that has ended and needs no attention.
+-- Locks: none.
+-- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_retrying_idx, job_outcome_open_idx, job_waiter_pk,
+-- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
+with held as materialized (
+  select job_id, after_id, schedule
+  from workhorse.job_run
+  where after_id is not null
+  order by after_id
+  limit :max_scanned
+),
+-- Waits without a timeout come first.
+suspended as materialized (
+  select job_id, fence, state
+  from workhorse.job_run
+  where state in ('scheduled', 'waiting') and after_id is null
+  order by run_at desc
+  limit :max_scanned
+),
+letter as materialized (
+  select job_id
+  from workhorse.job_outcome
+  where state = 'failed' and not dismissed
+  order by finished_at desc, job_id desc
+  limit :max_scanned
+),
+retrying as materialized (
+  select job_id
+  from workhorse.job_run
+  where attempt > case when state = 'running' then 1 else 0 end and not suspended
+  order by run_at
+  limit :max_scanned
+),
+troubled as (
+  select troubled.job_id, awaiting.waiter_id
+  from (select job_id, true as failed from letter union all select job_id, false from retrying) as troubled
+  cross join lateral (
+    select link.waiter_id
+    from (select * from workhorse.links_to(troubled.job_id) limit :max_awaited) as link
+    where (select after_id = job_id from workhorse.job_run where job_id = link.waiter_id)
+      or (
+        select error_type = 'prerequisite-failed' and not dismissed and workhorse.successor(job_id) is null
+          and troubled.failed and workhorse.link_verdict(link.kind, 'failed') is not null
+        from workhorse.job_outcome
+        where job_id = link.waiter_id
+      )
+    union all
+    select job.parent_id
+    from workhorse.job
+    where job.id = troubled.job_id
+      and case when job.parent_id is not null then coalesce(
+        (
+          select run.state = 'waiting' and run.fence = (
+            select fence from workhorse.job_wait where job_id = job.parent_id and name = job.child_name
+          )
+          from workhorse.job_run as run
+          where run.job_id = job.parent_id
+        ),
+        (
+          select not dismissed and workhorse.blocks_parent(job.id)
+          from workhorse.job_outcome
+          where job_id = job.parent_id
+        )
+      ) end
+    offset 0
+  ) as awaiting
+  where case when awaiting.waiter_id is not null then workhorse.successor(troubled.job_id) is null end
+),
+wait as (
+  select job_id, waiter_id from troubled
+  union all
+  select awaited.job_id, held.job_id
+  from held
+  cross join lateral (select * from workhorse.job_waiter where job_waiter.job_id = held.job_id limit 1) as waiter
+  cross join lateral (
+    select link.job_id
+    from workhorse.links_of(held.job_id) as link
+    where link.place between waiter.checked + 1 and waiter.checked + :max_awaited
+    union all
+    select waiter.watched_id where waiter.watched_id is not null and not waiter.blocked
+    union all
+    -- Its prerequisites may all have ended since its last check.
+    select held.job_id
+  ) as awaited
+  where held.after_id = held.job_id and held.schedule is null
+  union all
+  select awaited.child_id, suspended.job_id
+  from suspended
+  cross join lateral (
+    select wait.child_id, wait.fence
+    from workhorse.job_wait as wait
+    where wait.job_id = suspended.job_id
+      and wait.name >= (
+        select coalesce(check_from, name) from workhorse.job_wait where job_id = suspended.job_id order by name limit 1
+      )
+    order by wait.name
+    limit :max_awaited
+  ) as awaited
+  where suspended.state = 'waiting' and awaited.fence = suspended.fence and awaited.child_id is not null
+),
+listed as materialized (
+  select * from wait limit :max_rows
+)
+select
+  listed.waiter_id, listed.job_id, false as capped, (select workhorse.clock()) as at,
+  coalesce((select cast(state as text) from workhorse.job_run where job_id = listed.job_id), (
+    select state from workhorse.job_outcome
+    where job_id = listed.job_id and state = 'failed' and not dismissed and workhorse.successor(job_id) is null
+  )) as state
+from listed
+union all
+select
+  null, null,
+  (select count(*) from listed) = :max_rows or :max_scanned in (
+    (select count(*) from held), (select count(*) from suspended), (select count(*) from letter),
+    (select count(*) from retrying)
+  ),
+  null, null

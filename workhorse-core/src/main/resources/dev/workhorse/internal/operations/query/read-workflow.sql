@@ -1,0 +1,55 @@
+-- Reads up to :max_walked jobs and edges of the workflow of a job, and returns the nearest :max_rows. Jobs with the
+-- same type, state and neighbors, such as most members of a group, come as one row for the oldest of them. The state
+-- can also be "retrying" or "removed". Returns no row for an unknown job.
+-- Locks: none.
+-- Indexes: job_pk, job_child_uq, job_newer_idx, job_link_pk, job_link_job_idx, job_run_pk, job_outcome_pk.
+with recursive
+\ir ../../link/walk-workflow.part.sql,
+walked as materialized (
+  select *, row_number() over () as row_no from (select * from walk limit :max_walked) as walk
+),
+placed as (
+  select
+    side.id, min(walked.row_no) as row_no,
+    md5(string_agg(side.neighbor, ',' order by side.neighbor collate "C")) as neighbors
+  from walked
+  cross join lateral (
+    values (walked.id, walked.kind || '>' || walked.to_id), (walked.to_id, walked.kind || '<' || walked.id)
+  ) as side (id, neighbor)
+  where side.id is not null
+  group by side.id
+),
+alike as materialized (
+  select
+    (array_agg(placed.id order by placed.id))[1] as id, min(placed.row_no) as row_no, job.type, job.queue,
+    coalesce(run.state, replace(outcome.state, 'superseded', 'failed'), 'removed') as state, count(*) as jobs,
+    bool_or(placed.id = :workflow_id) as has_start
+  from placed
+  left join lateral (select type, queue from workhorse.job where job.id = placed.id limit 1) as job on true
+  left join lateral (
+    select case when
+      \ir awaits-retry.part.sql
+    then 'retrying' else cast(state as text) end as state
+    from workhorse.job_run
+    where job_id = placed.id
+    limit 1
+  ) as run on true
+  left join lateral (
+    select state from workhorse.job_outcome where job_id = placed.id and run.state is null limit 1
+  ) as outcome on true
+  group by placed.neighbors, job.type, job.queue, 5
+),
+-- A subquery hides the size of the array, which keeps the lookups below hashed.
+kept as materialized (
+  select unnest((select array_agg(id) from alike)) as id
+)
+select shown.*, (select count(*) from walked) = :max_walked as capped
+from (
+  select row_no, id, cast(null as uuid) as to_id, null as kind, type, state, jobs, has_start from alike
+  union all
+  select row_no, id, to_id, kind, null, null, null, null
+  from walked
+  where (id in (select kept.id from kept)) is true and (to_id in (select kept.id from kept)) is true
+) as shown
+order by shown.row_no
+limit :max_rows
