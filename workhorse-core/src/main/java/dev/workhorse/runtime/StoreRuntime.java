@@ -327,7 +327,7 @@ final class StoreRuntime {
 		}
 		// a job must not find an event that a worker would have removed by now
 		this.maintenance.removeOldEvents();
-		return current.run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
+		return current.manualRuns().run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
 	}
 
 	synchronized void stopWorker(Duration grace) {

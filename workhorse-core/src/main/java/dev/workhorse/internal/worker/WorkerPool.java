@@ -6,8 +6,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
@@ -26,7 +24,6 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
-import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.attempt.HandlerRunner;
 import dev.workhorse.internal.worker.attempt.HandlerTransactions;
 import dev.workhorse.internal.worker.attempt.HeldAttempts;
@@ -34,7 +31,6 @@ import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.attempt.ProgressWriter;
 import dev.workhorse.internal.worker.attempt.ResultRecorder;
 import dev.workhorse.internal.worker.attempt.TransactionalRunner;
-import dev.workhorse.internal.worker.dispatch.BatchClaims;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobClaimer;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
@@ -87,10 +83,6 @@ public final class WorkerPool {
 
 	private final HandlerRunner handlerRunner;
 
-	private final QueuePauses pauses;
-
-	private final AttemptRunner runner;
-
 	private final Heartbeat heartbeat;
 
 	private final Map<String, QueueDispatcher> dispatchers = new LinkedHashMap<>();
@@ -103,7 +95,7 @@ public final class WorkerPool {
 
 	private final WatchedEnds watchedEnds;
 
-	private final PostgresClaims claims;
+	private final ManualRuns manualRuns;
 
 	private final List<WakeUps.Listener> woken;
 
@@ -129,16 +121,17 @@ public final class WorkerPool {
 		this.progress = new ProgressWriter(jdbc, this.held);
 		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress, settings.maxPostponement());
 		this.recorder = new ResultRecorder(attempts, this.held, listeners);
-		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress);
+		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress,
+				settings.maxPostponement());
 		if (handlers.values().stream().anyMatch((handler) -> handler.batching() != null)) {
 			Interceptors.warnIfBatchesAreMissed(support.interceptor());
 		}
 		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
-		this.pauses = new QueuePauses(jdbc, wakeUps,
+		QueuePauses pauses = new QueuePauses(jdbc, wakeUps,
 				(queue) -> settings.queues().getOrDefault(queue, QueueSettings.DEFAULTS).pauseAfterFailures());
-		this.runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held, this.recorder,
-				listeners, node.timer(), settings.name(), this.pauses);
+		AttemptRunner runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held,
+				this.recorder, listeners, node.timer(), settings.name(), pauses);
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
 		Map<String, JsonNode> configured = new LinkedHashMap<>();
@@ -147,21 +140,22 @@ public final class WorkerPool {
 				settings.lease(), leases, this.held, attempts);
 
 		OldSnapshot snapshot = new OldSnapshot();
-		this.claims = new PostgresClaims(jdbc, id, settings.lease(), settings.longestClaimedPayload());
+		PostgresClaims claims = new PostgresClaims(jdbc, id, settings.lease(), settings.longestClaimedPayload());
 		settings.queues()
 			.forEach((queue, limits) -> this.dispatchers.put(queue,
 					new QueueDispatcher(queue, limits,
-							(current) -> new JobClaimer(queue, current, this.claims, handlers, snapshot), this.runner,
-							node.slots(queue), this.pauses)));
+							(current) -> new JobClaimer(queue, current, claims, handlers, snapshot), runner,
+							node.slots(queue), pauses)));
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
 		LinkChecker links = new LinkChecker(jdbc, wakeUps::ready, listeners);
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
-		this.promoter = new JobPromoter(
-				jdbc, pollInterval, handlers.keySet(), new StoreDispatchers(this.dispatchers, this.eventDispatcher,
-						this.recurringDispatcher, this.pauses, wakeUps),
+		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
+				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, pauses, wakeUps),
 				new LeaseRecoverer(leases, this.heartbeat), links, snapshot);
+		this.manualRuns = new ManualRuns(node, claims, pauses, runner,
+				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
 	}
@@ -226,59 +220,14 @@ public final class WorkerPool {
 	}
 
 	/**
-	 * Start no threads: {@link #run(UUID)} runs jobs on those of the caller.
+	 * Start no threads, but run jobs on those of the caller.
 	 */
 	public void startManually() {
 		this.wakeUps.addListener(this.held);
 	}
 
-	/**
-	 * Run a job that is due on this thread, and record its result. Queues keep their
-	 * order, but their rates do not apply, and recurring jobs run only when somebody
-	 * wants them to.
-	 * @param jobId the job, {@code null} for the next one of any queue
-	 * @return its attempt, or nothing if there is none to run
-	 */
-	public Optional<Attempt> run(@Nullable UUID jobId) {
-		// events first: a job may have waited for one
-		finish(this.eventDispatcher);
-		finish(this.promoter);
-		this.recurringDispatcher.runAsked();
-		return claimManually(jobId).map((claimed) -> {
-			Attempt attempt = claimed;
-			ClaimedJob job = attempt.job();
-			if (attempt.definition().batching() != null) {
-				QueueSettings limits = this.settings.queues().getOrDefault(job.queue(), QueueSettings.DEFAULTS);
-				attempt = new BatchClaims(job.queue(), limits, this.claims, this.handlers.keySet()).runManually(attempt,
-						jobId != null || attempt.isProbe(), this.runner);
-			}
-			else {
-				this.runner.run(attempt);
-			}
-			this.pauses.storeOpening(job.queue());
-			finish(this.recorder);
-			return attempt;
-		});
-	}
-
-	private Optional<Attempt> claimManually(@Nullable UUID jobId) {
-		Set<String> types = this.handlers.keySet();
-		for (String queue : (jobId != null) ? List.<String>of() : this.pauses.probesDue()) {
-			Optional<ClaimedJob> probe = this.claims.claimNextProbe(types, this.settings.queues(), queue,
-					this.pauses.breaker(queue));
-			if (probe.isPresent()) {
-				return probe.map(this.runner::acceptProbe);
-			}
-		}
-		return this.claims.claimNext(types, this.settings.queues(), jobId)
-			.map((job) -> this.runner.accept(job.queue(), List.of(job)).get(0));
-	}
-
-	private static void finish(Loop loop) {
-		boolean moreToDo = true;
-		while (moreToDo) {
-			moreToDo = loop.runOnce().isZero();
-		}
+	public ManualRuns manualRuns() {
+		return this.manualRuns;
 	}
 
 	/**

@@ -64,7 +64,8 @@ final class Attempts {
 	}
 
 	static PostgresAttempts statements(CoreDatabase database) {
-		return new PostgresAttempts(jdbc(database), new ProgressWriter(jdbc(database), held()));
+		return new PostgresAttempts(jdbc(database), new ProgressWriter(jdbc(database), held()),
+				PostgresAttempts.DEFAULT_MAX_POSTPONEMENT);
 	}
 
 	static HeldAttempts held() {

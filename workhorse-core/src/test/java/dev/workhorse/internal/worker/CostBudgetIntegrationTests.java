@@ -132,7 +132,7 @@ class CostBudgetIntegrationTests {
 
 	@Test
 	void result() {
-		PostgresAttempts attempts = new PostgresAttempts(worker, null);
+		PostgresAttempts attempts = new PostgresAttempts(worker, null, PostgresAttempts.DEFAULT_MAX_POSTPONEMENT);
 		attempts.record(successes());
 		List<AttemptResult> results = successes();
 		measure(() -> assertThat(attempts.record(results)).hasSize(JOBS)).assertWithin(1.0 / JOBS, 13.5, 410);

@@ -64,10 +64,6 @@ public final class PostgresAttempts {
 
 	private final Postponements postponements;
 
-	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress) {
-		this(jdbc, progress, DEFAULT_MAX_POSTPONEMENT);
-	}
-
 	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress, Duration maxPostponement) {
 		this.postponements = new Postponements(jdbc, maxPostponement);
 		this.jdbc = jdbc;

@@ -1,0 +1,107 @@
+package dev.workhorse.internal.worker;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptRunner;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.dispatch.BatchClaims;
+import dev.workhorse.internal.worker.dispatch.PostgresClaims;
+import dev.workhorse.internal.worker.dispatch.QueueSettings;
+import dev.workhorse.internal.worker.pause.QueuePauses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs jobs on the caller's thread, and does the work of the loops that a manual worker
+ * does not start.
+ */
+public final class ManualRuns {
+
+	private final Map<String, QueueSettings> queues;
+
+	private final Set<String> types;
+
+	private final PostgresClaims claims;
+
+	private final QueuePauses pauses;
+
+	private final AttemptRunner runner;
+
+	private final Loops loops;
+
+	ManualRuns(NodeWorker node, PostgresClaims claims, QueuePauses pauses, AttemptRunner runner, Loops loops) {
+		this.queues = node.settings().queues();
+		this.types = node.handlers().keySet();
+		this.claims = claims;
+		this.pauses = pauses;
+		this.runner = runner;
+		this.loops = loops;
+	}
+
+	/**
+	 * Run a job that is due, and record its result. Queues keep their order, but their
+	 * rates do not apply, and recurring jobs run only on request.
+	 * @param jobId the job, or {@code null} for the next one of any queue
+	 * @return its attempt, or nothing if there is none to run
+	 */
+	public Optional<Attempt> run(@Nullable UUID jobId) {
+		// events first: a job may have waited for one
+		finish(this.loops.events());
+		finish(this.loops.promoter());
+		this.loops.recurring().runAsked();
+		return claim(jobId).map((claimed) -> {
+			Attempt attempt = runHandler(claimed, jobId != null);
+			this.pauses.storeOpening(attempt.queue());
+			finish(this.loops.recorder());
+			return attempt;
+		});
+	}
+
+	private Optional<Attempt> claim(@Nullable UUID jobId) {
+		for (String queue : (jobId != null) ? List.<String>of() : this.pauses.probesDue()) {
+			Optional<ClaimedJob> probe = this.claims.claimNextProbe(this.types, this.queues, queue,
+					this.pauses.breaker(queue));
+			if (probe.isPresent()) {
+				return probe.map(this.runner::acceptProbe);
+			}
+		}
+		return this.claims.claimNext(this.types, this.queues, jobId)
+			.map((job) -> this.runner.accept(job.queue(), List.of(job)).get(0));
+	}
+
+	private Attempt runHandler(Attempt attempt, boolean named) {
+		if (attempt.definition().batching() == null) {
+			this.runner.run(attempt);
+			return attempt;
+		}
+		QueueSettings limits = this.queues.getOrDefault(attempt.queue(), QueueSettings.DEFAULTS);
+		return new BatchClaims(attempt.queue(), limits, this.claims, this.types).runManually(attempt,
+				named || attempt.isProbe(), this.runner);
+	}
+
+	private static void finish(Loop loop) {
+		boolean moreToDo = true;
+		while (moreToDo) {
+			moreToDo = loop.runOnce().isZero();
+		}
+	}
+
+	/**
+	 * The loops whose rounds a manual run makes.
+	 *
+	 * @param events turns events into jobs
+	 * @param promoter makes due jobs ready
+	 * @param recurring turns schedules into jobs
+	 * @param recorder stores results
+	 */
+	record Loops(Loop events, Loop promoter, RecurringDispatcher recurring, Loop recorder) {
+
+	}
+
+}
