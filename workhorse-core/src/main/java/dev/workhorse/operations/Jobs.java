@@ -242,6 +242,15 @@ public interface Jobs {
 	List<WorkerNode> workers();
 
 	/**
+	 * Find the version of Workhorse on each of the {@linkplain #workers() nodes}.
+	 * @return by the node's id, a version such as {@code 0.4.0}, or
+	 * {@code 0.3.0 or earlier}
+	 */
+	default Map<UUID, String> workerVersions() {
+		throw notImplemented("workerVersions");
+	}
+
+	/**
 	 * List the held keys, latest expiry first.
 	 * @param most the maximum number of entries, 1 to 1,000
 	 * @return the keys

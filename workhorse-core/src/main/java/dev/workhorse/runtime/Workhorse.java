@@ -15,6 +15,8 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.release.Release;
+import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerSettings;
@@ -22,6 +24,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.TransactionExecutionListener;
 
@@ -32,6 +36,8 @@ import org.springframework.transaction.TransactionExecutionListener;
  * notify other nodes of them.
  */
 public final class Workhorse {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	private final Stores stores;
 
@@ -171,6 +177,7 @@ public final class Workhorse {
 				stop(Duration.ZERO);
 			}
 			if (this.node == null) {
+				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
 				NodeWorker started = new NodeWorker(this.worker.apply(this.handlers.values()), this.handlers);
 				this.stores.start(started);

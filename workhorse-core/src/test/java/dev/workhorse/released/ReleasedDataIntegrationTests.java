@@ -117,6 +117,7 @@ class ReleasedDataIntegrationTests {
 		assertThat(job(answer("retrying")).errors()).singleElement().asString().contains("The bank is closed");
 		assertThat(jobs.statistics(Duration.ofHours(1))).isNotNull();
 		assertThat(jobs.workers()).hasSize(1);
+		assertThat(jobs.workerVersions()).containsExactly(Map.entry(jobs.workers().get(0).id(), "0.3.0 or earlier"));
 		assertThat(jobs.subscriptions()).hasSize(1);
 	}
 

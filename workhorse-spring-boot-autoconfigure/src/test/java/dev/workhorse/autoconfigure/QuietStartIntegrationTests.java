@@ -1,6 +1,8 @@
 package dev.workhorse.autoconfigure;
 
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.release.Release;
+import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QuietStartIntegrationTests {
 
 	@Test
-	void startThatChangesNothingIsOneLine(CapturedOutput output) {
+	void startThatChangesNothingNamesTheVersionsAndTheQueues(CapturedOutput output) {
 		try (TestDatabase database = TestJobStore.migratedDatabase()) {
 			int before = output.getAll().length();
 			new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
@@ -32,9 +34,10 @@ class QuietStartIntegrationTests {
 				.run()
 				.close();
 			assertThat(output.getAll().substring(before).lines()).filteredOn((line) -> line.contains("INFO"))
-				.singleElement()
-				.asString()
-				.contains("Working on queues");
+				.satisfiesExactly(
+						(line) -> assertThat(line).endsWith("Starting Workhorse %s with schema version %d"
+							.formatted(Release.VERSION, JobSchema.VERSION)),
+						(line) -> assertThat(line).contains("Working on queues"));
 		}
 	}
 

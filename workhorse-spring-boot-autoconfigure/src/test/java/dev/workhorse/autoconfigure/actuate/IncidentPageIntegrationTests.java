@@ -23,6 +23,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.release.Release;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
@@ -295,6 +296,7 @@ class IncidentPageIntegrationTests {
 		page.bean(RecurringJobs.class).put("yearly.report", "report", null, Recurrence.cron("@yearly"));
 		Browser browser = page.open("nodes");
 		browser.awaitText("alive until");
+		browser.awaitText(Release.VERSION);
 		page.inspect("nodes");
 		browser.click("Recurring");
 		browser.awaitText("yearly.report");

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -163,6 +165,16 @@ public abstract class JobQueries implements Jobs {
 						SqlValues.texts(row, "queues"), SqlValues.texts(row, "types"), row.getInt("slots"),
 						SqlValues.instant(row, "started_at"), SqlValues.instant(row, "alive_until"),
 						row.getBoolean("alive")));
+	}
+
+	@Override
+	public Map<UUID, String> workerVersions() {
+		return this.transaction
+			.query(LIST_WORKERS, new MapSqlParameterSource(),
+					(row, index) -> Map.entry(row.getObject("id", UUID.class),
+							Objects.requireNonNullElse(row.getString("version"), "0.3.0 or earlier")))
+			.stream()
+			.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 	}
 
 	@Override

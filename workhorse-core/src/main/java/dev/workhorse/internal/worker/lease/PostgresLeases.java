@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.handler.Batching;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -80,6 +81,7 @@ public final class PostgresLeases {
 			.addValue("cancelled_retention_ms", cancelledRetentions.toString())
 			.addValue("failed_retention_ms", failedRetentions.toString())
 			.addValue("batch_linger", batchLinger(node).toString())
+			.addValue("version", Release.VERSION)
 			.addValue("slots", node.slots())
 			.addValue("lease_ms", this.leaseMillis);
 		return this.jdbc.queryOne(RECORD_HEARTBEAT, values, (row, index) -> SqlValues.texts(row, "paused"));

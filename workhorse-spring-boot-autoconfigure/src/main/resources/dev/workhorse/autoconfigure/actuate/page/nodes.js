@@ -12,6 +12,7 @@ export const load = () => get('nodes');
 const columns = [
   { name: 'node', cell: ({ name }) => name },
   { name: 'state', cell: ({ alive }) => html`<span class=${`state ${alive ? 'succeeded' : 'failed'}`}>${alive ? 'alive' : 'gone'}</span>` },
+  { name: 'version', cell: ({ version }) => version },
   { name: 'slots', kind: 'number', cell: ({ slots }) => number(slots) },
   { name: 'queues', cell: ({ queues }) => queues.join(', ') },
   { name: 'types', kind: 'main wide', cell: ({ types }) => types.join(', ') },

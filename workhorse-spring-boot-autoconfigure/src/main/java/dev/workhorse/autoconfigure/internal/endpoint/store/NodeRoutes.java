@@ -1,14 +1,18 @@
 package dev.workhorse.autoconfigure.internal.endpoint.store;
 
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.WorkerNode;
 
 /**
  * Lists nodes and their lingering handlers, and releases such handlers.
@@ -22,9 +26,16 @@ public final class NodeRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("nodes").to((request) -> Descriptors.onlyPage(this.jobs.workers())),
+		return List.of(Route.get("nodes").to((request) -> nodes()),
 				Route.get("lingering-handlers").to((request) -> lingeringHandlers()),
 				Route.action("lingering-handlers/{id}", "release").lenient().to(this::release));
+	}
+
+	private PageDescriptor<Extended> nodes() {
+		List<WorkerNode> nodes = this.jobs.workers();
+		Map<UUID, String> versions = this.jobs.workerVersions();
+		return Descriptors.onlyPage(
+				nodes.stream().map((node) -> new Extended(node).with("version", versions.get(node.id()))).toList());
 	}
 
 	private PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {
