@@ -152,7 +152,7 @@ public final class Invariants {
 				    and (key_mode = 'dedupe') = (key_window_ms is null)
 				    and (key_mode = 'dedupe' or key_expires_at is not null)
 				    and mode.requested = (key_scope is not null)
-				    and mode.requested = (key_fingerprint is not null)
+				    and (mode.requested and options -> 'erased' is null) = (key_fingerprint is not null)
 				    and (mode.slot or key_preview is not null),
 				    false
 				  )
@@ -164,6 +164,23 @@ public final class Invariants {
 				  when child_name is null then parent_id is null and cancel_with_parent is null and depth is null
 				  else cancel_with_parent is not null and depth > 0
 				end is not true
+				""");
+		VIOLATIONS.put("an erased job has ended and has no data", """
+				select id
+				from workhorse.job
+				where options -> 'erased' is not null
+				  and (
+				    payload <> 'null'
+				    or num_nonnulls(tags, concurrency_key, trace_context, key_fingerprint) > 0
+				    or not exists (select from workhorse.job_outcome where job_id = id and result is null)
+				    or exists (select from workhorse.checkpoint where job_id = id)
+				    or exists (select from workhorse.job_wait where job_id = id)
+				    or exists (select from workhorse.job_progress where job_id = id)
+				    or exists (
+				      select from workhorse.job as relative
+				      where job.id in (relative.parent_id, relative.redrive_of) and relative.options -> 'erased' is null
+				    )
+				  )
 				""");
 		VIOLATIONS.put("a key has one owner", """
 				select min(id::text)::uuid

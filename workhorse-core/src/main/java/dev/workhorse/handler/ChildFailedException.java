@@ -7,7 +7,7 @@ import dev.workhorse.WorkhorseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child did not succeed. Thrown again by every later attempt.
+ * A child did not succeed, or its result was erased. Thrown again by every later attempt.
  */
 public class ChildFailedException extends WorkhorseException {
 
@@ -25,6 +25,9 @@ public class ChildFailedException extends WorkhorseException {
 	}
 
 	private static String describe(Child child) {
+		if (child.end().equals("erased")) {
+			return ", so its result is gone";
+		}
 		String type = (child.errorType() != null) ? child.errorType() + ": " : "";
 		return (child.errorMessage() != null) ? ": " + type + child.errorMessage() : "";
 	}
@@ -42,7 +45,8 @@ public class ChildFailedException extends WorkhorseException {
 	 *
 	 * @param name the name that the parent gave the child
 	 * @param jobId its job
-	 * @param end {@code failed}, {@code cancelled} or {@code purged}
+	 * @param end {@code failed}, {@code cancelled}, {@code purged}, or {@code erased} if
+	 * it succeeded and its result was erased
 	 * @param errorType the class of the exception that failed it, {@code null} if there
 	 * was none
 	 * @param errorMessage the message of that exception, or why it was cancelled

@@ -85,6 +85,17 @@ public final class BulkAction {
 	}
 
 	/**
+	 * Erase the data of jobs in any state, and of their children, redrives, failure jobs
+	 * and events. Live jobs are cancelled. A job keeps its id, type, state and times, and
+	 * a request under a key that it holds stores nothing. This cannot be undone.
+	 * @return the action
+	 * @see Jobs#erase
+	 */
+	public static BulkAction erase() {
+		return new BulkAction(Kind.ERASE, null);
+	}
+
+	/**
 	 * The kind of action.
 	 * @return the kind
 	 */
@@ -124,7 +135,10 @@ public final class BulkAction {
 		DISMISS,
 
 		/** See {@link BulkAction#redrive}. */
-		REDRIVE
+		REDRIVE,
+
+		/** See {@link BulkAction#erase}. */
+		ERASE
 
 	}
 

@@ -29,8 +29,8 @@ public interface BulkProgress {
 
 	/**
 	 * How many other jobs were bound to the selected ones at the time of the count:
-	 * children and dependents that end with them, or relatives that are retried with
-	 * them.
+	 * children and dependents that end with them, or relatives that are retried or erased
+	 * with them.
 	 * @return the count
 	 */
 	long relatives();
@@ -58,6 +58,16 @@ public interface BulkProgress {
 	 * @return the count
 	 */
 	long skipped();
+
+	/**
+	 * Name the recurring jobs that an erasure leaves in place: those that match its
+	 * search, and those that made its jobs. Remove them, or they store the data again.
+	 * @return the first 100 names from {@link Jobs#erase} or from preparing an erasure,
+	 * and otherwise none
+	 */
+	default Excerpt<String> recurringJobs() {
+		return new Excerpt<>(List.of(), false);
+	}
 
 	/**
 	 * Whether all selected jobs have been handled.

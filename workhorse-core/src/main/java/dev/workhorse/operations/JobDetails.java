@@ -104,6 +104,15 @@ public interface JobDetails extends JobSummary {
 	}
 
 	/**
+	 * Return who {@linkplain Jobs#erase erased} the data of this job, when and why. Its
+	 * payload is then JSON {@code null}.
+	 * @return the entry of its timeline, {@code null} if the job was not erased
+	 */
+	default @Nullable TimelineEntry erasure() {
+		return null;
+	}
+
+	/**
 	 * The key that the job holds.
 	 * @return the key's metadata, {@code null} for none
 	 */

@@ -146,6 +146,21 @@ public interface Jobs {
 	}
 
 	/**
+	 * {@linkplain BulkAction#erase Erase} the data of the jobs that a search finds, and
+	 * of their relatives. This cannot be undone. To see the count first, use
+	 * {@link #prepareBulk}.
+	 * @param search the criteria
+	 * @param audit the actor and the reason, which stay with each job and so must not
+	 * contain the data
+	 * @return the finished action, with the recurring jobs that match
+	 * @throws dev.workhorse.InvalidRequestException if a node of an earlier release is
+	 * live, or the caller's transaction is stricter than read committed
+	 */
+	default BulkProgress erase(JobSearch search, Audit audit) {
+		throw notImplemented("erase");
+	}
+
+	/**
 	 * Like {@link #prepareBulk}, for the dead letters that match a filter.
 	 * @param action a retry, a redrive or a dismissal
 	 * @param filter selects the dead letters

@@ -36,7 +36,7 @@ public interface LingeringHandler {
 
 	/**
 	 * Return why the attempt ended.
-	 * @return {@code superseded}, {@code timed-out}, {@code stopped} or
+	 * @return {@code superseded}, {@code timed-out}, {@code stopped}, {@code erased} or
 	 * {@code lease-lost}
 	 */
 	String cause();

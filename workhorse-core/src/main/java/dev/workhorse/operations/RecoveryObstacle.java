@@ -19,8 +19,8 @@ public enum RecoveryObstacle implements Labeled {
 	/** It needs a child that was dismissed. */
 	CHILD_DISMISSED("it needs a child that was dismissed; retry that child by its id"),
 
-	/** It needs a child that was cancelled, removed or redriven. */
-	CHILD_LOST("it needs a child that was cancelled, removed or redriven; "
+	/** It needs a child that was cancelled, removed, erased or redriven. */
+	CHILD_LOST("it needs a child that was cancelled, removed, erased or redriven; "
 			+ "dismiss it, or redrive it, which repeats all steps and children"),
 
 	/** It, or a relative, has a failure job that is live or has failed. */
@@ -33,7 +33,10 @@ public enum RecoveryObstacle implements Labeled {
 
 	/** A failure handler has undone steps of it, or of a relative. */
 	COMPENSATED("a failure handler has undone its steps, or those of a relative; "
-			+ "dismiss it, or redrive it or its topmost failed parent, which repeats all steps");
+			+ "dismiss it, or redrive it or its topmost failed parent, which repeats all steps"),
+
+	/** Its data was erased. */
+	ERASED("its data was erased; enqueue the work again if you still need it");
 
 	private final String advice;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * (only the latest), {@code lease-expired}, {@code run-now}, {@code key-released},
  * {@code cancel-requested}, {@code cancelled}, {@code retried}, {@code redriven},
  * {@code dismissed}, {@code handler-released}, {@code signal-discarded}, {@code purged},
- * {@code succeeded} or {@code failed}
+ * {@code erased}, {@code succeeded} or {@code failed}
  * @param attempt the attempt it belongs to, {@code null} if none
  * @param by who did it, {@code null} if no person did
  * @param reason the reason, or the error of an attempt, {@code null} if there is none

@@ -8,7 +8,7 @@ import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An awaited job failed, was cancelled or does not exist.
+ * An awaited job failed, was cancelled or does not exist, or its result was erased.
  */
 public class JobNotSucceededException extends WorkhorseException {
 
@@ -43,6 +43,9 @@ public class JobNotSucceededException extends WorkhorseException {
 	private static String describe(@Nullable JobState state, @Nullable String type, @Nullable String message) {
 		if (state == null) {
 			return "does not exist; check that it was committed, and has not been purged or removed by retention";
+		}
+		if ("erased".equals(type)) {
+			return "was erased, so it has no result; enqueue a new job if you still need one";
 		}
 		String cause = ((type != null) ? ": " + type : "") + ((message != null) ? ": " + message : "");
 		if ("prerequisite-failed".equals(type)) {

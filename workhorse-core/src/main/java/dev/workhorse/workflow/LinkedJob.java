@@ -45,7 +45,8 @@ public interface LinkedJob {
 	 * @param <T> the type of the result
 	 * @param type the class of the result
 	 * @return the result, {@code null} if the handler returned none
-	 * @throws IllegalStateException if the job has not succeeded or is no longer stored
+	 * @throws IllegalStateException if the job has not succeeded, is no longer stored, or
+	 * its result was erased
 	 */
 	<T> @Nullable T result(Class<T> type);
 

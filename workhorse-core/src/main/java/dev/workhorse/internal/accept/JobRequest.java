@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the id the job gets if it is accepted
  * @param definition the job that was requested
  * @param key the key, {@code null} for none
- * @param content what counts when requests are compared, {@code null} if they never are
+ * @param content what counts when requests are compared, {@code null} if they never are,
+ * or the job was erased
  * @param traceContext the context of its trace as JSON text, {@code null} for none
  * @param occurrence the occurrence of a recurring job as JSON text, {@code null} for none
  */
@@ -75,7 +76,9 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 	 */
 	Decision repeat(JobRequest earlier, UUID jobId) {
 		RequestKey held = Objects.requireNonNull(this.key);
-		List<String> fields = Objects.requireNonNull(this.content).differences(Objects.requireNonNull(earlier.content));
+		// An erased job has no content, so any request counts as its repeat.
+		List<String> fields = (earlier.content != null)
+				? Objects.requireNonNull(this.content).differences(earlier.content) : List.of();
 		if (fields.isEmpty()) {
 			return held.repeated(jobId);
 		}

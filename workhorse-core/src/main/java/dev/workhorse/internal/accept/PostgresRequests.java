@@ -251,8 +251,8 @@ final class PostgresRequests {
 
 	private static JobRequest storedRequest(ResultSet row) throws SQLException {
 		JobDefinition job = JobDefinition.of(row);
-		RequestContent content = new RequestContent(job, STORED, row.getString("key_mode"),
-				row.getLong("key_window_ms"), row.getBoolean("older"));
+		RequestContent content = (row.getBoolean("erased")) ? null : new RequestContent(job, STORED,
+				row.getString("key_mode"), row.getLong("key_window_ms"), row.getBoolean("older"));
 		return new JobRequest(row.getObject("id", UUID.class), job, null, content, null, null);
 	}
 

@@ -39,6 +39,10 @@ record AwaitedChild(Child child, boolean live, @Nullable String result, long res
 				row.getBoolean("awaited"), SqlValues.instantOrNull(row, "until"), row.getBoolean("late"));
 	}
 
+	boolean isErased() {
+		return this.child.end().equals("erased");
+	}
+
 	static void requireResultsFit(List<AwaitedChild> children) {
 		long bytes = children.stream().mapToLong(AwaitedChild::resultBytes).sum();
 		if (bytes > HeapShare.CHILD_RESULTS) {

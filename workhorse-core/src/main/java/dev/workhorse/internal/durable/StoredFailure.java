@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -95,6 +96,9 @@ final class StoredFailure implements JobFailure {
 		}
 		String what = "step '%s' of job %s".formatted(name, this.jobId);
 		AwaitedChild child = this.children.get(name);
+		if (child != null && child.isErased()) {
+			throw new ChildFailedException(child.child());
+		}
 		Object value = (child != null) ? this.durable.read(what, this.durable.result(this.jobId, child), type)
 				: this.durable.readCheckpoint(what, this.jobId, step, type);
 		// not Class.cast, which refuses the box of a primitive type
@@ -123,7 +127,7 @@ final class StoredFailure implements JobFailure {
 		return (names.isEmpty()) ? Map.of()
 				: this.durable.findChildren(this.jobId, names, 0)
 					.stream()
-					.filter((each) -> Objects.equals(each.child().end(), JobState.SUCCEEDED.label()))
+					.filter((each) -> each.isErased() || Objects.equals(each.child().end(), JobState.SUCCEEDED.label()))
 					.collect(Collectors.toMap((each) -> each.child().name(), (each) -> each));
 	}
 

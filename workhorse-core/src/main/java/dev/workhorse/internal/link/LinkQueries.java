@@ -112,7 +112,10 @@ public final class LinkQueries {
 	}
 
 	private String fetchResult(UUID jobId) {
-		return find(FIND_LINKED_RESULT, jobId, (row, index) -> row.getString("result")).orElseThrow(() -> gone(jobId));
+		return find(FIND_LINKED_RESULT, jobId, (row, index) -> Optional.ofNullable(row.getString("result")))
+			.orElseThrow(() -> gone(jobId))
+			.orElseThrow(() -> new IllegalStateException(
+					"The result of job %s was erased; catch this exception to continue without it".formatted(jobId)));
 	}
 
 	private Optional<Boolean> isCallback(UUID jobId) {

@@ -247,6 +247,11 @@ public final class PostgresJobs extends JobQueries {
 	}
 
 	@Override
+	public BulkProgress erase(JobSearch search, Audit audit) {
+		return this.bulk.erase(search, audit);
+	}
+
+	@Override
 	public boolean discardBulk(UUID actionId) {
 		return this.bulk.discard(actionId);
 	}

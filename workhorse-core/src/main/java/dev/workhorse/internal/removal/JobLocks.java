@@ -62,6 +62,19 @@ public final class JobLocks {
 		}
 	}
 
+	/**
+	 * Take one turn of {@link #lockAll}, within the caller's savepoint.
+	 * @return false if a job was busy; it is then the only one that is locked
+	 */
+	boolean tryLockAllOrAwait(List<UUID> jobIds) {
+		Optional<Busy> busy = tryLock(jobIds);
+		if (busy.isPresent()) {
+			this.session.undo();
+			await(busy.get());
+		}
+		return busy.isEmpty();
+	}
+
 	private int lock(List<UUID> jobIds, int minLocked) {
 		return this.session.allOrNothing(() -> {
 			Optional<Busy> busy = tryLock(jobIds);

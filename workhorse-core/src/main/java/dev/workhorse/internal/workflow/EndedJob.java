@@ -48,7 +48,8 @@ record EndedJob(UUID jobId, @Nullable JobState state, @Nullable UUID newerId, @N
 	// Class.cast would refuse primitive types.
 	@SuppressWarnings("unchecked")
 	<T> @Nullable T resultAs(Class<T> type, PayloadCodec codec) {
-		if (this.state != JobState.SUCCEEDED) {
+		// A job that succeeded has an error type only if its result was erased.
+		if (this.state != JobState.SUCCEEDED || this.errorType != null) {
 			throw new JobNotSucceededException(this.jobId, this.state, this.errorType, this.errorMessage);
 		}
 		return (this.result != null && type != Void.class) ? (T) codec.read(this.result, type) : null;

@@ -128,7 +128,9 @@ public final class PostgresSignals {
 				return SignalOutcome.ACCEPTED;
 			}
 			if (key != null && answer.known() && answer.earlierPayload() != null) {
-				requireSamePayload(signal, key, answer.earlierPayload());
+				if (!answer.erased()) {
+					requireSamePayload(signal, key, answer.earlierPayload());
+				}
 				return SignalOutcome.REPLAYED;
 			}
 			Reason refusal = answer.refusal();
@@ -168,11 +170,12 @@ public final class PostgresSignals {
 	private record Key(EnqueueKey given, KeyDigest digest) {
 	}
 
-	private record Answer(boolean sent, boolean known, boolean live, @Nullable String earlierPayload, int signals) {
+	private record Answer(boolean sent, boolean known, boolean live, @Nullable String earlierPayload, boolean erased,
+			int signals) {
 
 		static Answer read(ResultSet row, int index) throws SQLException {
 			return new Answer(row.getBoolean("sent"), row.getBoolean("known"), row.getBoolean("live"),
-					row.getString("earlier_payload"), row.getInt("signals"));
+					row.getString("earlier_payload"), row.getBoolean("erased"), row.getInt("signals"));
 		}
 
 		@Nullable Reason refusal() {

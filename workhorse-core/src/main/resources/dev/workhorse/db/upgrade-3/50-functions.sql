@@ -677,6 +677,8 @@ begin
       and ${schema}.successor(of_job) is null
       and (kind = 'dismiss' or ${schema}.recovery_obstacle(of_job, true) is null)
       and (kind <> 'retry' or ${schema}.child_obstacle(of_job, of_job, false) is null);
+  elsif kind = 'erase' then
+    return (select options -> 'erased' is null from ${schema}.job where id = of_job) is true;
   end if;
   select * into run from ${schema}.job_run where job_id = of_job;
   if not found then
@@ -707,13 +709,15 @@ declare
   outcome record;
 begin
   select
-    error, dismissed, ${schema}.failure_state(of_job) as failure_state,
+    error, error_type, dismissed, ${schema}.failure_state(of_job) as failure_state,
     (select true from ${schema}.checkpoint where job_id = of_job limit 1) as has_steps
   into outcome
   from ${schema}.job_outcome
   where job_id = of_job and concat(state) = 'failed';
   with_dismissed := with_dismissed or (of_job = named_job and outcome.dismissed);
-  if outcome.failure_state is not null then
+  if outcome.error_type = 'erased' then
+    return 'child-lost';
+  elsif outcome.failure_state is not null then
     return outcome.failure_state;
   elsif outcome.dismissed and not with_dismissed then
     return 'child-dismissed';
@@ -725,7 +729,7 @@ begin
     from ${schema}.fatal_children(outcome.error) as fatal (name)
     join ${schema}.checkpoint on checkpoint.job_id = of_job and checkpoint.name = fatal.name
     where (select true from ${schema}.job where id = checkpoint.child_id) is null
-      or (select state = 'cancelled' from ${schema}.job_outcome where job_id = checkpoint.child_id)
+      or (select state = 'cancelled' or error_type = 'erased' from ${schema}.job_outcome where job_id = checkpoint.child_id)
       or (select true from ${schema}.job_event where job_id = checkpoint.child_id and kind = 'redriven' limit 1)
   ) then
     return 'child-lost';
@@ -767,7 +771,9 @@ declare
   root uuid := of_job;
   of_failure text := ${schema}.failure_obstacle(of_job);
 begin
-  if of_failure is not null then
+  if (select options -> 'erased' is not null from ${schema}.job where id = of_job) then
+    return 'erased';
+  elsif of_failure is not null then
     return of_failure;
   end if;
   if (select parent_id is not null or abandoned from ${schema}.job where id = of_job) then

@@ -40,7 +40,11 @@ select
   coalesce(replaced_run.delay_ms, extract(epoch from started.run_at - accepted.created_at) * 1000) as delay_ms,
   case
     when decided.outcome in ('not_pending', 'window_elapsed_pending', 'incompatible_key_mode', 'retained')
-    then (select job.payload <> cast(request.payload as jsonb) from workhorse.job where job.id = held.id)
+    then (
+      select job.payload <> cast(request.payload as jsonb) and job.options -> 'erased' is null
+      from workhorse.job
+      where job.id = held.id
+    )
   end as payload_differs
 from request
 left join held on held.ord = request.ord

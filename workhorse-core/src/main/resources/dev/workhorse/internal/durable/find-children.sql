@@ -4,7 +4,11 @@
 -- Locks: none.
 -- Indexes: checkpoint_pk, job_run_pk, job_outcome_pk, job_wait_pk.
 select
-  checkpoint.name, checkpoint.child_id, coalesce(job_outcome.state, job_run.state, 'purged') as state,
+  checkpoint.name, checkpoint.child_id,
+  case
+    when job_outcome.state = 'succeeded' and job_outcome.error_type = 'erased' then 'erased'
+    else coalesce(job_outcome.state, job_run.state, 'purged')
+  end as state,
   job_run.job_id is not null as live,
   result.bytes as result_bytes,
   case

@@ -16,7 +16,9 @@ cross join lateral (
   limit :max_jobs
 ) as link
 left join lateral (
-  select state, coalesce(error ->> 'message', error ->> 'reason', error_type) as error, result is not null as has_result
+  select
+    state,
+    \ir linked-outcome.part.sql
   from workhorse.job_outcome
   where job_outcome.job_id = link.job_id
   limit 1

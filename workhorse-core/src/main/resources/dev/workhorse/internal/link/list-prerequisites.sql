@@ -14,7 +14,7 @@ from (
 ) as link
 left join lateral (
   select
-    coalesce(error ->> 'message', error ->> 'reason', error_type) as error, result is not null as has_result,
+    \ir linked-outcome.part.sql,
     -- The stored size comes first, because it is known without reading a large result.
     case when pg_column_size(result) <= :max_bytes then
       case when octet_length(cast(result as text)) <= :max_bytes then cast(result as text) end

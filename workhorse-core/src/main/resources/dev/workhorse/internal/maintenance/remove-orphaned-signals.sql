@@ -1,5 +1,5 @@
--- Scans up to :max_rows signals after a cursor, and deletes those whose job no longer exists. Returns the next cursor,
--- or no row at the end of the table.
+-- Scans up to :max_rows signals after a cursor, and deletes those that arrived while their job was being removed or
+-- erased. Returns the next cursor, or no row at the end of the table.
 -- Locks: the deleted signals; skips locked ones.
 -- Indexes: event_job_idx, job_pk.
 with seen as materialized (
@@ -18,7 +18,11 @@ removed as (
       select event.ctid
       from workhorse.event
       where event.job_id = addressee.job_id
-        and (select true from workhorse.job where job.id = addressee.job_id) is null
+        and (
+          select job.options -> 'erased' is null or event.name = 'workhorse.signal/erased'
+          from workhorse.job
+          where job.id = addressee.job_id
+        ) is not true
       for update skip locked
     ) as orphan
   ))

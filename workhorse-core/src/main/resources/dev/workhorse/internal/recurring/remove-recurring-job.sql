@@ -1,7 +1,7 @@
 -- Deletes a recurring job unless a live node declares it. Its jobs stay. It records the last job, so that a new
 -- recurring job of the same name does not overlap with it.
 -- Locks: the recurring job, then its record in removed_recurring_job.
--- Indexes: recurring_job_pk, removed_recurring_job_pk.
+-- Indexes: recurring_job_pk, job_pk, removed_recurring_job_pk.
 with removed as (
   delete from workhorse.recurring_job
   where recurring_job.name = :name
@@ -13,6 +13,8 @@ remembered as (
   select removed.name, removed.last_job_id
   from removed
   where removed.last_job_id is not null
+    -- The name may be personal data, and an erased job has ended.
+    and (select options -> 'erased' is not null from workhorse.job where id = removed.last_job_id) is not true
   on conflict (name) do update
   set last_job_id = excluded.last_job_id
 )

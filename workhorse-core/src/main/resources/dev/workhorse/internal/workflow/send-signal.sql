@@ -9,6 +9,7 @@ with found as materialized (
     (select job.created_at from workhorse.job where job.id = :job_id) as accepted_at,
     (select true from workhorse.job_run where job_run.job_id = :job_id) is not null as live,
     (select cast(event.payload as text) from workhorse.event where event.key_hash = :key_hash) as earlier_payload,
+    (select event.name = 'workhorse.signal/erased' from workhorse.event where event.key_hash = :key_hash) as erased,
     (select count(*) from workhorse.event where event.job_id = :job_id) as signals
 ),
 sent as (
@@ -29,5 +30,5 @@ wake_up as (
   insert into workhorse.follow_up (job_id, kind)
   select sent.job_id, 'wake' from sent
 )
-select exists (select from sent) as sent, accepted_at is not null as known, live, earlier_payload, signals
+select exists (select from sent) as sent, accepted_at is not null as known, live, earlier_payload, erased, signals
 from found

@@ -64,6 +64,7 @@ public final class BulkEngine {
 			case RESCHEDULE -> new BulkReschedule(wakeUps);
 			case RETRY -> new BulkRetry(retries);
 			case REDRIVE -> new BulkRedrive(redrives);
+			case ERASE -> new BulkErase(wakeUps);
 			case DISMISS -> new BulkDismiss(new Dismissals(transaction));
 		};
 		this.letters = new OpenLetters(transaction);
@@ -72,7 +73,15 @@ public final class BulkEngine {
 	}
 
 	public BulkProgress prepare(BulkAction action, JobSearch search) {
+		if (action.kind() == BulkAction.Kind.ERASE) {
+			return new ErasureSelection(this.transaction, this.selection).prepare(search, found(action, search));
+		}
 		return prepare(action, found(action, search));
+	}
+
+	public BulkProgress erase(JobSearch search, Audit audit) {
+		BulkProgress count = prepare(BulkAction.erase(), search);
+		return ErasureSelection.Count.of(complete(count.id(), audit), count.recurringJobs());
 	}
 
 	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {
@@ -150,7 +159,11 @@ public final class BulkEngine {
 	}
 
 	private JobSource found(BulkAction action, JobSearch search) {
-		JobScanner.Source source = isOnDeadLetters(action) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
+		JobScanner.Source source = switch (this.operations.apply(action.kind()).effect()) {
+			case RECOVERS -> JobScanner.Source.DEAD_LETTERS;
+			case ERASES -> JobScanner.Source.ALL;
+			default -> JobScanner.Source.LIVE;
+		};
 		return (pages) -> this.scanner.forEachStep(search, source, pages);
 	}
 

@@ -16,8 +16,8 @@ interface BulkOperation {
 	Effect effect();
 
 	/**
-	 * Change the eligible jobs of a slice. Live jobs are locked. Recovery locks dead
-	 * letters itself, together with their relatives.
+	 * Change the eligible jobs of a slice. They are locked, unless the effect
+	 * {@linkplain Effect#locksRelatives locks relatives}.
 	 */
 	Changes apply(Session session, Slice slice);
 
@@ -45,10 +45,21 @@ interface BulkOperation {
 		DELETES,
 
 		/** Changes dead letters, oldest first, and each after its prerequisites. */
-		RECOVERS;
+		RECOVERS,
+
+		/** Like {@link #ENDS}, and reaches finished jobs too. */
+		ERASES;
 
 		boolean removes() {
-			return this == ENDS || this == DELETES;
+			return this == ENDS || this == DELETES || this == ERASES;
+		}
+
+		/**
+		 * Whether the operation locks its jobs itself, because only it knows their
+		 * relatives.
+		 */
+		boolean locksRelatives() {
+			return this == RECOVERS || this == ERASES;
 		}
 
 	}

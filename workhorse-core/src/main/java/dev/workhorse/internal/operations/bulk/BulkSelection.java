@@ -80,12 +80,17 @@ final class BulkSelection {
 		if (runAt != null && !runAt.isAfter(this.transaction.execute((session) -> session.jdbc().now()))) {
 			throw new InvalidRequestException("runAt", "in the future", runAt.toString());
 		}
-		MapSqlParameterSource values = values(PreparedAction.of(request));
+		PreparedAction action = PreparedAction.of(request);
+		MapSqlParameterSource values = values(action);
 		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values));
-		jobs.forEachPage((ids) -> this.transaction.writeMany(name,
-				(session) -> session.jdbc().update(SELECT_BULK_JOBS, values.addValue("ids", SqlArrays.uuid(ids)))));
+		jobs.forEachPage((ids) -> add(action, ids, name));
 		return this.transaction.writeMany(name,
 				(session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values, PreparedAction::read));
+	}
+
+	void add(PreparedAction action, List<UUID> jobIds, String name) {
+		MapSqlParameterSource values = values(action).addValue("ids", SqlArrays.uuid(jobIds));
+		this.transaction.writeMany(name, (session) -> session.jdbc().update(SELECT_BULK_JOBS, values));
 	}
 
 	/**

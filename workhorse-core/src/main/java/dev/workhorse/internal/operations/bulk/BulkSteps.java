@@ -72,8 +72,7 @@ final class BulkSteps {
 		PreparedAction action = lockAction(session, actionId);
 		int total = Math.toIntExact(action.total());
 		BulkOperation.Effect effect = this.operations.apply(action.kind()).effect();
-		if (effect == BulkOperation.Effect.RECOVERS) {
-			// Only a recovery itself knows the relatives that it must lock.
+		if (effect.locksRelatives()) {
 			return total;
 		}
 		locks(session, effect).lockAll(ids(next(session.jdbc(), action, total)));
@@ -102,7 +101,7 @@ final class BulkSteps {
 		SchemaJdbc jdbc = session.jdbc();
 		BulkOperation operation = this.operations.apply(action.kind());
 		List<Selected> jobs = next(jdbc, action, maxJobs);
-		if (operation.effect() != BulkOperation.Effect.RECOVERS) {
+		if (!operation.effect().locksRelatives()) {
 			// The slice ends before a busy job, because later ones must not overtake it.
 			jobs = jobs.subList(0, locks(session, operation.effect()).lockFirst(ids(jobs)));
 		}

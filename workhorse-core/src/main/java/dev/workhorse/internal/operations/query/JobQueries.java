@@ -224,7 +224,8 @@ public abstract class JobQueries implements Jobs {
 			@Nullable Instant finishedAt, String payload, @Nullable String result, @Nullable UUID redriveOf,
 			List<UUID> redrivenAs, @Nullable UUID newerJob, @Nullable LiveKey key, @Nullable UUID parentId,
 			@Nullable String progress, long postponements, boolean isDismissed, @Nullable UUID failureJob,
-			@Nullable UUID failureOf, boolean isCompensated, List<AttemptError> errors) implements JobDetails {
+			@Nullable UUID failureOf, boolean isCompensated, @Nullable TimelineEntry erasure,
+			List<AttemptError> errors) implements JobDetails {
 
 		static FoundJob read(ResultSet row, List<AttemptError> errors) throws SQLException {
 			return new FoundJob(row.getObject("id", UUID.class), row.getString("queue"), row.getString("type"),
@@ -237,7 +238,14 @@ public abstract class JobQueries implements Jobs {
 					(row.getObject("key_hash") != null) ? KeyQueries.liveKey(row, 0) : null,
 					row.getObject("parent_id", UUID.class), row.getString("progress"), row.getLong("postponements"),
 					row.getBoolean("dismissed"), row.getObject("failure_job_id", UUID.class),
-					row.getObject("failure_of", UUID.class), row.getBoolean("compensated"), errors);
+					row.getObject("failure_of", UUID.class), row.getBoolean("compensated"), erasure(row), errors);
+		}
+
+		private static @Nullable TimelineEntry erasure(ResultSet row) throws SQLException {
+			Instant at = SqlValues.instantOrNull(row, "erased_at");
+			return (at != null)
+					? new TimelineEntry(at, "erased", null, row.getString("erased_by"), row.getString("erased_for"))
+					: null;
 		}
 
 	}

@@ -198,6 +198,17 @@ public final class HeldAttempts implements WakeUps.Listener {
 		}
 	}
 
+	/**
+	 * The job of an attempt was erased, which has ended the attempt.
+	 */
+	public void erased(Attempt attempt) {
+		attempt.cancel();
+		if (attempt.loseLease(false)) {
+			logger.info("Erased, further writes are refused: {}", attempt);
+		}
+		lost(attempt, false);
+	}
+
 	private record Request(Consumer<Attempt> action, long time) {
 
 	}

@@ -56,6 +56,9 @@ public final class PostgresAttempts {
 	/** The ending of an attempt whose lease was taken back before it was recorded. */
 	static final String LOST = "lost";
 
+	/** The ending of an attempt whose job was erased. */
+	public static final String ERASED = "erased";
+
 	private final SchemaJdbc jdbc;
 
 	private final ProgressWriter progress;

@@ -191,7 +191,10 @@ public final class ResultRecorder extends Loop {
 		endings.forEach((lease, ending) -> {
 			AttemptResult result = take(lease, left);
 			boolean superseded = ending.equals(AttemptOutcome.SUPERSEDED.label());
-			if (superseded || ending.equals(PostgresAttempts.LOST)) {
+			if (ending.equals(PostgresAttempts.ERASED)) {
+				this.held.erased(result.attempt());
+			}
+			else if (superseded || ending.equals(PostgresAttempts.LOST)) {
 				this.held.lost(result.attempt(), superseded);
 			}
 			else {

@@ -14,6 +14,8 @@ begin
       and workhorse.successor(of_job) is null
       and (kind = 'dismiss' or workhorse.recovery_obstacle(of_job, true) is null)
       and (kind <> 'retry' or workhorse.child_obstacle(of_job, of_job, false) is null);
+  elsif kind = 'erase' then
+    return (select options -> 'erased' is null from workhorse.job where id = of_job) is true;
   end if;
   select * into run from workhorse.job_run where job_id = of_job;
   if not found then

@@ -1,7 +1,8 @@
 -- Returns why a dead letter must not be retried or redriven, or null. parent-cancelled: see is_abandoned.
 -- schedule-changed: its recurring job now has another type or payload. possibly-outdated, only in bulk: newer content
 -- may have run, because its recurring job was removed or an earlier release erased its key. The last two are judged by
--- the root of its ancestors, if that has failed. For further obstacles, see failure_obstacle.
+-- the root of its ancestors, if that has failed. erased: its data is gone. For further obstacles, see
+-- failure_obstacle.
 -- Locks nothing. Indexes: job_pk, job_outcome_pk, job_event_pk, recurring_job_pk.
 -- A function because single and bulk recovery must refuse the same jobs.
 create function workhorse.recovery_obstacle(of_job uuid, in_bulk boolean) returns text
@@ -12,7 +13,9 @@ declare
   root uuid := of_job;
   of_failure text := workhorse.failure_obstacle(of_job);
 begin
-  if of_failure is not null then
+  if (select options -> 'erased' is not null from workhorse.job where id = of_job) then
+    return 'erased';
+  elsif of_failure is not null then
     return of_failure;
   end if;
   if (select parent_id is not null or abandoned from workhorse.job where id = of_job) then

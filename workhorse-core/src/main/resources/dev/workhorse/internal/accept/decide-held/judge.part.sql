@@ -25,7 +25,7 @@ held as materialized (
 ),
 locked as materialized (
   select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at,
-    job.retry_fence,
+    job.retry_fence, job.options -> 'erased' is not null as erased,
     -- An operator made this debounced job run, so the next request follows it even without follow-up.
     job.key_mode in ('debounce', 'debounce-slot') and job.key_expires_at <= workhorse.clock() and (
       job.retry_fence is not null
@@ -92,6 +92,13 @@ judged as materialized (
       seen.at
     ) as opens_at,
     case
+      -- An erased job answers every request while it holds its key, since none can be told from a redelivery.
+      when locked.erased and locked.key_expires_at > seen.at then
+        case request.key_mode
+          when 'debounce' then 'not_pending'
+          when 'throttle-slot' then 'throttled'
+          else 'retained'
+        end
       when not locked.replaceable then
         case when request.key_mode = 'throttle-slot' or locked.key_expires_at <= seen.at then 'free' end
       when run.stage in ('new', 'behind') then
@@ -106,7 +113,7 @@ judged as materialized (
       when request.key_mode <> 'dedupe' then 'free'
       when run.job_id is not null then
         case when request.follow_up or run.state = 'running' then 'free' else 'replaced' end
-      when not request.follow_up
+      when (not request.follow_up or locked.erased)
         and locked.key_expires_at is null
         and coalesce(job_outcome.keep_until, job_outcome.finished_at + make_interval(
           secs => case job_outcome.state

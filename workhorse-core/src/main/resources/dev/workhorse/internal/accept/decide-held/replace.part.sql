@@ -1,4 +1,5 @@
--- Gives the new request to the jobs that were judged replaced, and its payload to those that were judged retained.
+-- Gives the new request to the jobs that were judged replaced, and its payload to those that were judged retained,
+-- unless they were erased.
 -- Expects request and judged. Defines replaced_run (ord, delay_ms), where delay_ms is null for a job behind another.
 replacing as (
   select
@@ -33,4 +34,5 @@ retained_job as (
   join request on request.ord = judged.ord
   where job.id = judged.id
     and judged.decision = 'retained'
+    and not judged.erased
 ),

@@ -35,7 +35,7 @@ with selected as (
         select workhorse.first_due_at(link.job), coalesce((link.job).place_id, chain.id)
         from chain
         cross join lateral (select job from workhorse.job where job.id = chain.id limit 1) as link
-        where :recovers
+        where :recovers or :kind = 'erase'
         order by chain.distance desc
         limit 1
       )

@@ -41,6 +41,8 @@ select
   case when job.key_mode not like 'released-%' then job.key_hash end as key_hash,
   job.key_scope, job.key_preview, job.key_mode, job.key_expires_at,
   cast(job_progress.value as text) as progress,
+  cast(job.options #>> '{erased,at}' as timestamptz) as erased_at, job.options #>> '{erased,by}' as erased_by,
+  job.options #>> '{erased,reason}' as erased_for,
   cast(job.options ->> 'failureOf' as uuid) as failure_of, job_failure.compensated_at is not null as compensated,
   (select stored.id from workhorse.job as stored where stored.id = job_failure.failure_job_id) as failure_job_id
 from workhorse.job

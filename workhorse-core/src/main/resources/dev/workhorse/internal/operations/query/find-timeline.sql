@@ -46,6 +46,14 @@ with entry as (
     concat_ws(': ', workhorse.signal_name(event.name), event.audit ->> 'reason')
   from workhorse.event
   where event.job_id = :id
+    and event.name <> 'workhorse.signal/erased'
+  union all
+  select
+    cast(9223372036854775807 as bigint), cast(job.options #>> '{erased,at}' as timestamptz), 'erased', null,
+    job.options #>> '{erased,by}', job.options #>> '{erased,reason}'
+  from workhorse.job
+  where job.id = :id
+    and job.options -> 'erased' is not null
   union all
   select 2, child.created_at, 'child-started', null, null, child.child_name
   from workhorse.job as child

@@ -1,11 +1,12 @@
 -- Tells how attempts ended whose results could not be recorded. Returns a row for each that no longer has its lease:
--- the ending that a statement stored although its answer was lost, 'superseded', or 'lost'. An attempt without a row
--- still has its lease, and another transaction had locked its run.
+-- the ending that a statement stored although its answer was lost, 'superseded', 'erased' or 'lost'. An attempt without
+-- a row still has its lease, and another transaction had locked its run.
 -- Locks: none.
 -- Indexes: job_run_pk, job_pk, job_event_pk, job_outcome_pk, job_wait_pk.
 select
   given.job_id, given.fence,
   case
+    when (select job.options -> 'erased' is not null from workhorse.job where job.id = given.job_id) then 'erased'
     when exists (
       select
       from workhorse.job_event

@@ -1,6 +1,7 @@
 -- Stores the latest progress of attempts that still have their lease. It never overwrites that of a later attempt.
--- Locks: the rows of job_progress, in the order of the job ids, and no run.
--- Indexes: job_run_pk, job_progress_pk. offset 0 has each run looked up by itself, so no plan reads all runs.
+-- Locks: each run for key share, so that no erasure overlooks the progress; skips a run that is being ended. Then the
+-- rows of job_progress, in the order of the job ids.
+-- Indexes: job_run_pk, job_progress_pk.
 insert into workhorse.job_progress as progress (job_id, fence, value, stored_at)
 select given.job_id, given.fence, cast(given.value as jsonb), workhorse.clock()
 from unnest(
@@ -9,7 +10,7 @@ from unnest(
 cross join lateral (
   select
   \ir ../leased-run.part.sql
-  offset 0
+  for key share skip locked
 ) as run
 order by given.job_id
 on conflict (job_id) do update

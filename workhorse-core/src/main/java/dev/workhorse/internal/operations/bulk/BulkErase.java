@@ -1,0 +1,35 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.removal.JobErasure;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+/**
+ * Erases the data of jobs in any state, and asks running handlers to stop.
+ *
+ * @param wakeUps notifies the workers
+ */
+record BulkErase(WakeUps wakeUps) implements BulkOperation {
+
+	@Override
+	public Effect effect() {
+		return Effect.ERASES;
+	}
+
+	@Override
+	public Changes apply(Session session, Slice slice) {
+		JobErasure.Erased erased = new JobErasure(session).erase(slice.ids(), slice.audit());
+		return new Changes(slice.jobs().size(), erased.jobs(), () -> announce(erased.claimed()));
+	}
+
+	private void announce(List<UUID> claimed) {
+		claimed.forEach((jobId) -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, false)));
+		this.wakeUps.tell(WakeUps.Listener::onLinks);
+		this.wakeUps.scheduled(Duration.ZERO);
+	}
+
+}

@@ -1,0 +1,104 @@
+package dev.workhorse.internal.removal;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.Session;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Locks jobs for an erasure, with their relatives and all rows that hold their data. It
+ * takes all of them or none, and waits for a busy job only while it holds no other.
+ */
+final class FamilyLocks {
+
+	private static final SqlStatement FIND_FAMILY = SqlStatement.load(FamilyLocks.class, "find-family.sql");
+
+	private static final SqlStatement TRY_LOCK_JOB_DATA = SqlStatement.load(FamilyLocks.class, "try-lock-job-data.sql");
+
+	private static final SqlStatement AWAIT_JOB_DATA = SqlStatement.load(FamilyLocks.class, "await-job-data.sql");
+
+	private static final SqlStatement END_JOB_TRANSACTIONS = SqlStatement.load(FamilyLocks.class,
+			"end-job-transactions.sql");
+
+	/** How long a handler's open transaction may hold up the erasure of its job. */
+	private static final Duration HANDLER_GRACE = Duration.ofSeconds(1);
+
+	private final Session session;
+
+	private final JobLocks jobs;
+
+	FamilyLocks(Session session) {
+		this.session = session;
+		this.jobs = new JobLocks(session, false);
+	}
+
+	/**
+	 * Lock until the session's transaction ends.
+	 * @return the given jobs and their relatives
+	 */
+	List<UUID> lock(List<UUID> jobIds) {
+		return this.session.allOrNothing(() -> {
+			List<UUID> family = findFamily(jobIds);
+			while (true) {
+				if (this.jobs.tryLockAllOrAwait(family) && tryLockDataOrAwait(family)) {
+					// Relatives may have been added before the locks; now none can be.
+					List<UUID> current = findFamily(jobIds);
+					if (current.equals(family)) {
+						return family;
+					}
+					family = current;
+				}
+			}
+		});
+	}
+
+	private boolean tryLockDataOrAwait(List<UUID> family) {
+		List<MapSqlParameterSource> busy = this.session.jdbc()
+			.query(TRY_LOCK_JOB_DATA, values(family), FamilyLocks::busyRow);
+		if (busy.isEmpty()) {
+			return true;
+		}
+		MapSqlParameterSource row = busy.get(0);
+		this.session.undo();
+		try {
+			this.session.withLockTimeout(HANDLER_GRACE, () -> run(AWAIT_JOB_DATA, row));
+		}
+		catch (DataAccessException ex) {
+			if (!Session.isLockTimeout(ex)) {
+				throw ex;
+			}
+			this.session.undo();
+			run(END_JOB_TRANSACTIONS, row);
+			run(AWAIT_JOB_DATA, row);
+		}
+		return false;
+	}
+
+	private int run(SqlStatement statement, MapSqlParameterSource values) {
+		return this.session.jdbc().query(statement, values, (row, index) -> true).size();
+	}
+
+	private List<UUID> findFamily(List<UUID> jobIds) {
+		return this.session.jdbc().query(FIND_FAMILY, values(jobIds), (row, index) -> row.getObject("id", UUID.class));
+	}
+
+	private static MapSqlParameterSource values(List<UUID> jobIds) {
+		return new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds));
+	}
+
+	private static MapSqlParameterSource busyRow(ResultSet row, int index) throws SQLException {
+		return new MapSqlParameterSource("id", row.getObject("job_id", UUID.class))
+			.addValue("event_id", row.getObject("event_id", UUID.class), Types.OTHER)
+			.addValue("wait_name", row.getString("wait_name"), Types.VARCHAR);
+	}
+
+}

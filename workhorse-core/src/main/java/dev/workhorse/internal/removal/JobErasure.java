@@ -1,0 +1,72 @@
+package dev.workhorse.internal.removal;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.sql.AuditValues;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.operations.Audit;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Erases the data of jobs, each in one transaction with its relatives.
+ */
+public final class JobErasure {
+
+	private static final SqlStatement CHECK_ERASURE = SqlStatement.load(JobErasure.class, "check-erasure.sql");
+
+	private static final SqlStatement END_ERASED_JOBS = SqlStatement.load(JobErasure.class, "end-erased-jobs.sql");
+
+	private static final SqlStatement ERASE_JOBS = SqlStatement.load(JobErasure.class, "erase-jobs.sql");
+
+	private final Session session;
+
+	public JobErasure(Session session) {
+		this.session = session;
+	}
+
+	/**
+	 * Refuse an erasure that could leave data behind.
+	 */
+	public void requirePossible() {
+		this.session.jdbc().forEachRow(CHECK_ERASURE, new MapSqlParameterSource(), (row) -> {
+			String oldNode = row.getString("old_node");
+			if (oldNode != null) {
+				throw new InvalidRequestException("action", "requested after you have upgraded or stopped node "
+						+ oldNode + ", which could store data again", "erase");
+			}
+			// An older snapshot would hide steps and children that were stored since.
+			String isolation = row.getString("isolation");
+			if (!isolation.startsWith("read ")) {
+				throw new InvalidRequestException("isolation", "read committed for an erasure, or no transaction",
+						isolation);
+			}
+		});
+	}
+
+	/**
+	 * Lock, cancel and erase jobs and their relatives.
+	 */
+	public Erased erase(List<UUID> jobIds, Audit audit) {
+		requirePossible();
+		MapSqlParameterSource values = AuditValues.of(audit)
+			.addValue("ids", SqlArrays.uuid(new FamilyLocks(this.session).lock(jobIds)));
+		List<UUID> claimed = this.session.jdbc()
+			.query(END_ERASED_JOBS, values, (row, index) -> row.getObject("job_id", UUID.class));
+		return new Erased(this.session.jdbc().queryOne(ERASE_JOBS, values, (row, index) -> row.getInt(1)), claimed);
+	}
+
+	/**
+	 * The outcome of an erasure.
+	 *
+	 * @param jobs how many jobs it erased, including relatives
+	 * @param claimed the jobs whose handlers may be running
+	 */
+	public record Erased(int jobs, List<UUID> claimed) {
+	}
+
+}

@@ -1,0 +1,15 @@
+-- Lists jobs that hold data of an erasure's jobs, and that no index leads to: those whose event was emitted by one and
+-- has been pruned, and the failure jobs of earlier failures.
+-- Locks: none.
+-- Indexes: bulk_action_job_pk and those of find-family.sql. It scans job once, because an index would slow down every
+-- request.
+with recursive
+\ir selected-family.part.sql
+select job.id
+from workhorse.job
+where (cast(coalesce(job.event ->> 'emittedBy', job.options ->> 'failureOf') as uuid) in (select id from family))
+    is true
+  and job.options -> 'erased' is null
+except
+select family.id from family
+limit :max_jobs

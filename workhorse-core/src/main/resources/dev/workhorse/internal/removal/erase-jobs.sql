@@ -1,0 +1,145 @@
+-- Erases the data of those of the given jobs that still have it, and returns how many. All of them have ended.
+-- job.options marks a job as erased, with who did it, when and why. An outcome whose result or error is gone gets the
+-- error type "erased", so that its readers need no second lookup. An event gets a reserved name, which no subscription
+-- and no wait matches, and keeps its key.
+-- Locks: the caller has locked the jobs, their waits and their events. Skips locked rows that it merely tidies up.
+-- Indexes: the primary keys, event_job_idx, event_emitter_idx, job_run_order_idx, job_run_running_idx. It scans
+-- removed_recurring_job, which is small.
+with erasing as materialized (
+  select job.*
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (
+    select
+      job.ctid as row_id, job.id, job.queue, job.concurrency_key,
+      -- The name of a child is a step of its parent, and stays if that needs it.
+      job.parent_id is not null and (job.parent_id in (select unnest(cast(:ids as uuid[])))) is not true
+        and (select parent.options -> 'erased' is null from workhorse.job as parent where parent.id = job.parent_id)
+        as keeps_name
+    from workhorse.job
+    where job.id = given.id
+      and job.options -> 'erased' is null
+    limit 1
+  ) as job
+),
+erased as (
+  update workhorse.job
+  set payload = 'null',
+      tags = null,
+      concurrency_key = null,
+      trace_context = null,
+      occurrence = null,
+      key_fingerprint = null,
+      key_preview = left(job.key_preview, 0),
+      options = (job.options - 'resource') || jsonb_build_object(
+        'erased', cast(:details as jsonb) || jsonb_build_object('at', (select workhorse.clock()))
+      ),
+      child_name = case
+        when job.child_name is null or erasing.keeps_name then job.child_name
+        else cast(job.id as text)
+      end
+  from erasing
+  where job.ctid = erasing.row_id
+),
+-- A child that was erased before its parent has kept its name until now.
+renamed as (
+  update workhorse.job
+  set child_name = cast(job.id as text)
+  where job.ctid = any (array(
+    select child.ctid
+    from erasing
+    cross join lateral (
+      select job.ctid from workhorse.job where job.parent_id = erasing.id and job.options -> 'erased' is not null
+      offset 0
+    ) as child
+  ))
+),
+outcome as (
+  update workhorse.job_outcome
+  set result = null,
+      error = case
+        when job_outcome.state <> 'succeeded' or job_outcome.result <> 'null'
+        then cast('{"type": "erased", "message": "The data of this job was erased"}' as jsonb)
+      end,
+      dismissed = job_outcome.state = 'failed'
+  where job_outcome.job_id = any (array(select erasing.id from erasing))
+),
+-- Keeps only the ids and numbers that statements read. This reaches the purge notes of children, too.
+history as (
+  update workhorse.job_event
+  set details = (
+    select jsonb_object_agg(member.key, member.value)
+    from jsonb_each(job_event.details) as member
+    where member.key in ('as', 'fence', 'worker', 'times', 'since')
+  )
+  where job_event.job_id = any (cast(:ids as uuid[]))
+    and job_event.details is not null
+),
+checkpoint as (
+  delete from workhorse.checkpoint where checkpoint.job_id = any (array(select erasing.id from erasing))
+),
+wait as (
+  delete from workhorse.job_wait where job_wait.job_id = any (array(select erasing.id from erasing))
+),
+progress as (
+  delete from workhorse.job_progress where job_progress.job_id = any (array(select erasing.id from erasing))
+),
+erased_event as (
+  update workhorse.event
+  set name = 'workhorse.signal/erased',
+      payload = 'null',
+      audit = null,
+      trace_context = null,
+      key_preview = left(event.key_preview, 0)
+  where event.id = any (array(
+    select own.id
+    from erasing as given
+    cross join lateral (
+      \ir signals-and-events.part.sql
+    ) as own
+  ))
+),
+-- A key that a live job still has is stored anyway, and its rate limit must hold.
+unused_key as materialized (
+  select used.queue, used.concurrency_key
+  from (select distinct queue, concurrency_key from erasing where concurrency_key is not null) as used
+  where (select true from workhorse.first_in_order(used.queue, used.concurrency_key) limit 1) is null
+    and (
+      select true
+      from workhorse.job_run
+      where job_run.state = 'running' and job_run.queue = used.queue and job_run.concurrency_key = used.concurrency_key
+      limit 1
+    ) is null
+),
+starts as (
+  delete from workhorse.start_log
+  where start_log.ctid = any (array(
+    select entry.ctid
+    from unused_key
+    cross join lateral (
+      select ctid from workhorse.start_log
+      where queue = unused_key.queue and concurrency_key = unused_key.concurrency_key
+      for update skip locked
+    ) as entry
+  ))
+),
+rate as (
+  delete from workhorse.start_rate
+  where start_rate.ctid = any (array(
+    select entry.ctid
+    from unused_key
+    cross join lateral (
+      select ctid from workhorse.start_rate
+      where queue = unused_key.queue and concurrency_key = unused_key.concurrency_key
+      for update skip locked
+    ) as entry
+  ))
+),
+schedule as (
+  delete from workhorse.removed_recurring_job
+  where removed_recurring_job.ctid = any (array(
+    select ctid from workhorse.removed_recurring_job
+    where (last_job_id in (select erasing.id from erasing)) is true
+    for update skip locked
+  ))
+)
+select count(*) from erasing

@@ -1,0 +1,25 @@
+-- Tries to lock the rows that an erasure changes besides the given jobs. Returns the first that another transaction
+-- holds: an event, a wait, or else the run, which a handler's step locks more weakly than JobLocks does.
+-- Locks: each job's run for update, its waits, its signals and its events. Never waits.
+-- Indexes: job_pk, job_run_pk, job_wait_pk, event_pk, event_job_idx, event_emitter_idx.
+select given.id as job_id, busy.event_id, busy.wait_name
+from unnest(cast(:ids as uuid[])) as given (id)
+cross join lateral (
+  select cast(null as uuid) as event_id, cast(null as text) as wait_name
+  from (select from workhorse.job_run where job_id = given.id offset 0) as run
+  where (select true from workhorse.job_run where job_id = given.id for update skip locked) is null
+  union all
+  select null, wait.name
+  from (select name from workhorse.job_wait where job_id = given.id offset 0) as wait
+  where (select true from workhorse.job_wait where job_id = given.id and name = wait.name for update skip locked)
+    is null
+  union all
+  select own.id, null
+  from (
+    \ir signals-and-events.part.sql
+  ) as own
+  where (select true from workhorse.event where event.id = own.id for update skip locked) is null
+    and (select true from workhorse.event where event.id = own.id)
+  offset 0
+) as busy
+limit 1
