@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -18,8 +17,6 @@ import dev.workhorse.internal.worker.pause.Breaker;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Claims the jobs of one queue in batches sized to its handlers, and hands them to the
@@ -39,20 +36,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	/** How long a free slot may wait for others, so that one claim serves them all. */
 	private static final Duration GATHERING = Duration.ofNanos(300_000);
 
-	private static final Logger logger = LoggerFactory.getLogger(QueueDispatcher.class);
-
 	private final String queue;
 
-	private final QueueSettings configured;
-
-	private final Function<QueueSettings, JobClaimer> claimers;
-
-	/** Null until the first poll, so that a new node never exceeds an override. */
-	private volatile @Nullable QueueSettings wanted;
-
-	private volatile QueueSettings settings;
-
-	private volatile JobClaimer claimer;
+	private final LimitsInForce limits;
 
 	private final AttemptRunner runner;
 
@@ -81,10 +67,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.pauses = pauses;
 		this.breaker = pauses.breaker(queue);
 		this.queue = queue;
-		this.configured = settings;
-		this.settings = settings;
-		this.claimers = claimers;
-		this.claimer = claimers.apply(settings);
+		this.limits = new LimitsInForce(queue, settings, claimers);
 		this.runner = runner;
 		this.nodeSlots = nodeSlots;
 		this.dispatched = new DispatchedJobs(this, runner, nodeSlots, this.speed);
@@ -99,28 +82,28 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected boolean isDaemon() {
-		return !this.claimer.hasHandlers();
+		return !claimer().hasHandlers();
 	}
 
 	@Override
 	public void onReady(String queue) {
 		if (queue.equals(this.queue)) {
-			this.claimer.onReady();
+			claimer().onReady();
 			wake();
 		}
 	}
 
 	@Override
 	public boolean offer(String queue, List<String> types, Runnable passOn) {
-		if (!queue.equals(this.queue) || free() < types.size() || !this.claimer.claimsFreely(types)) {
+		if (!queue.equals(this.queue) || free() < types.size() || !claimer().claimsFreely(types)) {
 			return false;
 		}
 		this.offered.set(passOn);
-		return this.wanted != null && isRunning() && !isFailing();
+		return this.limits.areKnown() && isRunning() && !isFailing();
 	}
 
 	void onPromoted(Instant since) {
-		this.claimer.onPromoted(since);
+		claimer().onPromoted(since);
 	}
 
 	@Override
@@ -132,7 +115,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void onFreed(String queue, String key) {
 		if (queue.equals(this.queue)) {
-			this.claimer.onFreed(key);
+			claimer().onFreed(key);
 			wake();
 		}
 	}
@@ -194,28 +177,16 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	int slots() {
-		return this.settings.concurrency();
+		return this.limits.slots();
 	}
 
-	void override(QueueLimits limits) {
-		QueueSettings next = this.configured.overriddenBy(limits);
-		if (!next.equals(this.wanted)) {
-			this.wanted = next;
+	private JobClaimer claimer() {
+		return this.limits.claimer();
+	}
+
+	void override(QueueLimits override) {
+		if (this.limits.override(override)) {
 			wake();
-		}
-	}
-
-	// Runs between claims, so that no claim mixes old and new limits.
-	private void applyOverride() {
-		QueueSettings next = this.wanted;
-		if (next != null && !next.equals(this.settings)) {
-			this.claimer.lateStarts().store(this.queue);
-			this.claimer = this.claimers.apply(next);
-			this.settings = next;
-			logger.info("Queue {} now runs with limits {} (configured: {})", PrintableText.of(this.queue), next,
-					this.configured);
-			this.dispatched.recall();
-			this.nodeSlots.resize();
 		}
 	}
 
@@ -229,19 +200,22 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected Duration round() {
-		if (this.wanted == null) {
+		if (!this.limits.areKnown()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		applyOverride();
+		if (this.limits.apply()) {
+			this.dispatched.recall();
+			this.nodeSlots.resize();
+		}
 		this.pauses.storeOpening(this.queue);
 		this.dispatched.releaseStale();
-		this.claimer.lateStarts().store(this.queue);
+		claimer().lateStarts().store(this.queue);
 		Duration untilNext = claimInTurn();
 		this.dispatched.untilStale().ifPresent(this::wake);
 		if (usableSlots() < slots()) {
 			wake(Breaker.STEP);
 		}
-		return this.claimer.limit(untilNext);
+		return claimer().limit(untilNext);
 	}
 
 	private Duration claimInTurn() {
@@ -278,10 +252,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.moreToClaim = false;
 		if (this.breaker.isProbeDue() && free() > 0) {
 			long sentAt = System.nanoTime();
-			this.claimer.probe(this.breaker).ifPresent((job) -> {
+			claimer().probe(this.breaker).ifPresent((job) -> {
 				Attempt attempt = this.runner.acceptProbe(job);
 				if (attempt.definition().batching() != null) {
-					this.dispatched.addBatches(List.of(this.claimer.batches().newBatch(attempt)), sentAt);
+					this.dispatched.addBatches(List.of(claimer().batches().newBatch(attempt)), sentAt);
 				}
 				else {
 					this.dispatched.add(List.of(attempt), false, sentAt);
@@ -300,7 +274,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		int free = freeInTurn();
 		if (free > 0) {
 			long sentAt = System.nanoTime();
-			SlotClaim claimed = this.claimer.forFreeSlots(free);
+			SlotClaim claimed = claimer().forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
 			int taken = execute(claimed.jobs(), false, sentAt);
 			if (this.moreToClaim && taken < free) {
@@ -315,12 +289,12 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		int capacity = free() + ahead;
 		// With threads to spare, jobs claimed ahead would begin at once.
 		boolean spareThreads = usableSlots() < this.nodeSlots.size();
-		if (ahead == 0 || spareThreads || capacity <= ahead / 2 || !this.claimer.mayGoAhead()) {
+		if (ahead == 0 || spareThreads || capacity <= ahead / 2 || !claimer().mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		long sentAt = System.nanoTime();
-		execute(this.claimer.ahead(capacity), true, sentAt);
-		return (this.claimer.mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
+		execute(claimer().ahead(capacity), true, sentAt);
+		return (claimer().mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
 
 	/**
@@ -342,7 +316,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			}
 		}
 		this.dispatched.add(single, ahead, sentAt);
-		List<Batch> batches = this.claimer.batches().form(forBatches, forBatches.size(), this.runner);
+		List<Batch> batches = claimer().batches().form(forBatches, forBatches.size(), this.runner);
 		this.dispatched.addBatches(batches, sentAt);
 		return single.size() + batches.size();
 	}
@@ -358,21 +332,21 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 * claims are large without waiting.
 	 */
 	private boolean gathers() {
-		return this.claimer.countsStarts() && this.speed.jobsWithin(GATHERING, slots(), slots()) == slots();
+		return claimer().countsStarts() && this.speed.jobsWithin(GATHERING, slots(), slots()) == slots();
 	}
 
 	/**
 	 * Let starts count for a rate from when their handlers are called.
 	 */
 	void watchStarts(List<Attempt> attempts, long sentAt) {
-		if (this.claimer.countsStarts() && attempts.get(0).job().limited() != null) {
+		if (claimer().countsStarts() && attempts.get(0).job().limited() != null) {
 			attempts.forEach((attempt) -> attempt.onHandlerCall(() -> checkStart(attempt, sentAt)));
 		}
 	}
 
 	private void checkStart(Attempt started, long sentAt) {
 		Duration sinceClaim = Duration.ofNanos(System.nanoTime() - sentAt);
-		if (this.claimer.lateStarts().onHandlerCall(Objects.requireNonNull(started.job().limited()), sinceClaim)) {
+		if (claimer().lateStarts().onHandlerCall(Objects.requireNonNull(started.job().limited()), sinceClaim)) {
 			wake();
 		}
 	}
