@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -86,6 +88,26 @@ class SeveralStoresIntegrationTests {
 				.containsExactly(store);
 		}
 		awaitRuns("a in a", "b in b", "c in c");
+	}
+
+	@Test
+	void eachStoreCountsItsOwnFailuresAndHasItsOwnBreaker() {
+		Workhorse node = start(this.tenants.builder()
+			.manual()
+			.workOn(this.type, 1)
+			.pauseAfterFailures(this.type, 2)
+			.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+				throw new IllegalStateException("down");
+			})));
+		Predicate<String> isPaused = (store) -> node.inStore(store,
+				() -> node.jobs().pauses().stream().anyMatch((pause) -> pause.queue().equals(this.type)));
+		Consumer<String> failIn = (store) -> node.inStore(store, () -> node
+			.run(node.queue().enqueue(this.type, "x", EnqueueOptions.defaults().queue(this.type).maxAttempts(1))));
+		List.of("a", "c").forEach(failIn);
+		assertThat(List.of("a", "c")).noneMatch(isPaused);
+		failIn.accept("c");
+		assertThat(List.of("a", "c")).filteredOn(isPaused).containsExactly("c");
+		node.inStore("c", () -> node.jobs().resume(this.type));
 	}
 
 	@Test
