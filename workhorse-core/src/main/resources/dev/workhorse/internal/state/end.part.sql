@@ -15,7 +15,7 @@
 --   newer_id          the job that supersedes it; by default the one that waits behind it
 --   superseded_by     completes the message "superseded by"
 --   in_history        false if the statement writes the history itself
--- Defines ended (job_id, state, attempt, fence, next_id, watched), with the jobs that it ended.
+-- Defines ended (job_id, state, attempt, fence, next_id, watched, failure_job_id), with the jobs that it ended.
 \ir store-outcome.part.sql,
 end_follow_up as (
   insert into workhorse.follow_up (job_id, kind)

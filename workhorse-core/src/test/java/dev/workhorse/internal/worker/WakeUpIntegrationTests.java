@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
@@ -18,8 +19,10 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
@@ -68,6 +71,37 @@ class WakeUpIntegrationTests {
 				.atMost(SOON)
 				.until(() -> accepting.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
 		}
+	}
+
+	@Test
+	void failureJobStartsAtOnce() {
+		CompletableFuture<UUID> givenUp = new CompletableFuture<>();
+		Workhorse worker = this.nodes.start((node) -> failing(node, "doomed").handler(
+				HandlerDefinition.of("doomed", String.class, (payload, job) -> givenUp.complete(job.failure().jobId()))
+					.asFailureHandler()));
+		Polling.await("the first poll").until(() -> worker.workerStatus().sincePoll() != null);
+		UUID letter = worker.queue().enqueue("doomed", "x", EnqueueOptions.defaults().queue("doomed"));
+		assertThat(givenUp).succeedsWithin(SOON).isEqualTo(letter);
+	}
+
+	@Test
+	void deadLetterWithoutAFailureHandlerWakesNobody() {
+		StatementCounter counter = StatementCounter.on(database.dataSource());
+		UUID letter = database.queue().enqueue("plain", "x", EnqueueOptions.defaults().queue("plain"));
+		Workhorse worker = this.nodes.start((node) -> failing(node, "plain").workerDataSource(counter.dataSource()));
+		this.nodes.await(letter, JobState.FAILED);
+		worker.stop(SOON);
+		assertThat(counter.sql().stream().dropWhile((sql) -> !sql.contains("start_failure_job"))).isNotEmpty()
+			.noneMatch((sql) -> sql.contains("pg_notify(unnest"));
+	}
+
+	private static WorkhorseBuilder failing(WorkhorseBuilder node, String type) {
+		return node.pollInterval(SLOW)
+			.lease(Duration.ofHours(1))
+			.workOn(type, 2)
+			.handler(HandlerDefinition.of(type, String.class, (payload, job) -> {
+				throw new PermanentFailureException("no");
+			}));
 	}
 
 	@Test

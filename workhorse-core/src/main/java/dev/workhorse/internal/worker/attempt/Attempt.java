@@ -384,7 +384,9 @@ public final class Attempt extends StepContext {
 	}
 
 	/**
-	 * Note whether a job of its key, or a dependent, was waiting for this one to end.
+	 * Note which jobs can run now that this one has ended.
+	 * @param follower whether a job of its key or its failure job can
+	 * @param watcher whether a dependent may
 	 */
 	void awaitedBy(boolean follower, boolean watcher) {
 		this.followed = follower;

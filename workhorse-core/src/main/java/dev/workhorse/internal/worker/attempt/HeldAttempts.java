@@ -120,8 +120,9 @@ public final class HeldAttempts implements WakeUps.Listener {
 			// perhaps on another node
 			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());
 		}
-		if (outcome == AttemptOutcome.FAILED) {
-			// for its failure job, which another node may have declared
+		if (outcome == AttemptOutcome.FAILED && attempt.isFollowed()) {
+			// for its failure job: with a job of its key behind it, it would be
+			// superseded
 			this.wakeUps.accepted(attempt.queue(), 0);
 		}
 		ClaimedJob.Limited limited = attempt.job().limited();

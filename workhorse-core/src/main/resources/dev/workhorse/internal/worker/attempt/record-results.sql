@@ -1,5 +1,6 @@
 -- Records how the attempts of a batch ended, except for suspensions. Returns the attempts that it recorded, how each
--- ended, and whether another job waits for it. An attempt that has lost its lease changes nothing.
+-- ended, and whether another job, such as its failure job, waits for it. An attempt that has lost its lease changes
+-- nothing.
 -- A job whose cancellation was requested is cancelled, unless the attempt succeeded. A job that fails while a newer one
 -- waits behind it is superseded instead of retried. A released job keeps its position in the queue.
 -- Locks: the runs, in the order of their ids. Skips one that is locked or has just changed, which the caller records
@@ -75,6 +76,6 @@ event as (
     case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt, again.error
   from again
 )
-select job_id, fence, state as ending, next_id is not null as followed, watched from ended
+select job_id, fence, state as ending, coalesce(next_id, failure_job_id) is not null as followed, watched from ended
 union all
 select job_id, fence, reason, watched and reason = 'retried', false from again
