@@ -16,6 +16,7 @@
 
 	<properties>
 		<benchmarks.skip>false</benchmarks.skip>
+		<spring-retry.version>2.0.12</spring-retry.version>
 	</properties>
 
 	<dependencies>
@@ -80,6 +81,12 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.retry</groupId>
+			<artifactId>spring-retry</artifactId>
+			<version>${spring-retry.version}</version>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>

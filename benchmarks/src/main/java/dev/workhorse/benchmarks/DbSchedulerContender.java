@@ -3,6 +3,7 @@ package dev.workhorse.benchmarks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
@@ -23,30 +24,16 @@ import com.github.kagkarlsson.scheduler.task.schedule.Schedule;
 import com.zaxxer.hikari.HikariDataSource;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+
 /**
  * db-scheduler.
  */
 final class DbSchedulerContender implements Contender {
 
-	private static final String TABLE = """
-			create table if not exists scheduled_tasks (
-			  task_name text not null,
-			  task_instance text not null,
-			  task_data bytea,
-			  execution_time timestamptz not null,
-			  picked boolean not null,
-			  picked_by text,
-			  last_success timestamptz,
-			  last_failure timestamptz,
-			  consecutive_failures int,
-			  last_heartbeat timestamptz,
-			  version bigint not null,
-			  priority smallint,
-			  primary key (task_name, task_instance)
-			);
-			create index if not exists execution_time_idx on scheduled_tasks (execution_time);
-			create index if not exists last_heartbeat_idx on scheduled_tasks (last_heartbeat);
-			""";
+	private static final Resource TABLE = new ClassPathResource("db-scheduler.sql", DbSchedulerContender.class);
 
 	private static final double LOWER = 1;
 
@@ -85,7 +72,7 @@ final class DbSchedulerContender implements Contender {
 	DbSchedulerContender(BenchmarkDatabase database, Duration poll) {
 		this.poll = poll;
 		this.database = database;
-		database.jdbc().execute(TABLE);
+		new ResourceDatabasePopulator(TABLE).execute(Objects.requireNonNull(database.jdbc().getDataSource()));
 		this.client = SchedulerClient.Builder.create(database.pool(WORKERS), List.of(this.task, this.recurring))
 			.serializer(new JacksonSerializer())
 			.build();

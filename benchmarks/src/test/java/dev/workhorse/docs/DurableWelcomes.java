@@ -1,0 +1,43 @@
+package dev.workhorse.docs;
+
+import dev.workhorse.JobType;
+import dev.workhorse.Queue;
+import dev.workhorse.docs.AsyncWelcomes.Mails;
+import dev.workhorse.handler.JobFailureHandler;
+import dev.workhorse.handler.JobHandler;
+
+/**
+ * {@link AsyncWelcomes} after the move.
+ */
+class DurableWelcomes {
+
+	private final Queue queue;
+
+	private final Mails mails;
+
+	DurableWelcomes(Queue queue, Mails mails) {
+		this.queue = queue;
+		this.mails = mails;
+	}
+
+	// tag::durable[]
+	public void welcome(long customerId) {
+		this.queue.enqueue(new Welcome(customerId));
+	}
+
+	@JobHandler(maxAttempts = 4, retryPolicy = "fixed:PT0.1S")
+	void send(Welcome welcome) {
+		this.mails.welcome(welcome.customerId());
+	}
+
+	@JobFailureHandler
+	void giveUp(Welcome welcome) {
+		this.mails.tellSupport(welcome.customerId());
+	}
+
+	@JobType("mail.welcome")
+	record Welcome(long customerId) {
+	}
+	// end::durable[]
+
+}
