@@ -70,3 +70,12 @@ create table if not exists imports (
   lines integer not null,
   event_types integer not null
 );
+
+-- The faults that you have asked for, see StagedFaults.
+create table if not exists staged_outages (
+  ends_at timestamptz not null
+);
+
+create table if not exists staged_jams (
+  parcel text not null
+);

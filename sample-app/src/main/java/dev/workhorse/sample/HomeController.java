@@ -1,12 +1,14 @@
 package dev.workhorse.sample;
 
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /**
- * Says what can be tried.
+ * Says what can be tried, as a page for browsers and as text for {@code curl}.
  */
 @RestController
 final class HomeController {
@@ -45,11 +47,22 @@ final class HomeController {
 
 			  curl {url}/summary   what the handlers have done
 
+			Stage work for an operator, or open {url} in a browser for a guide:
+
+			  curl -X POST {url}/try/outage     an outage that heals
+			  curl -X POST {url}/try/approval   a refund to approve
+			  curl -X POST {url}/try/workflow   a failed workflow to finish
+
 			Open {url}/actuator/workhorse in a browser to see the jobs.
 			""";
 
-	@GetMapping(path = "/", produces = MediaType.TEXT_PLAIN_VALUE)
-	String home() {
+	@GetMapping(path = "/", produces = MediaType.TEXT_HTML_VALUE)
+	Resource page() {
+		return new ClassPathResource("home.html");
+	}
+
+	@GetMapping("/")
+	String text() {
 		String url = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
 		return TEXT.replace("{url}", url);
 	}

@@ -88,6 +88,7 @@ final class WebhookFeed {
 			logger.info("What became of them:\n\n{}", FeedReport.of(result, uploads, imported));
 			logger.info("Still serving on {} - try: curl {}", url, url);
 			logger.info("See its jobs in a browser: {}/actuator/workhorse", url);
+			logger.info("Try an outage, an approval and a failed workflow in a browser: {}", url);
 		}
 		catch (Exception ex) {
 			if (!this.feeder.isShutdown()) {

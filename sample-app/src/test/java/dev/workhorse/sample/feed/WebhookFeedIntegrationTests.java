@@ -27,6 +27,7 @@ class WebhookFeedIntegrationTests {
 		int sent = FeedPlan.of(Delivery.recorded(JsonMapper.shared())).size();
 		try (RunningSample sample = RunningSample.start()) {
 			String report = awaitReport(output, 1);
+			assertThat(report).as("the warning of a pool that is too small").doesNotContain("maximum-pool-size");
 			assertRow(report, "deliveries sent", sent);
 			assertRow(report, "accepted", DELIVERIES);
 			assertRow(report, "replayed", sent - DELIVERIES - TAMPERED);

@@ -1,0 +1,79 @@
+package dev.workhorse.sample.oncall;
+
+import java.math.BigDecimal;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+
+/**
+ * Starts each situation, and redirects to the view of the page that shows it.
+ */
+@RestController
+final class OnCallController {
+
+	private static final Customer GRACE = Customer.named("grace");
+
+	private static final List<String> READERS = List.of("grace", "alan", "barbara", "donald", "edsger", "frances",
+			"john", "ken", "leslie", "margaret", "niklaus", "radia");
+
+	private static final Duration OUTAGE = Duration.ofSeconds(30);
+
+	private final StagedFaults faults;
+
+	private final Newsletters newsletters;
+
+	private final Refunds refunds;
+
+	private final Shipments shipments;
+
+	OnCallController(StagedFaults faults, Newsletters newsletters, Refunds refunds, Shipments shipments) {
+		this.faults = faults;
+		this.newsletters = newsletters;
+		this.refunds = refunds;
+		this.shipments = shipments;
+	}
+
+	@PostMapping("/try/outage")
+	ResponseEntity<String> outage() {
+		this.faults.takeMailProviderDown(OUTAGE);
+		READERS.stream().map(Customer::named).forEach(this.newsletters::sendTo);
+		return show("Watch the queue 'mail' pause and resume", "/");
+	}
+
+	@PostMapping("/try/approval")
+	ResponseEntity<String> approval() {
+		UUID job = this.refunds.request(GRACE, newOrderId(), new BigDecimal("249.90"), "The chair arrived broken");
+		return show("Answer the request for a refund", "/jobs/" + job);
+	}
+
+	@PostMapping("/try/workflow")
+	ResponseEntity<String> workflow() {
+		String orderId = newOrderId();
+		List<String> parcels = List.of(orderId + "/1", orderId + "/2", orderId + "/3");
+		this.faults.jamPrinterAt(parcels.get(1));
+		UUID job = this.shipments.ship(GRACE, orderId, parcels);
+		return show("Run the failed label again", "/jobs/" + job);
+	}
+
+	private static String newOrderId() {
+		return "C-" + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
+	}
+
+	private static ResponseEntity<String> show(String task, String view) {
+		URI page = ServletUriComponentsBuilder.fromCurrentContextPath()
+			.path("/actuator/workhorse")
+			.fragment(view)
+			.build()
+			.toUri();
+		return ResponseEntity.status(HttpStatus.SEE_OTHER).location(page).body(task + ": " + page + "\n");
+	}
+
+}

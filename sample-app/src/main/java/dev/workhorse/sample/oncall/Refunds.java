@@ -1,0 +1,84 @@
+package dev.workhorse.sample.oncall;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobType;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.handler.WaitTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Asks a person before it refunds. The job holds no thread while it waits, and the page
+ * builds the form for the answer from {@link Review}.
+ */
+@Component
+class Refunds {
+
+	private final Queue queue;
+
+	Refunds(Queue queue) {
+		this.queue = queue;
+	}
+
+	UUID request(Customer customer, String orderId, BigDecimal amount, String complaint) {
+		return this.queue.enqueue(new Refund(orderId, amount, complaint, customer.email()),
+				EnqueueOptions.idempotencyKey(orderId + "/refund").tags(customer.tag()));
+	}
+
+	@JobHandler
+	String decide(Refund refund, JobContext job) {
+		try {
+			Review review = job.awaitSignal("review", Review.class, Duration.ofDays(3));
+			return switch (review.decision()) {
+				case APPROVE -> "Refunded %s: %s".formatted(refund.amount(), review.explanation());
+				case REJECT -> "Rejected: " + review.explanation();
+			};
+		}
+		catch (WaitTimeoutException ex) {
+			throw new PermanentFailureException("Nobody reviewed the refund within three days", ex);
+		}
+	}
+
+	/**
+	 * A customer's request for a refund.
+	 *
+	 * @param orderId the order
+	 * @param amount how much she wants back
+	 * @param complaint why
+	 * @param email her address
+	 */
+	@JobType("refund.decide")
+	record Refund(String orderId, BigDecimal amount, String complaint, String email) {
+
+	}
+
+	/**
+	 * The answer. This package is {@code @NullMarked}, so a member is required unless it
+	 * is {@code @Nullable}.
+	 *
+	 * @param decision whether to refund
+	 * @param explanation what to tell the customer
+	 * @param ticket the ticket at the help desk, if there is one
+	 */
+	record Review(Decision decision, String explanation, @Nullable String ticket) {
+
+	}
+
+	/**
+	 * The choices that the form offers.
+	 */
+	enum Decision {
+
+		APPROVE, REJECT
+
+	}
+
+}

@@ -1,0 +1,8 @@
+/**
+ * Work for an operator: an outage that heals, a refund to approve, and a shipment that is
+ * stuck. Each job is tagged with its customer, so that you can find and erase her data.
+ */
+@NullMarked
+package dev.workhorse.sample.oncall;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,133 @@
+package dev.workhorse.sample.oncall;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.JobSummary;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePause;
+import dev.workhorse.test.JobTester;
+import dev.workhorse.workflow.Workflows;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.transaction.annotation.Transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+@SpringBootTest(properties = "sample.feed=false")
+@AutoConfigureMockMvc
+@Transactional
+@ExtendWith(OutputCaptureExtension.class)
+class OnCallIntegrationTests {
+
+	private static final Audit OPERATOR = new Audit("ada", "On call");
+
+	@Autowired
+	private MockMvcTester shop;
+
+	@Autowired
+	private JobTester tester;
+
+	@Autowired
+	private Jobs jobs;
+
+	@Autowired
+	private Workflows workflows;
+
+	@Autowired
+	private JdbcClient jdbc;
+
+	@Test
+	void browserGetsAButtonForEachSituationAndCurlGetsText() {
+		assertThat(this.shop.get().uri("/").header("Accept", "text/html,*/*;q=0.8"))
+			.hasContentTypeCompatibleWith(MediaType.TEXT_HTML)
+			.bodyText()
+			.contains("action=\"try/outage\"", "action=\"try/approval\"", "action=\"try/workflow\"");
+		assertThat(this.shop.get().uri("/").accept(MediaType.ALL)).hasContentTypeCompatibleWith(MediaType.TEXT_PLAIN)
+			.bodyText()
+			.contains("curl -X POST http://localhost/try/outage");
+	}
+
+	@Test
+	void outagePausesTheQueueAndHeals(CapturedOutput log) {
+		stage("outage");
+		this.tester.ignoringFailures().advance(Duration.ofSeconds(20));
+		assertThat(this.jobs.pauses()).extracting(QueuePause::queue, QueuePause::source)
+			.containsExactly(tuple("mail", "breaker"));
+		assertThat(states("newsletter.send")).hasSize(12).doesNotContain(JobState.SUCCEEDED, JobState.FAILED);
+
+		this.jdbc.sql("update staged_outages set ends_at = ends_at - interval '30 seconds'").update();
+		this.tester.ignoringFailures().advance(Duration.ofSeconds(20));
+		assertThat(this.jobs.pauses()).isEmpty();
+		assertThat(states("newsletter.send")).hasSize(12).containsOnly(JobState.SUCCEEDED);
+		assertThat(log).contains("Staged: the mail provider").doesNotContain("ERROR", "\tat ");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "APPROVE, Refunded 249.90: Sorry", "REJECT, Rejected: Sorry" })
+	void refundWaitsForItsReview(Refunds.Decision decision, String result) {
+		stage("approval");
+		this.tester.advance(Duration.ofDays(1));
+		assertThat(states("refund.decide")).containsExactly(JobState.WAITING);
+		UUID refund = find(JobFilter.all().ofType("refund.decide")).get(0).id();
+		this.workflows.signal(refund, "review", new Refunds.Review(decision, "Sorry", null));
+		assertThat(this.workflows.await(refund, String.class, Duration.ofSeconds(1))).isEqualTo(result);
+	}
+
+	@Test
+	void runningTheFailedLabelAgainFinishesTheShipment(CapturedOutput log) {
+		stage("workflow");
+		this.tester.ignoringFailures().runDue();
+		assertThat(states("shipment.label")).containsExactlyInAnyOrder(JobState.SUCCEEDED, JobState.FAILED,
+				JobState.SUCCEEDED);
+		assertThat(states("shipment.book")).containsExactly(JobState.FAILED);
+		assertThat(log).contains("The printer jammed").doesNotContain("ERROR", "\tat ");
+
+		find(JobFilter.all().ofType("shipment.label")).stream()
+			.filter((label) -> label.state() == JobState.FAILED)
+			.forEach((label) -> this.jobs.retry(label.id(), "paper", OPERATOR));
+		assertThat(this.tester.ignoringFailures().runDue()).isEqualTo(2);
+		assertThat(states("shipment.book")).containsExactly(JobState.SUCCEEDED);
+	}
+
+	@Test
+	void tagFindsAllJobsOfACustomer() {
+		Stream.of("outage", "approval", "workflow").forEach(this::stage);
+		assertThat(find(JobFilter.all().tagged("customer:grace"))).extracting(JobSummary::type)
+			.containsExactlyInAnyOrder("newsletter.send", "refund.decide", "shipment.pick", "shipment.label",
+					"shipment.label", "shipment.label", "shipment.book");
+	}
+
+	private void stage(String situation) {
+		assertThat(this.shop.post().uri("/try/" + situation)).hasStatus(HttpStatus.SEE_OTHER)
+			.redirectedUrl()
+			.startsWith("http://localhost/actuator/workhorse#/");
+	}
+
+	private List<JobState> states(String type) {
+		return find(JobFilter.all().ofType(type)).stream().map(JobSummary::state).toList();
+	}
+
+	private List<JobSummary> find(JobFilter filter) {
+		return this.jobs.list(filter, null, 100).items();
+	}
+
+}
