@@ -7,8 +7,10 @@ import java.sql.Statement;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +37,22 @@ final class WorkerDataSource extends HikariDataSource {
 	private final Set<PGConnection> prepared = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+	private final Supplier<Credentials> currentCredentials;
+
 	private volatile boolean pooled;
+
+	WorkerDataSource(Supplier<Credentials> currentCredentials) {
+		this.currentCredentials = currentCredentials;
+	}
+
+	/**
+	 * HikariCP calls this for each new connection, unless it has a credentials provider.
+	 * The application may have replaced its credentials since the last one.
+	 */
+	@Override
+	public Credentials getCredentials() {
+		return this.currentCredentials.get();
+	}
 
 	@Override
 	public Connection getConnection() throws SQLException {

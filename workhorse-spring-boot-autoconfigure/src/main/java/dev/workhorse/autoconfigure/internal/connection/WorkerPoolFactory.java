@@ -46,41 +46,40 @@ final class WorkerPoolFactory {
 			throw PropertyBounds.violation("workhorse.worker.connections", size,
 					"0 or %d to %d".formatted(MIN_SIZE, MAX_SIZE));
 		}
-		HikariConfig config = settings(application);
-		if (config == null) {
+		HikariDataSource source = source(application);
+		if (source == null) {
 			logger.info("Could not derive a worker pool from {}; sharing the application's pool",
 					application.getClass().getName());
 			return null;
 		}
+		HikariConfig config = new HikariConfig();
+		source.copyStateTo(config);
 		own(config);
 		// a node without workers only ever tells the others of new jobs
 		config.setMaximumPoolSize((properties.enabled()) ? size : 1);
 		config.setMinimumIdle((properties.enabled()) ? 1 : 0);
 		// passing the configuration to the constructor would connect at once
-		HikariDataSource pool = new WorkerDataSource();
+		HikariDataSource pool = new WorkerDataSource(source::getCredentials);
 		config.copyStateTo(pool);
 		return pool;
 	}
 
-	private static @Nullable HikariConfig settings(DataSource application) {
+	/**
+	 * Return the application's pool, or an unused one with the same address.
+	 */
+	private static @Nullable HikariDataSource source(DataSource application) {
 		if (application instanceof AbstractRoutingDataSource) {
 			// where it leads differs from call to call
 			return null;
 		}
-		HikariConfig config = new HikariConfig();
 		HikariDataSource hikari = DataSourceUnwrapper.unwrap(application, HikariConfigMXBean.class,
 				HikariDataSource.class);
 		if (hikari != null) {
-			hikari.copyStateTo(config);
-			if (hikari.getCredentialsProvider() == null) {
-				// they may be replaced while the application runs
-				config.setCredentialsProvider(hikari::getCredentials);
-			}
-			return config;
+			return hikari;
 		}
 		try {
-			DataSourceBuilder.derivedFrom(application).type(HikariDataSource.class).build().copyStateTo(config);
-			return (config.getJdbcUrl() != null) ? config : null;
+			HikariDataSource derived = DataSourceBuilder.derivedFrom(application).type(HikariDataSource.class).build();
+			return (derived.getJdbcUrl() != null) ? derived : null;
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Could not read the DataSource settings", ex);
