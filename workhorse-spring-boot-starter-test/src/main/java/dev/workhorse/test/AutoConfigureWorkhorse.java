@@ -8,7 +8,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.test.context.PropertyMapping;
 
 /**
  * Gives a slice test, such as {@code @DataJpaTest}, a {@link dev.workhorse.Queue}, a
@@ -28,7 +27,6 @@ public @interface AutoConfigureWorkhorse {
 	 * wait with {@link JobTester#awaitDone()}.
 	 * @return whether there are worker threads; by default only the test runs jobs
 	 */
-	@PropertyMapping(OwnSchema.WORKERS)
 	boolean workers() default false;
 
 	/**
@@ -38,7 +36,6 @@ public @interface AutoConfigureWorkhorse {
 	 * for all tests.
 	 * @return whether to be strict; by default, differences are logged as warnings
 	 */
-	@PropertyMapping(value = OwnSchema.STRICT, skip = PropertyMapping.Skip.ON_DEFAULT_VALUE)
 	boolean strict() default false;
 
 	/**
@@ -46,7 +43,6 @@ public @interface AutoConfigureWorkhorse {
 	 * {@code spring.test.database.replace}.
 	 * @return by default {@code none}, as jobs need PostgreSQL
 	 */
-	@PropertyMapping("spring.test.database.replace")
 	String replaceDatabase() default "none";
 
 }

@@ -1,0 +1,55 @@
+package dev.workhorse.test;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
+
+/**
+ * Turns the attributes of {@link AutoConfigureWorkhorse} into properties. Spring Boot's
+ * {@code @PropertyMapping} cannot, because 3.5 and 4 have it in different packages.
+ */
+final class AnnotationPropertiesFactory implements ContextCustomizerFactory {
+
+	@Override
+	public @Nullable ContextCustomizer createContextCustomizer(Class<?> testClass,
+			List<ContextConfigurationAttributes> configurations) {
+		AutoConfigureWorkhorse annotation = TestContextAnnotationUtils.findMergedAnnotation(testClass,
+				AutoConfigureWorkhorse.class);
+		if (annotation == null) {
+			return null;
+		}
+		Map<String, Object> properties = new HashMap<>();
+		properties.put(OwnSchema.WORKERS, annotation.workers());
+		properties.put("spring.test.database.replace", annotation.replaceDatabase());
+		// the default must not override the property, which applies to all tests
+		if (annotation.strict()) {
+			properties.put(OwnSchema.STRICT, true);
+		}
+		return new AnnotationProperties(properties);
+	}
+
+	/**
+	 * Test classes with equal properties share a context.
+	 */
+	private record AnnotationProperties(Map<String, Object> properties) implements ContextCustomizer {
+
+		@Override
+		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
+			context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("autoConfigureWorkhorse", this.properties));
+		}
+
+	}
+
+}
