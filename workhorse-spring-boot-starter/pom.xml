@@ -22,6 +22,13 @@
 		<dependency>
 			<groupId>dev.workhorse</groupId>
 			<artifactId>workhorse-spring-boot-autoconfigure</artifactId>
+			<exclusions>
+				<exclusion>
+					<!-- Only Spring Boot 4 has it, and there spring-boot-starter-jdbc brings it -->
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-jdbc</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -39,10 +39,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -59,12 +57,20 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
  * An application that brings a {@link Workhorse} of its own also prepares its schema; it
  * is then started and stopped with the application like the configured one.
  */
-@AutoConfiguration(after = DataSourceAutoConfiguration.class,
-		afterName = { "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration",
-				"org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
-				"org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration",
-				"org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration",
-				"org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration" })
+@AutoConfiguration(afterName = {
+		// Spring Boot 4
+		"org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration",
+		"org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
+		"org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration",
+		"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+		"org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration",
+		"org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration",
+		// Spring Boot 3.5
+		"org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration",
+		"org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration",
+		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+		"org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration",
+		"org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration" })
 @ConditionalOnBean(DataSource.class)
 @ConditionalOnBooleanProperty(name = "workhorse.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(WorkhorseProperties.class)
@@ -241,7 +247,7 @@ public final class WorkhorseAutoConfiguration {
 				.name((properties.name() != null) ? properties.name() : NodeName.of(environment));
 			properties.queues()
 				.forEach((name, queue) -> PropertyBounds.checkQueue(name, () -> apply(name, queue, builder)));
-			if (Threading.VIRTUAL.isActive(environment)) {
+			if (usesVirtualThreads(environment)) {
 				builder.handlerThreads(virtualThreads());
 			}
 		}
@@ -263,6 +269,12 @@ public final class WorkhorseAutoConfiguration {
 			if (queue.ordered()) {
 				builder.ordered(name);
 			}
+		}
+
+		// Spring Boot 3.5 and 4 have their Threading in different packages.
+		private static boolean usesVirtualThreads(Environment environment) {
+			return environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+					&& Runtime.version().feature() >= 21;
 		}
 
 		private static ThreadFactory virtualThreads() {

@@ -15,8 +15,9 @@ import org.springframework.context.annotation.Bean;
  * Auto-configuration for meters about jobs.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class,
-		afterName = "org.springframework.boot.micrometer.metrics.autoconfigure."
-				+ "CompositeMeterRegistryAutoConfiguration")
+		afterName = {
+				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
+				"org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({ MeterRegistry.class, Workhorse.class })
 @EnableConfigurationProperties(WorkhorseMetricsProperties.class)

@@ -14,7 +14,8 @@ import org.springframework.context.annotation.Bean;
  * Auto-configuration for observations of requests and attempts.
  */
 @AutoConfiguration(after = WorkhorseAutoConfiguration.class,
-		afterName = "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+		afterName = { "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
+				"org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration" })
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean({ ObservationRegistry.class, Workhorse.class })
 public final class WorkhorseObservationAutoConfiguration {

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.event.DurableEventListener;
@@ -20,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.MethodParameter;
-import org.springframework.core.Nullness;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -79,8 +79,17 @@ final class JobHandlerMethod implements Handler<Object> {
 	 */
 	boolean requiresPayload() {
 		int payload = this.signature.payloadIndex();
-		return payload >= 0
-				&& Nullness.forMethodParameter(new MethodParameter(this.method, payload)) != Nullness.NULLABLE;
+		return payload >= 0 && !isNullable(payload);
+	}
+
+	// Spring 6.2 has no Nullness, which would do this.
+	private boolean isNullable(int index) {
+		if (KotlinFunctions.isReflectable(this.method)) {
+			return KotlinFunctions.isNullable(this.method, index);
+		}
+		Parameter parameter = this.method.getParameters()[index];
+		return parameter.getAnnotatedType().isAnnotationPresent(Nullable.class) || Stream.of(parameter.getAnnotations())
+			.anyMatch((annotation) -> annotation.annotationType().getSimpleName().equals("Nullable"));
 	}
 
 	/**

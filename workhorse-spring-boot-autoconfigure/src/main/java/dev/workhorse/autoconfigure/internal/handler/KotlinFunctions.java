@@ -18,6 +18,7 @@ import kotlin.coroutines.EmptyCoroutineContext;
 import kotlin.jvm.JvmClassMappingKt;
 import kotlin.reflect.KClass;
 import kotlin.reflect.KFunction;
+import kotlin.reflect.KParameter;
 import kotlin.reflect.KType;
 import kotlin.reflect.jvm.ReflectJvmMapping;
 import kotlinx.coroutines.BuildersKt;
@@ -88,7 +89,15 @@ final class KotlinFunctions {
 		}
 	}
 
-	private static boolean isReflectable(Method method) {
+	/**
+	 * Whether a parameter of a {@linkplain #isReflectable reflectable} method has a
+	 * nullable type.
+	 */
+	static boolean isNullable(Method method, int index) {
+		return Types.isNullable(method, index);
+	}
+
+	static boolean isReflectable(Method method) {
 		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(method.getDeclaringClass());
 	}
 
@@ -103,6 +112,17 @@ final class KotlinFunctions {
 		static Number restoreUnsigned(Method method, Number negative) {
 			Integer bits = UNSIGNED_BITS.get(valueType(method));
 			return (bits != null) ? BigInteger.TWO.pow(bits).add(BigInteger.valueOf(negative.longValue())) : negative;
+		}
+
+		static boolean isNullable(Method method, int index) {
+			KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+			return function != null && function.getParameters()
+				.stream()
+				.filter((parameter) -> parameter.getKind() != KParameter.Kind.INSTANCE)
+				.toList()
+				.get(index)
+				.getType()
+				.isMarkedNullable();
 		}
 
 		static Class<?> valueType(Method method) {

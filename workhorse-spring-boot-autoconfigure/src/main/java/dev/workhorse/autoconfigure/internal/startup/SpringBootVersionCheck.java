@@ -14,8 +14,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 /**
- * Says that Workhorse needs Spring Boot 4: as a warning, and as the likely cause if the
- * start fails. Uses only classes that Spring Boot 3 has, too.
+ * Says that Workhorse needs Spring Boot 3.5 or later: as a warning, and as the likely
+ * cause if the start fails. Uses only classes that Spring Boot 3.0 has, too.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class SpringBootVersionCheck
@@ -23,7 +23,7 @@ final class SpringBootVersionCheck
 
 	private static final Logger logger = LoggerFactory.getLogger(SpringBootVersionCheck.class);
 
-	private static final String ACTION = "Upgrade the application to Spring Boot 4.0 or later.";
+	private static final String ACTION = "Upgrade the application to Spring Boot 3.5 or later.";
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
@@ -42,8 +42,9 @@ final class SpringBootVersionCheck
 	}
 
 	static @Nullable String problem(@Nullable String version) {
-		return (version != null && version.matches("[123]\\..*"))
-				? "Workhorse needs Spring Boot 4, but this application runs on Spring Boot %s.".formatted(version)
+		return (version != null && version.matches("([12]|3\\.[0-4])\\..*"))
+				? "Workhorse needs Spring Boot 3.5 or later, but this application runs on Spring Boot %s."
+					.formatted(version)
 				: null;
 	}
 

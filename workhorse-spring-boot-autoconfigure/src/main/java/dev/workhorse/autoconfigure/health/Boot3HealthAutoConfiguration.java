@@ -1,0 +1,57 @@
+package dev.workhorse.autoconfigure.health;
+
+import java.util.List;
+
+import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.internal.PropertyWarnings;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * Does on Spring Boot 3.5 what {@link WorkhorseHealthContributorAutoConfiguration} does
+ * on Spring Boot 4.
+ */
+@AutoConfiguration(after = WorkhorseAutoConfiguration.class)
+@ConditionalOnClass(name = Boot3HealthIndicator.INDICATOR)
+@ConditionalOnBean(Workhorse.class)
+@Conditional(Boot3HealthAutoConfiguration.IndicatorEnabled.class)
+@ImportRuntimeHints(Boot3HealthIndicator.Hints.class)
+final class Boot3HealthAutoConfiguration {
+
+	// Spring creates a FactoryBean early to learn its type, so it looks up its beans
+	// later.
+	@Bean
+	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
+	Boot3HealthIndicator workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
+			ObjectProvider<PropertyWarnings> warnings) {
+		return new Boot3HealthIndicator(() -> new WorkhorseHealth(workhorse.getObject(),
+				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
+	}
+
+	/**
+	 * Stands in for {@code @ConditionalOnEnabledHealthIndicator("workhorse")}.
+	 */
+	static final class IndicatorEnabled implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			Environment environment = context.getEnvironment();
+			return environment.getProperty("management.health.workhorse.enabled", Boolean.class,
+					environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
+		}
+
+	}
+
+}
