@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -95,6 +96,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 					DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
 					DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE);
 		strict.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
+		strict.coercionConfigFor(LocalDate.class).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
 		return strict;
 	}
 
@@ -160,6 +162,11 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	@Override
 	public @Nullable Object readStrictly(String json, Type type) {
 		return TypeIds.read(json, type, (plain) -> read(this.strict.get(), plain, type));
+	}
+
+	@Override
+	public @Nullable List<PayloadMember> members(Type type) {
+		return Jackson2Members.of(this.strict.get(), type);
 	}
 
 	private static @Nullable Object read(ObjectMapper mapper, String json, Type type) {

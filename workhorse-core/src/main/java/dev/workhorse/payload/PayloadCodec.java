@@ -76,6 +76,17 @@ public interface PayloadCodec {
 	}
 
 	/**
+	 * List the members of the JSON object that a type is read from. Workhorse makes the
+	 * form for an awaited signal from them, and refuses typed answers with other members.
+	 * @param type the declared type, possibly generic
+	 * @return the members, or {@code null} if the type is not an object with fixed
+	 * members; by default {@code null}, so that answers are typed as JSON
+	 */
+	default @Nullable List<PayloadMember> members(Type type) {
+		return null;
+	}
+
+	/**
 	 * Write the other forms in which an equal value may have been stored, by another JVM
 	 * or an earlier version of the codec. Workhorse calls this only before it refuses a
 	 * request as a conflict, and treats the request as a repeat if one form matches. An

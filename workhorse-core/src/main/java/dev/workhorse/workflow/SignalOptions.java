@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignalOptions {
 
-	private static final SignalOptions DEFAULTS = new SignalOptions(null, null, false);
+	private static final SignalOptions DEFAULTS = new SignalOptions(null, null, false, false);
 
 	private final @Nullable EnqueueKey key;
 
@@ -19,10 +19,13 @@ public final class SignalOptions {
 
 	private final boolean discardable;
 
-	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardable) {
+	private final boolean refusable;
+
+	private SignalOptions(@Nullable EnqueueKey key, @Nullable Audit audit, boolean discardable, boolean refusable) {
 		this.key = key;
 		this.audit = audit;
 		this.discardable = discardable;
+		this.refusable = refusable;
 	}
 
 	/**
@@ -40,7 +43,7 @@ public final class SignalOptions {
 	 * @return the options
 	 */
 	public static SignalOptions idempotencyKey(String key) {
-		return new SignalOptions(EnqueueKey.of(key), null, false);
+		return new SignalOptions(EnqueueKey.of(key), null, false, false);
 	}
 
 	/**
@@ -49,20 +52,40 @@ public final class SignalOptions {
 	 * @return new options
 	 */
 	public SignalOptions audit(Audit audit) {
-		return new SignalOptions(this.key, audit, this.discardable);
+		return new SignalOptions(this.key, audit, this.discardable, this.refusable);
 	}
 
 	/**
 	 * Read the payload strictly, and discard the signal if it does not fit the awaited
-	 * type: if it has an unknown member, or lacks an enum, boolean or primitive that is
-	 * not {@code @Nullable}. The job then keeps waiting, the key is free again, and the
-	 * timeline names the expected members. Use this for payloads that people type. By
-	 * default, a signal is read like any payload; if that fails, so does the attempt, and
-	 * the signal is kept for a corrected handler.
+	 * type: if it has an unknown member or a value of the wrong kind, or lacks a required
+	 * member. The job then keeps waiting, the key is free again, and the timeline names
+	 * the expected members. By default, a signal is read like any payload; if that fails,
+	 * so does the attempt, and the signal is kept for a corrected handler.
 	 * @return new options
 	 */
 	public SignalOptions discardIfUnreadable() {
-		return new SignalOptions(this.key, this.audit, true);
+		return new SignalOptions(this.key, this.audit, true, this.refusable);
+	}
+
+	/**
+	 * Check the payload at once against the {@link SignalWait#answerSchema() type that
+	 * the job awaits}, and throw an {@link dev.workhorse.InvalidRequestException} that
+	 * names the field if it does not fit. Nothing is stored then, and your transaction
+	 * stays usable. Use this for payloads that people type. It includes
+	 * {@link #discardIfUnreadable()}, which covers what only the handler can check, such
+	 * as a signal that is sent before the job waits.
+	 * @return new options
+	 */
+	public SignalOptions refuseIfUnreadable() {
+		return new SignalOptions(this.key, this.audit, true, true);
+	}
+
+	/**
+	 * Return whether the call fails if the payload does not fit the awaited type.
+	 * @return {@code true} after {@link #refuseIfUnreadable()}
+	 */
+	public boolean isRefusable() {
+		return this.refusable;
 	}
 
 	/**
@@ -92,17 +115,19 @@ public final class SignalOptions {
 	@Override
 	public boolean equals(@Nullable Object other) {
 		return other instanceof SignalOptions options && Objects.equals(this.key, options.key)
-				&& Objects.equals(this.audit, options.audit) && this.discardable == options.discardable;
+				&& Objects.equals(this.audit, options.audit) && this.discardable == options.discardable
+				&& this.refusable == options.refusable;
 	}
 
 	@Override
 	public int hashCode() {
-		return Objects.hash(this.key, this.audit, this.discardable);
+		return Objects.hash(this.key, this.audit, this.discardable, this.refusable);
 	}
 
 	@Override
 	public String toString() {
-		return "SignalOptions[key=%s, audit=%s, discardable=%s]".formatted(this.key, this.audit, this.discardable);
+		return "SignalOptions[key=%s, audit=%s, discardable=%s, refusable=%s]".formatted(this.key, this.audit,
+				this.discardable, this.refusable);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.workhorse.workflow;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
@@ -52,5 +53,33 @@ public interface SignalWait {
 	 * @return the time, or {@code null} if it never does
 	 */
 	@Nullable Instant until();
+
+	/**
+	 * Return the tags of the job.
+	 * @return the tags
+	 */
+	default List<String> tags() {
+		return List.of();
+	}
+
+	/**
+	 * Return enough of the job's payload to tell it from others: a short payload as it
+	 * is, and up to 20 short members of a longer object.
+	 * @return the JSON text, or {@code null} if the payload is long and has no such
+	 * members
+	 */
+	default @Nullable String payloadExcerpt() {
+		return null;
+	}
+
+	/**
+	 * Return the awaited type, as the handler described it when it last ran. Parts that
+	 * it could not describe allow any JSON.
+	 * @return up to 8 KiB of JSON Schema, or {@code null} if release 0.3.0 stored the
+	 * wait
+	 */
+	default @Nullable String answerSchema() {
+		return null;
+	}
 
 }

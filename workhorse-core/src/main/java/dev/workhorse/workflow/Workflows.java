@@ -77,6 +77,9 @@ public interface Workflows {
 	 * @throws EnqueueIdempotencyConflictException if the key was used with another
 	 * payload
 	 * @throws SignalRefusedException if the job cannot receive a new signal
+	 * @throws InvalidRequestException if you set
+	 * {@link SignalOptions#refuseIfUnreadable()} and the payload does not fit the awaited
+	 * type
 	 */
 	SignalOutcome signal(UUID jobId, String name, @Nullable Object payload, SignalOptions options);
 
@@ -94,6 +97,18 @@ public interface Workflows {
 	 * @return the wait, or nothing if the job is not waiting for a signal
 	 */
 	Optional<SignalWait> signalWait(UUID jobId);
+
+	/**
+	 * List the signals that were sent to a job, newest first.
+	 * @param jobId the job
+	 * @param after the {@code next} of the previous page, {@code null} for the first
+	 * @param max the page size, 1 to 1,000
+	 * @return the page, which is empty if there is no such job
+	 */
+	default Page<SentSignal> sentSignals(UUID jobId, @Nullable String after, int max) {
+		throw new UnsupportedOperationException(
+				"%s does not implement Workflows.sentSignals; override that method".formatted(getClass().getName()));
+	}
 
 	/**
 	 * Enqueue jobs, and a callback that runs when all of them have ended in any state.

@@ -180,8 +180,8 @@ class SignalsIntegrationTests {
 		assertThat(finish(job)).isEqualTo("yes");
 		assertThat(this.node.jobs().steps(job)).extracting(JobStep::kind).containsExactly("signal");
 		assertThat(this.node.jobs().timeline(job)).extracting(TimelineEntry::kind, TimelineEntry::reason)
-			.contains(tuple("signal", "review: within budget"),
-					tuple("signal-discarded", "step 'step-0' cannot read it as java.lang.String"));
+			.contains(tuple("signal", "review: within budget"), tuple("signal-discarded",
+					"step 'step-0' cannot read it as java.lang.String: 'payload' must be text but was a list"));
 	}
 
 	@Test

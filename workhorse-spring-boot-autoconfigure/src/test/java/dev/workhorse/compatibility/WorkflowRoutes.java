@@ -30,9 +30,10 @@ final class WorkflowRoutes {
 	void callWhileWorking() {
 		this.ids.keySet().forEach((name) -> get("diagnoses/{" + name + "}"));
 		List.of("links/{group}", "links/{dependent}", "links/{done}").forEach(this::get);
-		for (String list : List.of("signal-waits", "signal-waits/{approval}", "lingering-handlers", "retrying",
-				"dead-letter-causes", "search?type=logging&size=1", "search?q=approval", "search?retrying=true",
-				"search?parent={parent}", "search?ids={dead}&state=failed&queue=default")) {
+		for (String list : List.of("signal-waits", "signal-waits/{approval}", "signals/{approval}",
+				"lingering-handlers", "retrying", "dead-letter-causes", "search?type=logging&size=1",
+				"search?q=approval", "search?retrying=true", "search?parent={parent}",
+				"search?ids={dead}&state=failed&queue=default")) {
 			assertThat(get(list).path("items")).as(list).isNotEmpty();
 		}
 		overrideLimits();

@@ -19,6 +19,7 @@ import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.accept.Children;
+import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.json.BoundedJson;
@@ -27,7 +28,6 @@ import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.json.RoundTripCheck;
-import dev.workhorse.internal.json.TypedAnswers;
 import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -80,6 +80,8 @@ public final class DurableExecution {
 
 	private final RoundTripCheck roundTrip;
 
+	private final TypedAnswers answers;
+
 	private final int maxBytes;
 
 	private final Children children;
@@ -98,6 +100,7 @@ public final class DurableExecution {
 			PostgresEvents events) {
 		this.transaction = transaction;
 		this.codec = codec;
+		this.answers = new TypedAnswers(codec);
 		this.roundTrip = new RoundTripCheck(codec);
 		this.maxBytes = maxBytes;
 		this.children = children;
@@ -201,7 +204,7 @@ public final class DurableExecution {
 	}
 
 	EventDecisions events() {
-		return new EventDecisions(this, new TypedAnswers(this.codec));
+		return new EventDecisions(this, this.answers);
 	}
 
 	/** The first column of the answer tells whether the attempt still has its lease. */
@@ -282,13 +285,14 @@ public final class DurableExecution {
 	/**
 	 * Write what is waited for as it is stored.
 	 */
-	AwaitedEvent awaited(EventMatch match) {
+	AwaitedEvent awaited(EventMatch match, Class<?> type) {
 		Map<String, String> conditions = new TreeMap<>();
 		match.filter()
 			.forEach((pointer, value) -> conditions.put(pointer,
 					TypeIds.remove(BoundedJson.of(this.codec, "filter", value, this.maxBytes))));
 		Subscription checked = new Subscription(match.event(), JobOptions.DEFAULT_QUEUE, conditions, List.of());
-		return new AwaitedEvent(match.event(), JsonText.object(checked.filter()));
+		String schema = (AwaitedEvent.isSignal(match.event())) ? this.answers.schema(type).json() : null;
+		return new AwaitedEvent(match.event(), JsonText.object(checked.filter()), schema);
 	}
 
 	/**

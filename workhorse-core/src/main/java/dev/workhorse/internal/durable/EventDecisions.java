@@ -6,8 +6,8 @@ import java.sql.Types;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
-import dev.workhorse.internal.json.TypedAnswers;
 import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 

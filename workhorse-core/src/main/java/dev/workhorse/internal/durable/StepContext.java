@@ -276,7 +276,7 @@ public abstract class StepContext implements JobContext {
 			return readEvent(known, type);
 		}
 		int seq = (known != null) ? known.seq() : this.record.nextSeq();
-		AwaitedEvent event = this.durable.awaited(match);
+		AwaitedEvent event = this.durable.awaited(match, type);
 		// before the decision, whose lock would count as a write
 		boolean hasWorkToLose = hasWorkToLose();
 		Step decided = this.durable.events().decide(this.lease, name, seq, event, type);

@@ -47,7 +47,9 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 			.put("seq", step.seq())
 			.put("child", Objects.toString(step.child(), null)));
 		if (this.event != null) {
-			json.put("event", this.event.name()).putRawValue("filter", new RawValue(this.event.filter()));
+			json.put("event", this.event.name())
+				.put("answerSchema", this.event.answerSchema())
+				.putRawValue("filter", new RawValue(this.event.filter()));
 		}
 		return json.toString();
 	}
@@ -76,8 +78,13 @@ public record WaitRequest(StepKind kind, List<WaitStep> steps, WaitTime time, @N
 	 *
 	 * @param name its name
 	 * @param filter the values its payload must have, as a JSON object by JSON pointer
+	 * @param answerSchema the JSON Schema of a signal, {@code null} for any other event
 	 */
-	public record AwaitedEvent(String name, String filter) {
+	public record AwaitedEvent(String name, String filter, @Nullable String answerSchema) {
+
+		static boolean isSignal(String event) {
+			return event.startsWith("workhorse.signal/");
+		}
 
 	}
 

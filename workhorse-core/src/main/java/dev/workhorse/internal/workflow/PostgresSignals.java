@@ -13,6 +13,7 @@ import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.JobField;
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.answer.AnswerSchema;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.PayloadText;
 import dev.workhorse.internal.json.JsonDifference;
@@ -23,6 +24,7 @@ import dev.workhorse.internal.key.KeySpace;
 import dev.workhorse.internal.key.KeyWait;
 import dev.workhorse.internal.key.Rounds;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.operations.query.SentSignals;
 import dev.workhorse.internal.operations.query.SignalWaits;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.DisplayText;
@@ -49,6 +51,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class PostgresSignals {
 
 	private static final SqlStatement SEND_SIGNAL = SqlStatement.load(PostgresSignals.class, "send-signal.sql");
+
+	private static final SqlStatement FIND_ANSWER_SCHEMA = SqlStatement.load(PostgresSignals.class,
+			"find-answer-schema.sql");
 
 	private static final int MAX_PAYLOAD_BYTES = 64 * 1024;
 
@@ -89,10 +94,21 @@ public final class PostgresSignals {
 				key(jobId, name, options));
 		MapSqlParameterSource values = values(signal, options.audit()).addValue("event", event)
 			.addValue("discardable", options.isDiscardable());
+		if (options.isRefusable()) {
+			requireAwaitedType(signal, values);
+		}
 		SignalOutcome outcome = this.transaction.execute((session) -> decide(session, signal, values));
 		this.transaction.afterCommit(() -> announce(signal,
 				(outcome == SignalOutcome.ACCEPTED) ? RequestOutcome.ACCEPTED : RequestOutcome.REPLAYED));
 		return outcome;
+	}
+
+	private void requireAwaitedType(Signal signal, MapSqlParameterSource values) {
+		for (String schema : this.transaction.query(FIND_ANSWER_SCHEMA, values, (row, index) -> row.getString(1))) {
+			AnswerSchema.stored(schema).findProblem(signal.json()).ifPresent((problem) -> {
+				throw problem.refusal();
+			});
+		}
 	}
 
 	private @Nullable Key key(UUID jobId, String name, SignalOptions options) {
@@ -162,6 +178,10 @@ public final class PostgresSignals {
 
 	SignalWaits waits() {
 		return new SignalWaits(this.transaction);
+	}
+
+	SentSignals sent() {
+		return new SentSignals(this.transaction);
 	}
 
 	private record Signal(UUID jobId, String name, @Nullable Object payload, String json, @Nullable Key key) {

@@ -20,6 +20,7 @@ import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import dev.workhorse.workflow.GroupProgress;
 import dev.workhorse.workflow.LinkedJob;
+import dev.workhorse.workflow.SentSignal;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalOutcome;
 import dev.workhorse.workflow.SignalWait;
@@ -78,6 +79,11 @@ public final class PostgresWorkflows implements Workflows {
 	@Override
 	public Optional<SignalWait> signalWait(UUID jobId) {
 		return this.signals.waits().find(jobId);
+	}
+
+	@Override
+	public Page<SentSignal> sentSignals(UUID jobId, @Nullable String after, int max) {
+		return this.signals.sent().list(jobId, after, max);
 	}
 
 	@Override

@@ -44,7 +44,8 @@ decided as (
   on conflict (job_id, name) do update
   set ended_at = excluded.ended_at,
       event_id = excluded.event_id,
-      value = excluded.value
+      value = excluded.value,
+      answer_schema = null
   where job_wait.ended_at is null
   returning job_id
 )

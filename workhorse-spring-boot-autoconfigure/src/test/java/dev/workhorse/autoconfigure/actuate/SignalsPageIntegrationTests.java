@@ -6,23 +6,41 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.Queue;
-import dev.workhorse.handler.JobContext;
-import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalWait;
 import dev.workhorse.workflow.Workflows;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,31 +50,114 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SignalsPageIntegrationTests {
 
 	@RegisterExtension
-	static final PageFixture page = new PageFixture(Expenses.class);
+	static final PageFixture page = new PageFixture(Console.class);
+
+	private static final Duration DAYS = Duration.ofDays(3);
+
+	private static Workhorse worker;
 
 	private final Workflows workflows = page.bean(Workflows.class);
 
+	@BeforeAll
+	static void startTheNodeWithTheHandlers() {
+		// The page's node has no handler, and its mapper does not rename members.
+		worker = Workhorse.builder(page.bean(DataSource.class))
+			.codec(new Jackson2PayloadCodec(JsonMapper.builder()
+				.findAndAddModules()
+				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+				.build()))
+			.handler(HandlerDefinition.of("refund", Object.class,
+					(refund, job) -> job.awaitSignal("review", Review.class, DAYS).toString()))
+			.handler(HandlerDefinition.of("expense.approve", Object.class,
+					(expense, job) -> job.awaitSignal("manager", "review", Decision.class, DAYS).amount() + " and "
+							+ job.awaitSignal("finance", "review", Decision.class, DAYS).amount()))
+			.build();
+		worker.start();
+	}
+
+	@AfterAll
+	static void stopTheNodeWithTheHandlers() {
+		worker.stop(Duration.ZERO);
+	}
+
+	@AfterEach
+	void cancelOpenRequests() {
+		this.workflows.signalWaits(null, 100)
+			.items()
+			.forEach((wait) -> page.bean(Jobs.class).cancel(wait.jobId(), new Audit("test", "done")));
+	}
+
 	@Test
-	void operatorAnswersInTheListAndOnTheJob() throws Exception {
+	void operatorApprovesOneOfFiveRefundsInFiveClicks() throws Exception {
+		List<UUID> refunds = Stream
+			.of("Grace Hopper", "Alan Turing", "Mary Jackson", "Edsger Dijkstra", "Barbara Liskov")
+			.map(this::refund)
+			.toList();
+		Browser browser = page.open("overview");
+		browser.click("Signals");
+		assertThat(browser.awaitText("Barbara Liskov")).contains("Grace Hopper", "Alan Turing").doesNotContain("DE89");
+		page.inspect("signals");
+		browser.click("Answer…");
+		browser.choose("verdict", "APPROVED"); // two clicks
+		assertThat(browser.run("document.querySelector('dialog').innerText").asText())
+			.contains("Grace Hopper", "120.90", "pay_on (optional)")
+			.doesNotContain("DE89", "Alan Turing", "amount (optional)");
+		browser.fill("amount", "49.90");
+		page.confirm("Send the answer");
+		browser.awaitText("The answer was sent.");
+		assertThat(this.workflows.await(refunds.get(0), String.class, Polling.TIMEOUT))
+			.isEqualTo("Review[verdict=APPROVED, amount=49.90, payOn=null, account=null, items=null]");
+		assertThat(page.open("job/" + refunds.get(0)).awaitText("Signal review answered step review"))
+			.containsSubsequence("by ada: ticket 4711", "amount", "49.90", "verdict", "APPROVED");
+		page.inspect("signal-job");
+		page.open("job/" + refunds.get(1)).click("Answer…");
+		browser.awaitText("Send the answer");
+		assertThat(browser.run("document.querySelector('[name=reason]').value").asText()).isEmpty();
+	}
+
+	@Test
+	void wrongAnswersAreRefusedInTheDialogWhichKeepsWhatWasTyped() throws Exception {
+		UUID job = refund("Grace Hopper");
+		Browser browser = page.open("job/" + job);
+		browser.click("Answer…");
+		browser.choose("verdict", "REJECTED");
+		browser.fill("amount", "-1");
+		browser.fill("iban", "FR76");
+		browser.click("Add to items");
+		browser.fill("items 1", "1,5");
+		page.confirm("Send the answer");
+		browser.awaitText("'payload.items[0]' must be a whole number");
+		assertThat(browser.takeComplaints()).singleElement().asString().contains("400");
+		assertThat(browser.run("document.activeElement.value").asText()).isEqualTo("1,5");
+		assertThat(this.workflows.sentSignals(job, null, 1).items()).isEmpty();
+		page.inspect("signal-refused");
+		browser.fill("items 1", "2");
+		browser.click("Send the answer");
+		browser.awaitText("that this class accepts. The job keeps waiting.");
+		awaitStep(job, "review");
+		browser.fill("amount", "0");
+		browser.click("Edit as JSON");
+		browser.click("Send the answer");
+		assertThat(browser.awaitText("answered step review")).contains("sent, and discarded", "account.iban");
+		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT))
+			.endsWith("amount=0, payOn=null, account=Account[iban=FR76], items=[2]]");
+		assertThat(browser.run("document.querySelector('.timeline').innerText").asText()).doesNotContain("FR76");
+	}
+
+	@Test
+	void waitOfAnEarlierReleaseIsAnsweredAsJson() throws Exception {
 		UUID job = page.bean(Queue.class).enqueue("expense.approve", 1);
 		awaitStep(job, "manager");
+		new JdbcTemplate(page.bean(DataSource.class)).update("update workhorse.job_wait set answer_schema = null");
 		Browser browser = page.open("signals");
-		browser.awaitText("expense.approve");
-		page.inspect("signals");
-		answer(browser, "{\"amuont\": 1.10}");
-		browser.awaitText("send the members amount. The job keeps waiting.");
-		page.inspect("signal-refused");
-		awaitStep(job, "manager");
-		page.open("signals").awaitText("expense.approve");
-		answer(browser, "{\"amount\": 1.10}");
-		browser.awaitText("The signal was sent.");
+		browser.click("Answer…");
+		browser.fill("Answer (JSON)", "{\"amount\": 1.10}");
+		page.confirm("Send the answer");
 		awaitStep(job, "finance");
-		page.open("job/" + job).awaitText("review: ticket 4711");
-		page.inspect("signal-job");
-		post(job, "'step': 'finance', 'payload': '[]'");
-		browser.awaitText("discarded");
-		awaitStep(job, "finance");
-		answer(browser, "{\"amount\": 2}");
+		assertThat(post(job, "'payload': {'amount': true}")).startsWith("400")
+			.contains("'payload.amount' must be a number");
+		assertThat(post(job, "'payload': {'amount': 2}")).contains("accepted");
 		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT)).isEqualTo("1.10 and 2");
 	}
 
@@ -77,10 +178,12 @@ class SignalsPageIntegrationTests {
 		assertThat(jobs.timeline(job)).extracting(TimelineEntry::kind).containsOnlyOnce("signal");
 	}
 
-	private static void answer(Browser browser, String payload) throws Exception {
-		browser.click("Answer…");
-		browser.fill("Payload (JSON)", payload);
-		page.confirm("Send the signal");
+	private UUID refund(String customer) {
+		UUID job = page.bean(Queue.class)
+			.enqueue("refund", Map.of("customer", customer, "order", "A-" + Math.floorMod(customer.hashCode(), 10_000),
+					"total", new BigDecimal(customer.length() + "0.90"), "currency", "EUR", "iban", "DE89"));
+		awaitStep(job, "review");
+		return job;
 	}
 
 	private void awaitStep(UUID job, String step) {
@@ -102,15 +205,31 @@ class SignalsPageIntegrationTests {
 	record Decision(BigDecimal amount) {
 	}
 
+	enum Verdict {
+
+		APPROVED, REJECTED
+
+	}
+
+	record Review(Verdict verdict, BigDecimal amount, @Nullable LocalDate payOn, @Nullable Account account,
+			@Nullable List<Integer> items) {
+
+		Review {
+			Assert.isTrue(amount.signum() >= 0, "'amount' must not be negative");
+		}
+
+	}
+
+	record Account(String iban) {
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	static class Expenses {
+	static class Console {
 
-		@JobHandler("expense.approve")
-		String approve(JobContext job) {
-			Decision first = job.awaitSignal("manager", "review", Decision.class, Duration.ofDays(3));
-			Decision second = job.awaitSignal("finance", "review", Decision.class, Duration.ofDays(3));
-			return first.amount() + " and " + second.amount();
+		@Bean
+		SanitizingFunction ibans() {
+			return SanitizingFunction.sanitizeValue().ifKeyEndsWith("iban");
 		}
 
 	}

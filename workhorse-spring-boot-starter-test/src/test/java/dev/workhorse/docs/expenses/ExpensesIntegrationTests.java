@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.Queue;
 import dev.workhorse.docs.expenses.Expenses.Decision;
 import dev.workhorse.docs.expenses.Expenses.Email;
@@ -15,6 +16,7 @@ import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.workflow.AwaitTimeoutException;
 import dev.workhorse.workflow.JobNotSucceededException;
+import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +63,18 @@ class ExpensesIntegrationTests {
 			.isThrownBy(() -> this.workflows.await(job, Decision.class, HOUR));
 		this.expenses.decide(job, Decision.REJECTED, new Audit("manager", "over budget"));
 		assertThat(this.workflows.awaitAsync(job, Decision.class, HOUR)).isCompletedWithValue(Decision.REJECTED);
+	}
+
+	@Test
+	void wrongAnswerIsRefusedAsWithAWorker() {
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.jobs.advance(HOUR);
+		SignalOptions typed = SignalOptions.defaults().refuseIfUnreadable();
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> this.workflows.signal(job, "review", "MAYBE", typed))
+			.withMessageContaining("\"APPROVED\" or \"REJECTED\"");
+		this.workflows.signal(job, "review", "REJECTED", typed);
+		assertThat(this.workflows.await(job, Decision.class, HOUR)).isEqualTo(Decision.REJECTED);
 	}
 
 	// tag::approval[]

@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.query;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -47,12 +48,13 @@ public final class SignalWaits {
 	private static SignalWait read(ResultSet row, int index) throws SQLException {
 		return new StoredWait(row.getObject("job_id", UUID.class), row.getString("queue"), row.getString("type"),
 				row.getString("step"), row.getString("signal"), SqlValues.instant(row, "since"),
-				SqlValues.instantOrNull(row, "until"));
+				SqlValues.instantOrNull(row, "until"), SqlValues.texts(row, "tags"), row.getString("payload_excerpt"),
+				row.getString("answer_schema"));
 	}
 
-	// The endpoint returns it as JSON, so keep the component names.
 	private record StoredWait(UUID jobId, String queue, String type, String step, String signal, Instant since,
-			@Nullable Instant until) implements SignalWait {
+			@Nullable Instant until, List<String> tags, @Nullable String payloadExcerpt,
+			@Nullable String answerSchema) implements SignalWait {
 
 	}
 

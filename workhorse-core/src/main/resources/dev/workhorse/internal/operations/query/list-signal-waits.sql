@@ -2,12 +2,13 @@
 -- not match. It scans up to :max_scanned rows after the cursor. If it reaches that bound, it also returns the last
 -- scanned row, with passes = false unless it matches, as the next cursor.
 -- Locks: none.
--- Indexes: job_wait_signal_idx, job_run_pk.
+-- Indexes: job_wait_signal_idx, job_run_pk, job_pk.
 select
   wait.job_id, run.queue, run.type, wait.name as step, workhorse.signal_name(wait.event) as signal, wait.since,
-  wait.until, wait.row_no, run.queue is not null as passes
+  wait.until, wait.row_no, run.queue is not null as passes, wait.answer_schema, job.tags,
+  \ir payload-excerpt.part.sql
 from (
-  select job_id, fence, name, event, since, until, row_number() over (order by since, job_id) as row_no
+  select job_id, fence, name, event, since, until, answer_schema, row_number() over (order by since, job_id) as row_no
   from workhorse.job_wait
   where ended_at is null
     and event ~ '^workhorse[.]signal/'
@@ -19,6 +20,9 @@ from (
 left join lateral (
   select queue, type, state, fence from workhorse.job_run where job_run.job_id = wait.job_id limit 1
 ) as run on run.state = 'waiting' and run.fence = wait.fence
+left join lateral (
+  select tags, payload from workhorse.job where job.id = wait.job_id and run.queue is not null limit 1
+) as job on true
 where run.queue is not null or wait.row_no = :max_scanned
 order by wait.since, wait.job_id
 limit :max_rows

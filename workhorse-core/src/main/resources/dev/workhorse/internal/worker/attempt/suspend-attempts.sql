@@ -47,7 +47,7 @@ suspended as (
 ),
 wait as (
   insert into workhorse.job_wait (
-    job_id, name, kind, seq, fence, since, until, child_id, event, filter, emitted_from
+    job_id, name, kind, seq, fence, since, until, child_id, event, filter, emitted_from, answer_schema
   )
   select
     suspended.job_id, step.name, suspended.wait ->> 'kind', step.seq, suspended.fence, moment.at, suspended.until,
@@ -55,7 +55,8 @@ wait as (
     case
       when suspended.wait ->> 'kind' = 'event'
       then (select job.created_at from workhorse.job where job.id = suspended.job_id)
-    end
+    end,
+    suspended.wait ->> 'answerSchema'
   from suspended
   cross join moment
   cross join lateral jsonb_to_recordset(suspended.wait -> 'steps') as step (name text, seq integer, child uuid)
@@ -63,7 +64,8 @@ wait as (
   set fence = excluded.fence,
       child_id = excluded.child_id,
       event = excluded.event,
-      filter = excluded.filter
+      filter = excluded.filter,
+      answer_schema = excluded.answer_schema
 ),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.lang.reflect.Type;
+import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.PayloadTooDeepException;
 import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +97,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.withCoercionConfig(LogicalType.Boolean,
 					(config) -> config.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail))
+			.withCoercionConfig(LocalDate.class,
+					(config) -> config.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail))
 			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
 					EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
 			.build());
@@ -175,6 +179,11 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	@Override
 	public @Nullable Object readStrictly(String json, Type type) {
 		return TypeIds.read(json, type, (plain) -> read(this.strict.get(), plain, type));
+	}
+
+	@Override
+	public @Nullable List<PayloadMember> members(Type type) {
+		return Jackson3Members.of(this.strict.get(), type);
 	}
 
 	private @Nullable Object read(JsonMapper mapper, String json, Type type) {

@@ -10,6 +10,10 @@ const { who } = document.body.dataset;
 export { mayAct };
 
 let ask;
+let say;
+
+/** Shows the result of an action whose dialog has closed. */
+export const announce = (message) => say(message);
 
 /**
  * Ask before something is done. It has a title, a text that says what happens, an optional warning, the label of the
@@ -32,6 +36,7 @@ export function Question() {
   const [message, setMessage] = useState(null);
   const dialog = useRef();
   ask = setAction;
+  say = setMessage;
   useLayoutEffect(() => {
     if (action) {
       dialog.current.showModal();

@@ -1,75 +1,54 @@
-// The jobs that wait for a signal, and the dialog that answers them.
+// The jobs that wait for a signal, and the signals that a job has received.
 import { html } from './preact.js';
-import { get, post } from './api.js';
-import { JobLink, Table, Time } from './parts.js';
-import { Act, HowToAct } from './question.js';
+import { Answer } from './answer.js';
+import { get } from './api.js';
+import { JobLink, Table, Tags, Time } from './parts.js';
+import { HowToAct } from './question.js';
 import { link } from './route.js';
-
-/** @typedef {{ jobId: string, type: string, step: string, signal: string, since: string, until?: string }} Wait */
-/** @typedef {{ filter: Record<string, string> }} Route */
-
-const LOOK_EVERY_MS = 250;
-const MAX_LOOKS = 20;
-
-/** @type {Record<string, string>} */
-const OUTCOMES = {
-  replayed: 'This answer had already been sent.',
-  conflict: 'Not sent: somebody has already given a different answer.',
-  'not-waiting': 'Not sent: the job is no longer waiting for this answer.',
-  'already-finished': 'Not sent: the job has ended.',
-  'too-many-signals': 'Not sent: the job has reached its limit of 1,000 signals.',
-};
-
-/** @param {{ target: HTMLInputElement }} event */
-function requireJson({ target }) {
-  try {
-    JSON.parse(target.value);
-    target.setCustomValidity('');
-  } catch {
-    target.setCustomValidity('Enter JSON, such as {"approved": true} or "text" in quotes.');
-  }
-}
-
-/** @param {{ timeline: { kind: string, at: string, reason?: string }[] }} job */
-const lastDiscard = ({ timeline }) => timeline.filter(({ kind }) => kind === 'signal-discarded').pop();
+import { MaskedHint, isMasked, leaves } from './value-list.js';
 
 /**
- * Waits briefly for the job to read an answer, because only its handler knows the type.
- * @param {string} jobId
- * @param {string} step
- * @param {string | undefined} discardedBefore when the job last discarded an answer
+ * @typedef {{ jobId: string, type: string, step: string, signal: string, since: string, until?: string, tags: string[],
+ *   payloadExcerpt?: unknown }} Wait
+ * @typedef {import('./value-list.js').Leaf} Leaf
+ * @typedef {Wait & { about: Leaf[] }} Row
+ * @typedef {{ filter: Record<string, string> }} Route
  */
-async function awaitReading(jobId, step, discardedBefore) {
-  for (let looks = 0; looks < MAX_LOOKS; looks++) {
-    const job = await get(`jobs/${jobId}`);
-    const discard = lastDiscard(job);
-    if (discard && discard.at !== discardedBefore) {
-      return `Refused: ${discard.reason}. The job keeps waiting.`;
-    }
-    if (job.steps.some((/** @type {{ name: string, state: string }} */ each) => each.name === step && each.state === 'done')) {
-      return 'The signal was sent.';
-    }
-    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+
+const MAX_VALUES = 5;
+const MAX_VALUE_LENGTH = 48;
+const MAX_SIGNALS = '25';
+
+/**
+ * Adds the values of each payload. Those that other jobs share come last, so that similar jobs can be told apart.
+ * @param {Wait[]} waits
+ */
+function withValues(waits) {
+  const rows = waits.map((wait) => ({
+    ...wait, key: wait.jobId, about: wait.payloadExcerpt === undefined || isMasked(wait.payloadExcerpt) ? [] : leaves(wait.payloadExcerpt),
+  }));
+  const distinct = new Map();
+  for (const { path, text } of rows.flatMap(({ about }) => about)) {
+    distinct.set(path, (distinct.get(path) ?? new Set()).add(text));
   }
-  return 'The signal was sent. The job has not read it yet; its timeline will show if it is refused.';
+  rows.forEach(({ about }) => about.sort((one, other) => distinct.get(other.path).size - distinct.get(one.path).size));
+  return rows;
 }
 
-/** @param {{ wait: Wait }} props */
-const Answer = ({ wait: { jobId, type, step, signal } }) => html`
-  <${Act} label="Answer…" title=${`Send the signal ${signal}?`} confirm="Send the signal"
-    text=${`The job ${type} continues with this payload. The first answer that it can read is final; until then, it keeps waiting.`}
-    fields=${html`<label>Payload (JSON)<input name="payload" required autofocus autocomplete="off" onInput=${requireJson} /></label>`}
-    run=${async (/** @type {Record<string, string>} */ form) => {
-      const before = lastDiscard(await get(`jobs/${jobId}`));
-      const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...form });
-      return outcome === 'accepted' ? awaitReading(jobId, step, before?.at) : OUTCOMES[outcome];
-    }} />`;
+/** @param {Row} row */
+const about = ({ about: values, tags }) => html`
+  <div class="about">
+    ${values.slice(0, MAX_VALUES).map(({ path, text }) => html`
+      <span><span class="details">${path}</span> ${text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text}</span>`)}
+    ${values.length > MAX_VALUES && html`<span class="details">and more</span>`}
+    <${Tags} tags=${tags} />
+  </div>`;
 
-/** @type {{ name: string, kind?: string, cell: (wait: Wait) => unknown }[]} */
+/** @type {{ name: string, kind?: string, cell: (row: Row) => unknown }[]} */
 const COLUMNS = [
-  { name: 'job', kind: 'main', cell: ({ jobId, type }) => html`<${JobLink} id=${jobId}>${type} <code>${jobId.slice(-12)}</code><//>` },
-  { name: 'signal', cell: ({ signal }) => signal },
-  { name: 'step', kind: 'wide', cell: ({ step }) => step },
+  { name: 'job', cell: ({ jobId, type }) => html`<${JobLink} id=${jobId}>${type} <code>${jobId.slice(-12)}</code><//>` },
+  { name: 'about', kind: 'main', cell: about },
+  { name: 'signal', cell: ({ signal, step }) => html`${signal}${step !== signal && html` <span class="details">(${step})</span>`}` },
   { name: 'since', kind: 'wide', cell: ({ since }) => html`<${Time} at=${since} />` },
   { name: 'waits', cell: ({ until }) => html`until <${Time} at=${until} />` },
   { name: '', cell: (wait) => html`<${Answer} wait=${wait} />` },
@@ -83,20 +62,26 @@ export const load = ({ filter }) => get('signal-waits', filter);
 /** @param {{ route: Route, data: { items: Wait[], next?: string } }} props */
 export const View = ({ route, data: { items, next } }) => html`
   <h1>Waiting for a signal</h1>
-  <${Table} label="Waiting jobs" columns=${COLUMNS} rows=${items.map((wait) => ({ key: wait.jobId, ...wait }))}
+  <${Table} label="Waiting jobs" columns=${COLUMNS} rows=${withValues(items)}
     empty=${next ? 'None on this page.' : 'No job is waiting for a signal.'} />
   <p class="pages">
     ${route.filter.after && html`<a href=${link('signals')}>Oldest</a>`}
     ${next && html`<a href=${link('signals', null, { after: next })}>Newer</a>`}
   </p>
+  ${items.some(({ payloadExcerpt }) => isMasked(payloadExcerpt)) && html`<${MaskedHint} />`}
   ${items.length > 0 && html`<${HowToAct} />`}`;
 
 /**
- * Adds the signal that a job waits for.
- * @param {{ id: string, state: string }} job
+ * Adds the signal that a job waits for, and the latest ones that it was sent.
+ * @param {{ id: string, state: string, timeline: { kind: string }[] }} job
  */
-export const withSignalWait = async (job) => (job.state === 'waiting'
-  ? { ...job, signalWait: (await get(`signal-waits/${job.id}`)).items[0] } : job);
+export async function withSignalWait(job) {
+  const [waits, sent] = await Promise.all([
+    job.state === 'waiting' ? get(`signal-waits/${job.id}`) : null,
+    job.timeline.some(({ kind }) => kind === 'signal') ? get(`signals/${job.id}`, { size: MAX_SIGNALS }) : null,
+  ]);
+  return { ...job, signalWait: waits?.items[0], signals: sent?.items };
+}
 
 /** @param {{ wait?: Wait }} props */
 export const SignalWait = ({ wait }) => wait && html`

@@ -3,6 +3,7 @@
 import { html } from './preact.js';
 import { AttemptError, AttemptLog } from './attempt.js';
 import { Time } from './parts.js';
+import { ValueList } from './value-list.js';
 
 const SENTENCES = {
   accepted: () => 'Accepted',
@@ -32,18 +33,21 @@ const SENTENCES = {
   'waiting-for-child': ({ reason }) => `Step ${reason} started waiting for a child`,
   'waiting-for-event': ({ reason }) => `Step ${reason} started waiting for an event`,
   'waiting-for-signal': ({ reason }) => `Step ${reason} started waiting for a signal`,
-  signal: ({ by, reason }) => (by ? 'Signal sent' : `Signal ${reason} sent`),
+  signal: ({ by, reason, sent }) => (sent ? `Signal ${sent.signal} ${fate(sent)}` : by ? 'Signal sent' : `Signal ${reason} sent`),
   'signal-discarded': ({ reason }) => `Signal discarded: ${reason ?? 'the handler cannot read it'}`,
   'child-started': ({ reason }) => `Child ${reason} started`,
 };
+
+const fate = ({ step, discarded }) => (step ? `answered step ${step}` : discarded ? 'sent, and discarded' : 'sent, and not read');
 
 const LEVELS = { succeeded: 'good', accepted: 'good', 'attempt-failed': 'bad', failed: 'bad', 'lease-expired': 'bad', 'signal-discarded': 'bad' };
 
 const isSame = (one, other) => one?.type === other?.type && one?.message === other?.message && one?.cause === other?.cause;
 
-/** Adds the error of each attempt, and joins those that follow each other with the same one. */
-function entries({ timeline, errors, failedAttempts }) {
+/** Adds the payload of each signal and the error of each attempt, and joins attempts that follow each other with the same one. */
+function entries({ timeline, errors, failedAttempts, signals = [] }) {
   const joined = [];
+  const unmatched = [...signals].reverse();
   for (const entry of timeline) {
     const isOfEntry = ({ at, attempt }) => at === entry.at && attempt === entry.attempt;
     const failures = entry.kind === 'attempt-failed' ? failedAttempts.filter(isOfEntry) : [];
@@ -52,6 +56,10 @@ function entries({ timeline, errors, failedAttempts }) {
     const before = joined.at(-1);
     if (error && entry.kind === 'attempt-failed' && before?.kind === entry.kind && isSame(before.error, error)) {
       Object.assign(before, { last: entry.attempt, until: entry.at, error, failures: [...before.failures, ...failures] });
+    } else if (entry.kind === 'signal') {
+      const index = unmatched.findIndex(({ at, by }) => at === entry.at && (by ?? null) === (entry.by ?? null));
+      const [sent] = index < 0 ? [] : unmatched.splice(index, 1);
+      joined.push({ ...entry, reason: sent?.reason ?? entry.reason, sent, failures });
     } else {
       joined.push({ ...entry, error, failures });
     }
@@ -67,6 +75,7 @@ const Entry = ({ entry, lastFailure }) => html`
     ${' '}<span class="details"><${Time} at=${entry.at} />${entry.until && html` to <${Time} at=${entry.until} />`}
     ${nodes(entry) && ` on ${nodes(entry)}`}${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
     ${entry.kind === 'postponed' && entry.reason && html`<p class="details">${entry.reason}</p>`}
+    ${entry.sent?.payload != null && html`<${ValueList} label=${`Signal ${entry.sent.signal}`} value=${entry.sent.payload} />`}
     ${entry.error?.type && html`<${AttemptError} ...${entry.error} />`}
     ${entry.failures.map((failure) => html`<${AttemptLog} key=${failure.at} ...${failure} open=${failure === lastFailure} />`)}
   </li>`;
@@ -74,4 +83,6 @@ const Entry = ({ entry, lastFailure }) => html`
 export const Timeline = ({ job }) => html`
   ${job.timelineCapped && html`<p class="hint">Showing the latest ${job.timeline.length} entries.</p>`}
   ${job.errorsCapped && html`<p class="hint">Showing the latest ${job.errors.length} errors.</p>`}
+  ${job.timeline.filter(({ kind }) => kind === 'signal').length > job.signals?.length && html`
+    <p class="hint">Showing the payloads of the latest ${job.signals.length} signals.</p>`}
   <ol class="timeline">${entries(job).map((entry, place) => html`<${Entry} key=${place} entry=${entry} lastFailure=${job.failedAttempts.at(-1)} />`)}</ol>`;

@@ -2,7 +2,6 @@ package dev.workhorse.autoconfigure.internal.endpoint.workflow;
 
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -12,6 +11,7 @@ import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
@@ -19,12 +19,12 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.SignalRefusedException;
-import dev.workhorse.workflow.SignalWait;
 import dev.workhorse.workflow.Workflows;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the jobs that wait for a signal, and sends signals for operators.
+ * Lists the jobs that wait for a signal and the signals of a job, and sends signals for
+ * operators.
  */
 public final class SignalRoutes {
 
@@ -52,17 +52,27 @@ public final class SignalRoutes {
 	public List<Route> routes() {
 		return List.of(Route.get("signal-waits").reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
 				Route.get("signal-waits/{id}").lenient().to(this::show),
+				Route.get("signals/{id}").reading(Parameters.AFTER, Parameters.SIZE).httpOnly().to(this::sent),
 				Route.post("jobs/{id}/signals", null)
 					.reading(SIGNAL, PAYLOAD, KEY, STEP, Parameters.BY, Parameters.REASON)
 					.to(this::send));
 	}
 
-	private PageDescriptor<SignalWait> list(RouteRequest request) {
-		return Descriptors.page(this.workflows.signalWaits(request.after(), request.size()), Function.identity());
+	private PageDescriptor<Extended> list(RouteRequest request) {
+		return Descriptors.page(this.workflows.signalWaits(request.after(), request.size()),
+				(wait) -> SignalViews.summary(wait, request.values()));
 	}
 
-	private PageDescriptor<SignalWait> show(RouteRequest request) {
-		return Descriptors.onlyPage(this.workflows.signalWait(request.id()).stream().toList());
+	private PageDescriptor<Extended> show(RouteRequest request) {
+		return Descriptors.onlyPage(this.workflows.signalWait(request.id())
+			.stream()
+			.map((wait) -> SignalViews.details(wait, request.values()))
+			.toList());
+	}
+
+	private PageDescriptor<Record> sent(RouteRequest request) {
+		return Descriptors.page(this.workflows.sentSignals(request.id(), request.after(), request.size()),
+				(signal) -> SignalViews.sent(signal, request.values()));
 	}
 
 	private @Nullable ActionDescriptor send(RouteRequest request) {
@@ -97,7 +107,7 @@ public final class SignalRoutes {
 	private static SignalOptions options(RouteRequest request) {
 		String key = (request.get(KEY) != null) ? request.get(KEY) : request.get(STEP);
 		SignalOptions options = (key != null) ? SignalOptions.idempotencyKey(key) : SignalOptions.defaults();
-		return options.audit(request.audit()).discardIfUnreadable();
+		return options.audit(request.audit()).refuseIfUnreadable();
 	}
 
 	private static @Nullable Object parse(@Nullable String json) {

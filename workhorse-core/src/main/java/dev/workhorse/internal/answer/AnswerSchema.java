@@ -1,0 +1,130 @@
+package dev.workhorse.internal.answer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.workhorse.payload.TypeIds;
+
+/**
+ * The description of an awaited type, and the check of an answer against it. The sender
+ * checks with the stored description, and the handler with that of its own class. Unknown
+ * keywords are ignored, so that later versions can add some.
+ */
+public final class AnswerSchema {
+
+	private static final JsonMapper mapper = JsonMapper
+		.builder(JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
+			.build())
+		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
+
+	private final JsonNode root;
+
+	AnswerSchema(JsonNode root) {
+		this.root = root;
+	}
+
+	public static AnswerSchema stored(String json) {
+		return new AnswerSchema(parse(json));
+	}
+
+	public String json() {
+		return this.root.toString();
+	}
+
+	/**
+	 * Find the first part of an answer that does not fit.
+	 */
+	public Optional<AnswerProblem> findProblem(String answer) {
+		return check("payload", this.root, parse(TypeIds.remove(answer))).findFirst();
+	}
+
+	String expected() {
+		return new ValueRule(this.root).expected();
+	}
+
+	private static Stream<AnswerProblem> check(String field, JsonNode schema, JsonNode value) {
+		ValueRule rule = new ValueRule(schema);
+		if (!rule.accepts(value)) {
+			return Stream.of(new AnswerProblem(field, rule.expected(), rule.found(value), null));
+		}
+		if (value.isArray() && schema.has("items")) {
+			return IntStream.range(0, value.size())
+				.boxed()
+				.flatMap((index) -> check(field + "[" + index + "]", schema.path("items"), value.path(index)));
+		}
+		if (value.isObject() && schema.has("properties")) {
+			return Stream.concat(unknownMembers(field, schema, value),
+					schema.path("properties")
+						.properties()
+						.stream()
+						.flatMap((member) -> checkMember(field, schema, member, value)));
+		}
+		if (value.isObject() && schema.path("additionalProperties").isObject()) {
+			return value.properties()
+				.stream()
+				.flatMap((entry) -> check(field + ".*", schema.path("additionalProperties"), entry.getValue()));
+		}
+		return Stream.empty();
+	}
+
+	private static Stream<AnswerProblem> unknownMembers(String field, JsonNode schema, JsonNode value) {
+		return value.properties()
+			.stream()
+			.map(Map.Entry::getKey)
+			.filter((name) -> schema.path("properties")
+				.properties()
+				.stream()
+				.noneMatch((member) -> isNamed(member, name)))
+			.map((name) -> new AnswerProblem(field, new ValueRule(schema).expected(), "one with an unknown member",
+					name));
+	}
+
+	private static Stream<AnswerProblem> checkMember(String owner, JsonNode schema, Map.Entry<String, JsonNode> member,
+			JsonNode object) {
+		String field = owner + "." + member.getKey();
+		String expected = new ValueRule(member.getValue()).expected();
+		List<JsonNode> given = object.properties()
+			.stream()
+			.filter((each) -> isNamed(member, each.getKey()))
+			.map(Map.Entry::getValue)
+			.toList();
+		if (given.size() > 1) {
+			return Stream.of(new AnswerProblem(field, expected, "given under several names", null));
+		}
+		boolean required = ValueRule.elements(schema.path("required"))
+			.anyMatch((name) -> name.asText().equals(member.getKey()));
+		if (required && given.stream().allMatch(JsonNode::isNull)) {
+			return Stream.of(new AnswerProblem(field, expected, "missing", null));
+		}
+		return given.stream().flatMap((value) -> check(field, member.getValue(), value));
+	}
+
+	private static boolean isNamed(Map.Entry<String, JsonNode> member, String name) {
+		boolean ignoresCase = member.getValue().path("nameIgnoresCase").asBoolean();
+		return Stream
+			.concat(Stream.of(member.getKey()),
+					ValueRule.elements(member.getValue().path("nameAliases")).map(JsonNode::asText))
+			.anyMatch((ignoresCase) ? name::equalsIgnoreCase : name::equals);
+	}
+
+	static JsonNode parse(String json) {
+		try {
+			return mapper.readTree(json);
+		}
+		catch (JsonProcessingException ex) {
+			throw new IllegalStateException("Could not parse the JSON of an answer or its type", ex);
+		}
+	}
+
+}

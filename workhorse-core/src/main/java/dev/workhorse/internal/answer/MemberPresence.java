@@ -1,0 +1,96 @@
+package dev.workhorse.internal.answer;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.workhorse.payload.PayloadMember;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Whether an answer must have a member.
+ */
+enum MemberPresence {
+
+	/** The handler relies on a value. */
+	REQUIRED,
+
+	/** The class allows {@code null}. */
+	NULLABLE,
+
+	/** The class has an initial value, and does not allow {@code null}. */
+	DEFAULTED,
+
+	/** The class does not say. */
+	UNSPECIFIED;
+
+	/**
+	 * Decide for one member of a class.
+	 * @param empty the value that the codec reads from an empty object, if it can
+	 */
+	static MemberPresence of(Class<?> owner, PayloadMember member, @Nullable Object empty) {
+		if (member.isRequired()) {
+			return REQUIRED;
+		}
+		// Jackson's Kotlin module knows nullness and defaults, and has answered above.
+		if (KotlinDetector.isKotlinType(owner)) {
+			return NULLABLE;
+		}
+		Field field = ReflectionUtils.findField(owner, member.fieldName());
+		if (field == null) {
+			return (isChoiceOrPrimitive(ResolvableType.forType(member.type()).toClass())) ? REQUIRED : UNSPECIFIED;
+		}
+		if (!isAnnotated(field, "NotNull", "NotBlank", "NotEmpty", "NonNull", "Nonnull")) {
+			if (field.getType().getName().startsWith(Optional.class.getName()) || isAnnotated(field, "Nullable")) {
+				return NULLABLE;
+			}
+			if (!isChoiceOrPrimitive(field.getType()) && !isNullMarked(field.getDeclaringClass())) {
+				return UNSPECIFIED;
+			}
+		}
+		return (empty != null && hasInitialValue(field, empty)) ? DEFAULTED : REQUIRED;
+	}
+
+	// A handler would take the absence of these for one of their values.
+	private static boolean isChoiceOrPrimitive(Class<?> type) {
+		return type.isPrimitive() || type.isEnum() || type == Boolean.class;
+	}
+
+	private static boolean hasInitialValue(Field field, Object empty) {
+		Object value = (field.trySetAccessible()) ? ReflectionUtils.getField(field, empty) : null;
+		if (!field.getType().isPrimitive()) {
+			return value != null;
+		}
+		return Boolean.TRUE.equals(value) || (value instanceof Number number && number.doubleValue() != 0);
+	}
+
+	private static boolean isAnnotated(Field field, String... names) {
+		return has(field, names) || has(field.getAnnotatedType(), names);
+	}
+
+	private static boolean isNullMarked(Class<?> type) {
+		Stream<AnnotatedElement> classes = Stream
+			.<Class<?>>iterate(type, (each) -> each != null, Class::getEnclosingClass)
+			.map(AnnotatedElement.class::cast);
+		return Stream.concat(classes, Stream.of(type.getPackage(), type.getModule()))
+			.filter((scope) -> has(scope, "NullMarked", "NullUnmarked"))
+			.findFirst()
+			.filter((scope) -> has(scope, "NullMarked"))
+			.isPresent();
+	}
+
+	private static boolean has(AnnotatedElement element, String... names) {
+		return Arrays.stream(element.getAnnotations())
+			.map(Annotation::annotationType)
+			.anyMatch((annotation) -> List.of(names).contains(annotation.getSimpleName()));
+	}
+
+}

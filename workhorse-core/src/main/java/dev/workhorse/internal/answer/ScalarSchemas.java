@@ -1,0 +1,135 @@
+package dev.workhorse.internal.answer;
+
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Describes enums, numbers, booleans and text. An application can give each of them
+ * another form, so an example must first pass through its codec.
+ */
+final class ScalarSchemas {
+
+	private static final Map<Class<?>, Long> MAX_INTEGERS = Map.of(Byte.class, (long) Byte.MAX_VALUE, Short.class,
+			(long) Short.MAX_VALUE, Integer.class, (long) Integer.MAX_VALUE, Long.class, Long.MAX_VALUE);
+
+	private static final Set<Class<?>> DECIMALS = Set.of(Float.class, Double.class, BigDecimal.class, Number.class);
+
+	private static final int MAX_CHOICES = 300;
+
+	private final PayloadCodec codec;
+
+	ScalarSchemas(PayloadCodec codec) {
+		this.codec = codec;
+	}
+
+	/**
+	 * Describe a class.
+	 * @return the schema, or {@code null} if the class is not a scalar in its usual form
+	 */
+	@Nullable ObjectNode describe(Class<?> declared) {
+		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared);
+		if (type.isEnum()) {
+			return choices(type);
+		}
+		if (type == String.class) {
+			return typed("string");
+		}
+		if (type == Boolean.class) {
+			return (rewritten("true", type).isBoolean()) ? typed("boolean") : null;
+		}
+		if (DECIMALS.contains(type)) {
+			return (rewritten("1.5", type).isNumber()) ? typed("number") : null;
+		}
+		if (type == BigInteger.class || MAX_INTEGERS.containsKey(type)) {
+			return (rewritten("1", type).isNumber()) ? integer(MAX_INTEGERS.get(type)) : null;
+		}
+		return TextFormat.of(type)
+			.filter((format) -> format.accepts(rewritten('"' + format.example() + '"', type).asText()))
+			.map(ScalarSchemas::text)
+			.orElse(null);
+	}
+
+	private @Nullable ObjectNode choices(Class<?> type) {
+		Object[] constants = type.getEnumConstants();
+		if (constants.length > MAX_CHOICES) {
+			return null;
+		}
+		ObjectNode schema = JsonNodeFactory.instance.objectNode();
+		ArrayNode choices = schema.putArray("enum");
+		for (Object constant : constants) {
+			JsonNode choice = AnswerSchema.parse(this.codec.write(constant));
+			if (!choice.isValueNode() || !isReadAs(choice, constant, type)) {
+				return null;
+			}
+			choices.add(choice);
+			spellings((Enum<?>) constant).map(TextNode::valueOf)
+				.filter((spelling) -> !spelling.equals(choice) && isReadAs(spelling, constant, type))
+				.forEach((alias) -> schema.withArrayProperty("enumAliases").add(alias));
+		}
+		return (constants.length > 0 && ignoresCase(choices.path(0).asText(), constants[0], type))
+				? schema.put("enumIgnoresCase", true) : schema;
+	}
+
+	private static Stream<String> spellings(Enum<?> constant) {
+		Field field = ReflectionUtils.findField(constant.getDeclaringClass(), constant.name());
+		JsonAlias aliases = (field != null) ? field.getAnnotation(JsonAlias.class) : null;
+		return Stream
+			.concat(Stream.of(constant.name(), constant.toString()),
+					(aliases != null) ? Stream.of(aliases.value()) : Stream.empty())
+			.distinct();
+	}
+
+	private boolean ignoresCase(String choice, Object constant, Class<?> type) {
+		String lower = choice.toLowerCase(Locale.ROOT);
+		String upper = choice.toUpperCase(Locale.ROOT);
+		return !lower.equals(upper) && Stream.of(lower, upper, StringUtils.capitalize(lower))
+			.allMatch((spelling) -> isReadAs(TextNode.valueOf(spelling), constant, type));
+	}
+
+	private boolean isReadAs(JsonNode json, Object constant, Class<?> type) {
+		try {
+			return constant.equals(this.codec.readStrictly(json.toString(), type));
+		}
+		catch (PayloadException ex) {
+			return false;
+		}
+	}
+
+	private JsonNode rewritten(String example, Class<?> type) {
+		return AnswerSchema.parse(this.codec.write(this.codec.readStrictly(example, type)));
+	}
+
+	private static ObjectNode integer(@Nullable Long max) {
+		return (max != null) ? typed("integer").put("minimum", -max - 1).put("maximum", max) : typed("integer");
+	}
+
+	private static ObjectNode text(TextFormat format) {
+		ObjectNode schema = typed("string").put("format", format.label());
+		schema.putArray("examples").add(format.example());
+		return schema;
+	}
+
+	static ObjectNode typed(String type) {
+		return JsonNodeFactory.instance.objectNode().put("type", type);
+	}
+
+}

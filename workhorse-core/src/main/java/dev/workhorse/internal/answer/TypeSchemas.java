@@ -1,0 +1,177 @@
+package dev.workhorse.internal.answer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadMember;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Describes a class as JSON Schema, the way a codec reads it. A part that it cannot
+ * describe, or that exceeds the bounds, gets the empty schema, which allows any JSON.
+ */
+final class TypeSchemas {
+
+	private static final Logger logger = LoggerFactory.getLogger(TypeSchemas.class);
+
+	private static final int MAX_BYTES = 8 * 1024;
+
+	private static final int MAX_DEPTH = 5;
+
+	private final PayloadCodec codec;
+
+	private final ScalarSchemas scalars;
+
+	TypeSchemas(PayloadCodec codec) {
+		this.codec = codec;
+		this.scalars = new ScalarSchemas(codec);
+	}
+
+	/**
+	 * Describe as many levels of a class as fit the bounds.
+	 */
+	AnswerSchema describe(Class<?> type) {
+		ObjectNode fitting = any();
+		if (ClassUtils.isVoidType(type)) {
+			return new AnswerSchema(fitting.putNull("default"));
+		}
+		for (int depth = 1; depth <= MAX_DEPTH; depth++) {
+			ObjectNode schema = describe(ResolvableType.forClass(type), depth);
+			if (!needsValue(type)) {
+				allowNull(schema);
+			}
+			if (schema.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+				break;
+			}
+			fitting = schema;
+		}
+		return new AnswerSchema(fitting);
+	}
+
+	/**
+	 * Whether a signal needs a payload. Its absence can stand for no text or no list, but
+	 * not for a choice or for a class of the application.
+	 */
+	static boolean needsValue(Class<?> type) {
+		return !ClassUtils.isVoidType(type) && !type.isArray()
+				&& (type.isEnum() || type == Boolean.class || !type.getName().startsWith("java."));
+	}
+
+	private ObjectNode describe(ResolvableType type, int depth) {
+		if (type.toClass() == Optional.class) {
+			return allowNull(describe(type.getGeneric(), depth));
+		}
+		try {
+			ObjectNode scalar = this.scalars.describe(type.toClass());
+			if (scalar != null) {
+				return scalar;
+			}
+			return (depth > 0) ? container(type, depth - 1) : any();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// The application's code runs here, and a form is not worth a failed job.
+			logger.debug("Could not describe {}; its answers are typed as JSON", type, ex);
+			return any();
+		}
+	}
+
+	private ObjectNode container(ResolvableType type, int depth) {
+		Class<?> raw = type.toClass();
+		boolean standard = raw.getName().startsWith("java.");
+		if (raw.isArray() && raw != byte[].class && raw != char[].class) {
+			return ScalarSchemas.typed("array").set("items", describe(type.getComponentType(), depth));
+		}
+		if (standard && Collection.class.isAssignableFrom(raw)) {
+			return ScalarSchemas.typed("array").set("items", describe(type.getGeneric(0), depth));
+		}
+		if (standard && Map.class.isAssignableFrom(raw)) {
+			return ScalarSchemas.typed("object")
+				.set("additionalProperties", allowNull(describe(type.getGeneric(1), depth)));
+		}
+		List<PayloadMember> members = (standard) ? null : this.codec.members(type.getType());
+		return (members != null) ? object(type, members, depth) : any();
+	}
+
+	private ObjectNode object(ResolvableType type, List<PayloadMember> members, int depth) {
+		ObjectNode schema = ScalarSchemas.typed("object").put("additionalProperties", false);
+		ObjectNode properties = schema.putObject("properties");
+		ArrayNode required = schema.putArray("required");
+		Object empty = readEmpty(type);
+		Set<MemberPresence> presences = EnumSet.noneOf(MemberPresence.class);
+		for (PayloadMember member : inDeclaredOrder(type.toClass(), members)) {
+			MemberPresence presence = MemberPresence.of(type.toClass(), member, empty);
+			ObjectNode property = member(member, depth);
+			properties.set(member.name(), property);
+			presences.add(presence);
+			if (presence == MemberPresence.REQUIRED) {
+				required.add(member.name());
+			}
+			else if (presence != MemberPresence.DEFAULTED) {
+				allowNull(property);
+			}
+		}
+		return (required.isEmpty() && presences.contains(MemberPresence.UNSPECIFIED)) ? schema.put("minProperties", 1)
+				: schema;
+	}
+
+	private ObjectNode member(PayloadMember member, int depth) {
+		ObjectNode schema = describe(ResolvableType.forType(member.type()), depth);
+		if (member.description() != null) {
+			schema.put("description", member.description());
+		}
+		if (member.isCaseInsensitive()) {
+			schema.put("nameIgnoresCase", true);
+		}
+		member.aliases().forEach((alias) -> schema.withArrayProperty("nameAliases").add(alias));
+		return schema;
+	}
+
+	private @Nullable Object readEmpty(ResolvableType type) {
+		try {
+			return this.codec.read("{}", type.getType());
+		}
+		catch (RuntimeException ex) {
+			return null;
+		}
+	}
+
+	// Jackson may sort members by name, but a form should follow the class.
+	private static List<PayloadMember> inDeclaredOrder(Class<?> type, List<PayloadMember> members) {
+		List<String> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(type, (field) -> fields.add(field.getName()));
+		return members.stream().sorted(Comparator.comparing((member) -> fields.indexOf(member.fieldName()))).toList();
+	}
+
+	private static ObjectNode allowNull(ObjectNode schema) {
+		if (schema.path("type").isTextual()) {
+			String type = schema.path("type").asText();
+			schema.putArray("type").add(type).add("null");
+		}
+		else if (schema.get("enum") instanceof ArrayNode choices && !choices.path(choices.size() - 1).isNull()) {
+			choices.addNull();
+		}
+		return schema;
+	}
+
+	private static ObjectNode any() {
+		return JsonNodeFactory.instance.objectNode();
+	}
+
+}

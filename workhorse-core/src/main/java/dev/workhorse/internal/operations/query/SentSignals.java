@@ -1,0 +1,45 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Page;
+import dev.workhorse.workflow.SentSignal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the signals that were sent to a job.
+ */
+public final class SentSignals {
+
+	private static final SqlStatement LIST_SENT_SIGNALS = SqlStatement.load(SentSignals.class, "list-sent-signals.sql");
+
+	private final CallerTransaction transaction;
+
+	public SentSignals(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	public Page<SentSignal> list(UUID jobId, @Nullable String after, int max) {
+		return Listed.page(this.transaction.query(LIST_SENT_SIGNALS,
+				Listed.values(after, max).addValue("job_id", jobId), SentSignals::read), max);
+	}
+
+	private static Listed<SentSignal> read(ResultSet row, int index) throws SQLException {
+		SentSignal signal = new StoredSignal(row.getString("signal"), SqlValues.instant(row, "emitted_at"),
+				row.getString("by"), row.getString("reason"), row.getString("payload"), row.getString("step"),
+				row.getBoolean("discarded"));
+		return Listed.of(row, signal, signal.at(), row.getObject("id", UUID.class));
+	}
+
+	private record StoredSignal(String signal, Instant at, @Nullable String by, @Nullable String reason, String payload,
+			@Nullable String step, boolean isDiscarded) implements SentSignal {
+
+	}
+
+}

@@ -1,0 +1,68 @@
+package dev.workhorse.payload;
+
+import java.lang.reflect.Type;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member of the JSON object from which a {@link PayloadCodec} reads a class.
+ *
+ * @see PayloadCodec#members
+ */
+public interface PayloadMember {
+
+	/**
+	 * Return the name of the member in JSON.
+	 * @return the name
+	 */
+	String name();
+
+	/**
+	 * Return the type that the member is read as.
+	 * @return the type, or {@code Object.class} if the member has a format of its own
+	 */
+	Type type();
+
+	/**
+	 * Return the Java field that holds the value. Workhorse reads its nullness
+	 * annotations and its initial value.
+	 * @return the name of the field, by default that of the member
+	 */
+	default String fieldName() {
+		return name();
+	}
+
+	/**
+	 * Return whether the codec's own configuration declares the member as required.
+	 * @return {@code false} by default
+	 */
+	default boolean isRequired() {
+		return false;
+	}
+
+	/**
+	 * Return the other names under which the member is read.
+	 * @return the names, by default none
+	 */
+	default List<String> aliases() {
+		return List.of();
+	}
+
+	/**
+	 * Return whether its names are read in any case.
+	 * @return {@code false} by default
+	 */
+	default boolean isCaseInsensitive() {
+		return false;
+	}
+
+	/**
+	 * Return a hint for the person who fills in the member.
+	 * @return the hint, by default {@code null}
+	 */
+	default @Nullable String description() {
+		return null;
+	}
+
+}

@@ -1,0 +1,61 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.time.Instant;
+import java.util.UUID;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.workflow.SentSignal;
+import dev.workhorse.workflow.SignalWait;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows waits and signals. The payload of a signal is masked like that of a job.
+ */
+final class SignalViews {
+
+	private static final JsonMapper mapper = JsonMapper.builder()
+		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.build();
+
+	private SignalViews() {
+	}
+
+	static Extended summary(SignalWait wait, Values values) {
+		return new Extended(new Wait(wait.jobId(), wait.queue(), wait.type(), wait.step(), wait.signal(), wait.since(),
+				wait.until()))
+			.with("tags", wait.tags())
+			.with("payloadExcerpt", values.json("payload", wait.payloadExcerpt()));
+	}
+
+	static Extended details(SignalWait wait, Values values) {
+		String schema = wait.answerSchema();
+		try {
+			return summary(wait, values).with("answerSchema",
+					(schema != null) ? mapper.readValue(schema, Object.class) : null);
+		}
+		catch (JsonProcessingException ex) {
+			throw new IllegalStateException("Could not parse the stored type of a signal", ex);
+		}
+	}
+
+	static Record sent(SentSignal signal, Values values) {
+		return new Sent(signal.signal(), signal.at(), signal.by(), signal.reason(),
+				values.json("payload", signal.payload()), signal.step(), signal.isDiscarded());
+	}
+
+	// Java callers cast it to SignalWait. It has no payload, which JMX would not mask.
+	private record Wait(UUID jobId, String queue, String type, String step, String signal, Instant since,
+			@Nullable Instant until) implements SignalWait {
+
+	}
+
+	private record Sent(String signal, Instant at, @Nullable String by, @Nullable String reason,
+			@Nullable Object payload, @Nullable String step, boolean discarded) {
+
+	}
+
+}

@@ -1,0 +1,143 @@
+// The fields for an answer, made from the schema of the awaited type. The server checks the answer, so a value that
+// does not fit is sent as it was typed.
+
+import { html } from './preact.js';
+
+/**
+ * @typedef {{ type?: string | string[], format?: string, enum?: unknown[], properties?: Record<string, Schema>, required?: string[],
+ *   items?: Schema, description?: string, examples?: string[], default?: unknown }} Schema
+ * @typedef {any} Draft What was entered: text for one control, an array for a list, and a Map for an object.
+ * @typedef {{ schema: Schema, label: string, path: string, required: boolean, draft: Draft, refused?: string,
+ *   onChange: (draft: Draft) => void }} Props `refused` is the server's message, which starts with the path of a field.
+ * @typedef {{ target: HTMLInputElement }} Input
+ */
+
+const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
+
+/** @type {Record<string, string>} */
+const INPUT_TYPES = { date: 'date', 'time-local': 'time', 'date-time-local': 'datetime-local', 'date-time': 'datetime-local' };
+
+/** @param {Schema} schema */
+export function kindOf(schema) {
+  const [type] = [schema.type].flat();
+  if (schema.enum || type === 'boolean') {
+    return 'choice';
+  }
+  if (schema.properties || schema.items) {
+    return schema.properties ? 'object' : 'list';
+  }
+  if (type === 'integer' || type === 'number') {
+    return 'number';
+  }
+  return type === 'string' ? 'text' : 'json';
+}
+
+/**
+ * Returns the JSON text of a draft, or nothing if it is empty and may be left out.
+ * @param {Schema} schema
+ * @param {Draft} draft
+ * @param {boolean} required
+ * @returns {string | undefined}
+ */
+export function toJson(schema, draft, required) {
+  const kind = kindOf(schema);
+  if (!required && isEmpty(draft)) {
+    return undefined;
+  }
+  if (kind === 'object') {
+    const members = Object.entries(schema.properties ?? {})
+      .map(([name, member]) => [JSON.stringify(name), toJson(member, draft?.get(name), isRequired(schema, name))]);
+    return `{${members.filter(([, json]) => json).map((member) => member.join(': ')).join(', ')}}`;
+  }
+  if (kind === 'list') {
+    return `[${(draft ?? []).map((/** @type {Draft} */ item) => toJson(schema.items ?? {}, item, true) ?? 'null').join(', ')}]`;
+  }
+  if (!draft || kind === 'choice' || kind === 'json' || (kind === 'number' && JSON_NUMBER.test(draft.trim()))) {
+    return draft || undefined;
+  }
+  return JSON.stringify(schema.format === 'date-time' ? new Date(draft) : draft);
+}
+
+/** @type {(draft: Draft) => boolean} */
+const isEmpty = (draft) => (draft instanceof Map ? [...draft.values()].every(isEmpty) : !draft?.length);
+
+/** @type {(schema: Schema, name: string) => boolean} */
+const isRequired = (schema, name) => Boolean(schema.required?.includes(name));
+
+/** @param {Props} props */
+export function Field(props) {
+  const { schema, label, path, required, refused } = props;
+  const kind = kindOf(schema);
+  const notes = [kind === 'json' && 'JSON', schema.format === 'date-time' && 'your time zone', !required && 'optional', schema.description];
+  const note = notes.filter(Boolean).join(', ');
+  const caption = html`${label}${note && html` <span class="note">(${note})</span>`}`;
+  if (kind === 'object' || kind === 'list') {
+    return html`<fieldset><legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} /></fieldset>`;
+  }
+  const invalid = refused?.startsWith(`'${path}'`) || (kind === 'json' && ['.', '['].some((next) => refused?.startsWith(`'${path}${next}`)));
+  const shared = { required, value: props.draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? 'refusal' : null };
+  return html`
+    <label>${caption}${control(kind, props, shared)}</label>
+    ${invalid && html`<p id="refusal" class="warning" role="alert">${refused}</p>`}`;
+}
+
+/**
+ * @param {string} kind
+ * @param {Props} props
+ * @param {object} shared
+ */
+function control(kind, { schema, onChange }, shared) {
+  const change = (/** @type {Input} */ { target }) => onChange(target.value);
+  if (kind === 'choice') {
+    const choices = (schema.enum ?? [true, false]).filter((choice) => choice !== null).map((choice) => ({
+      json: JSON.stringify(choice), text: typeof choice === 'string' ? choice : JSON.stringify(choice),
+    }));
+    return html`
+      <select ...${shared} onChange=${change}>
+        <option value="">Choose…</option>${choices.map(({ json, text }) => html`<option value=${json}>${text}</option>`)}
+      </select>`;
+  }
+  if (kind === 'json') {
+    return html`<textarea ...${shared} rows="3" spellcheck=${false} onInput=${(/** @type {Input} */ event) => change(requireSyntax(event))} />`;
+  }
+  // Not type="number", which silently drops a decimal comma in some languages.
+  return html`<input ...${shared} type=${INPUT_TYPES[schema.format ?? ''] ?? 'text'} placeholder=${schema.examples?.[0]}
+    autocomplete="off" onInput=${change} />`;
+}
+
+/**
+ * The text becomes part of a larger one, so it must be one JSON value.
+ * @param {Input} event
+ */
+function requireSyntax(event) {
+  try {
+    JSON.parse(event.target.value || 'null');
+    event.target.setCustomValidity('');
+  } catch {
+    event.target.setCustomValidity('Enter JSON, such as {"approved": true} or "text" in quotes.');
+  }
+  return event;
+}
+
+/**
+ * The members of an optional object are required only once one of them is filled in.
+ * @param {Props} props
+ */
+export const Members = ({ schema, path, required, draft, refused, onChange }) => Object.entries(schema.properties ?? {}).map(([name, member]) => html`
+  <${Field} key=${name} schema=${member} label=${name} path=${`${path}.${name}`} draft=${draft?.get(name)} refused=${refused}
+    required=${isRequired(schema, name) && (required || !isEmpty(draft))}
+    onChange=${(/** @type {Draft} */ value) => onChange(new Map(draft).set(name, value))} />`);
+
+/** @param {Props & { draft?: Draft[] }} props */
+function Items({ schema, label, path, draft, refused, onChange }) {
+  /** @type {Draft[]} */
+  const items = draft ?? [];
+  return html`
+    ${items.map((item, index) => html`
+      <${Field} schema=${schema.items} label=${`${label} ${index + 1}`} path=${`${path}[${index}]`} required draft=${item} refused=${refused}
+        onChange=${(/** @type {Draft} */ value) => onChange(items.map((old, at) => (at === index ? value : old)))} />`)}
+    <p class="items">
+      <button type="button" onClick=${() => onChange([...items, undefined])}>Add to ${label}</button>
+      ${items.length > 0 && html`<button type="button" onClick=${() => onChange(items.slice(0, -1))}>Remove the last</button>`}
+    </p>`;
+}

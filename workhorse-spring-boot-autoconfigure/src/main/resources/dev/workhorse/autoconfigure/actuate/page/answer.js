@@ -1,0 +1,133 @@
+// The dialog that answers a job's wait for a signal. It stays open until the answer is accepted.
+
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { mayAct } from './access.js';
+import { Field, Members, kindOf, toJson } from './answer-form.js';
+import { get, post } from './api.js';
+import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
+import { announce } from './question.js';
+import { MaskedHint, ValueList, isMasked } from './value-list.js';
+
+/** @typedef {import('./signals.js').Wait} Wait */
+/** @typedef {import('./answer-form.js').Schema} Schema */
+
+const LOOK_EVERY_MS = 250;
+const MAX_LOOKS = 12;
+
+/** @type {Record<string, string>} */
+const REFUSALS = {
+  conflict: 'Not sent: somebody has already given a different answer.',
+  'not-waiting': 'Not sent: the job is no longer waiting for this answer.',
+  'already-finished': 'Not sent: the job has ended.',
+  'too-many-signals': 'Not sent: the job has reached its limit of 1,000 signals.',
+};
+
+/** @param {string} message */
+const refusal = (message) => Object.assign(new Error(message), { status: 400 });
+
+/** @param {{ timeline: { kind: string, at: string, reason?: string }[] }} job */
+const lastDiscard = ({ timeline }) => timeline.filter(({ kind }) => kind === 'signal-discarded').pop();
+
+/**
+ * Sends an answer, and waits briefly for the job to read it, because its class can have rules that only the handler knows.
+ * @param {Wait} wait
+ * @param {Record<string, string>} fields the payload and the audit
+ */
+async function send({ jobId, step, signal }, fields) {
+  const before = lastDiscard(await get(`jobs/${jobId}`));
+  const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...fields });
+  if (outcome === 'replayed') {
+    return 'This answer had already been sent.';
+  }
+  if (outcome !== 'accepted') {
+    throw refusal(REFUSALS[outcome]);
+  }
+  for (let looks = 0; looks < MAX_LOOKS; looks++) {
+    // The answer is stored, so a failure here must not read as a refusal.
+    const job = await get(`jobs/${jobId}`).catch(() => ({ timeline: [], steps: [] }));
+    const discard = lastDiscard(job);
+    if (discard && discard.at !== before?.at) {
+      throw refusal(`Refused: ${discard.reason}. The job keeps waiting.`);
+    }
+    if (job.steps.some((/** @type {{ name: string, state: string }} */ each) => each.name === step && each.state === 'done')) {
+      return 'The answer was sent.';
+    }
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  }
+  return 'The answer was sent. The job has not read it yet; its timeline will show if it is refused.';
+}
+
+/** @param {Wait} wait */
+async function loadRequest({ jobId, step }) {
+  const [job, { items: [current] }] = await Promise.all([get(`jobs/${jobId}`), get(`signal-waits/${jobId}`)]);
+  if (current?.step !== step) {
+    throw refusal('The job is no longer waiting for this answer.');
+  }
+  return { payload: job.payload, schema: current.answerSchema ?? {} };
+}
+
+/** @param {{ wait: Wait, close: () => void }} props */
+function AnswerDialog({ wait, close }) {
+  const [request, setRequest] = useState();
+  const [error, setError] = useState();
+  useEffect(() => {
+    loadRequest(wait).then(setRequest, setError);
+  }, []);
+  return html`
+    <div class="answer">
+      <h2 id="dialog-title">Answer ${wait.signal}</h2>
+      <p class="details">${wait.type} <code>${wait.jobId.slice(-12)}</code>${wait.step !== wait.signal && `, step ${wait.step}`}
+        ${wait.tags.map((tag) => html` <span class="tag">${tag}</span>`)}</p>
+      ${request ? html`
+        ${isMasked(request.payload) ? html`<${MaskedHint} />` : html`
+          <h3>Payload of the job</h3><${ValueList} label="Payload of the job" value=${request.payload ?? null} />`}
+        <${AnswerForm} wait=${wait} schema=${request.schema} close=${close} />` : html`
+        ${error ? html`<${Failure} error=${error} />` : html`<p>Loading…</p>`}
+        <div class="buttons"><button onClick=${close}>Go back</button></div>`}
+    </div>`;
+}
+
+/** @param {{ wait: Wait, schema: Schema, close: () => void }} props */
+function AnswerForm({ wait, schema, close }) {
+  const [draft, setDraft] = useState();
+  const [json, setJson] = useState(null);
+  const [{ busy, error }, setState] = useState({});
+  const form = useRef();
+  useLayoutEffect(() => {
+    form.current.querySelector(error ? '[aria-invalid="true"]' : 'input, select, textarea')?.focus();
+  }, [error, json === null]);
+
+  /** @param {import('./dialog.js').Submit} event */
+  async function submit(event) {
+    const audit = submitted(event);
+    setState({ busy: true });
+    try {
+      announce(await send(wait, { ...audit, payload: json ?? toJson(schema, draft, true) ?? 'null' }));
+      close();
+    } catch (failure) {
+      setState({ error: failure });
+    }
+  }
+
+  const shared = { label: 'Answer', path: 'payload', required: true, refused: error?.message };
+  const toggle = () => setJson(json === null ? toJson(schema, draft, true) ?? '' : null);
+  return html`
+    <form ref=${form} onSubmit=${submit}>
+      ${json !== null && html`<${Field} ...${shared} schema=${{}} draft=${json} onChange=${setJson} />`}
+      ${json === null && !('default' in schema) && html`
+        <${kindOf(schema) === 'object' ? Members : Field} ...${shared} schema=${schema} draft=${draft} onChange=${setDraft} />`}
+      <div class="unplaced"><${Failure} error=${error} /></div>
+      <div class="audit"><${AuditFields} /></div>
+      <p class="hint">The first accepted answer is final. It is recorded in the job’s timeline.</p>
+      <div class="buttons">
+        ${kindOf(schema) !== 'json' && html`
+          <button type="button" class="mode" onClick=${toggle}>${json === null ? 'Edit as JSON' : 'Discard the JSON'}</button>`}
+        <button type="button" onClick=${close}>Go back</button>
+        <button class="primary" disabled=${busy}>${busy ? 'Sending…' : 'Send the answer'}</button>
+      </div>
+    </form>`;
+}
+
+/** @param {{ wait: Wait }} props */
+export const Answer = ({ wait }) => mayAct && html`
+  <button onClick=${() => openDialog((close) => html`<${AnswerDialog} wait=${wait} close=${close} />`)}>Answer…</button>`;

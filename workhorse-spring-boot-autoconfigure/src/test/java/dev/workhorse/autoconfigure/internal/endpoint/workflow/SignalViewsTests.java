@@ -1,0 +1,49 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.workflow.SentSignal;
+import dev.workhorse.workflow.SignalWait;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link SignalViews}.
+ */
+class SignalViewsTests {
+
+	private static final JsonMapper mapper = JsonMapper.builder().findAndAddModules().build();
+
+	private static final String PAYLOAD = "{\"customer\": \"Grace\"}";
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void payloadsAreShownOnlyToThoseWhoMaySeeValues(boolean shown) throws Exception {
+		Values values = new Values(List.of(), shown);
+		Extended wait = SignalViews.details(new Wait(UUID.randomUUID(), "default", "refund", "review", "review",
+				Instant.EPOCH, null, PAYLOAD, "{\"type\": \"boolean\"}"), values);
+		Record sent = SignalViews.sent(new Sent("review", Instant.EPOCH, "ada", "checked", PAYLOAD, null, false),
+				values);
+		String payload = (shown) ? "Grace" : "******";
+		assertThat(mapper.writeValueAsString(wait)).contains(payload, "boolean");
+		assertThat(mapper.writeValueAsString(sent)).contains(payload, "ada");
+		assertThat(mapper.writeValueAsString(List.of(wait, sent)).contains("Grace")).isEqualTo(shown);
+		assertThat(wait.descriptor()).isInstanceOf(SignalWait.class);
+	}
+
+	private record Wait(UUID jobId, String queue, String type, String step, String signal, Instant since, Instant until,
+			String payloadExcerpt, String answerSchema) implements SignalWait {
+	}
+
+	private record Sent(String signal, Instant at, String by, String reason, String payload, String step,
+			boolean isDiscarded) implements SentSignal {
+	}
+
+}
