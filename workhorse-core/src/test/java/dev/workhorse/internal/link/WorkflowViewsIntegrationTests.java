@@ -132,7 +132,7 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 		UUID first = this.queue.enqueue("delegate", "child");
 		List<EnqueueRequest> members = new ArrayList<>(Collections.nCopies(12, request("good", NOW.after(first))));
 		members.addAll(Collections.nCopies(2, request("bad", NOW.after(first))));
-		members.add(request("bad", NOW.after(first).maxAttempts(2)));
+		members.add(request("bad", NOW.maxAttempts(2)));
 		UUID callback = group(NOW, members.toArray(EnqueueRequest[]::new)).jobId();
 		enqueue("report", NOW.afterEnd(callback));
 		enqueue("unrelated", LATER);

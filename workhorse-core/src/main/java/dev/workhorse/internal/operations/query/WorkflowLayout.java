@@ -91,6 +91,13 @@ final class WorkflowLayout {
 				}
 			}
 		}
+		// A job that waits for none goes right before the first that it leads to, which
+		// keeps the members of a group together.
+		followers.forEach((vertex, later) -> {
+			if (vertex.incoming.isEmpty()) {
+				vertex.layer = later.stream().mapToInt((follower) -> follower.layer).min().orElseThrow() - 1;
+			}
+		});
 		return List.copyOf(this.vertices.values()
 			.stream()
 			.collect(Collectors.groupingBy((vertex) -> vertex.layer, TreeMap::new, Collectors.toList()))
