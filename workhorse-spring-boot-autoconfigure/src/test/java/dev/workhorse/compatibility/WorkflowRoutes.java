@@ -30,10 +30,11 @@ final class WorkflowRoutes {
 	void callWhileWorking() {
 		this.ids.keySet().forEach((name) -> get("diagnoses/{" + name + "}"));
 		List.of("links/{group}", "links/{dependent}", "links/{done}").forEach(this::get);
+		List.of("workflows", "workflows/{dependent}", "workflows/{parent}").forEach(this::get);
 		for (String list : List.of("signal-waits", "signal-waits/{approval}", "signals/{approval}",
 				"lingering-handlers", "retrying", "dead-letter-causes", "search?type=logging&size=1",
-				"search?q=approval", "search?retrying=true", "search?parent={parent}",
-				"search?ids={dead}&state=failed&queue=default")) {
+				"search?q=approval", "search?retrying=true", "search?parent={parent}", "search?group={group}",
+				"search?workflow={group}", "search?ids={dead}&state=failed&queue=default")) {
 			assertThat(get(list).path("items")).as(list).isNotEmpty();
 		}
 		overrideLimits();
@@ -47,6 +48,8 @@ final class WorkflowRoutes {
 		signal("true", "accepted");
 		signal("true", "replayed");
 		signal("false", "conflict");
+		assertThat(post("bulk-actions", "cancel", Map.of("action", "cancel", "group", this.ids.get("group").toString()))
+			.path("consequences")).isNotEmpty();
 		act("links/{group}", "cancel-members", "cancelled");
 		for (String action : List.of("retry", "dismiss")) {
 			this.responses.act(ENDPOINT + "dead-letters", action, Map.of("type", "logging", "dryRun", true));

@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.actuate;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -8,8 +9,14 @@ import java.util.stream.IntStream;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.Workflows;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -60,7 +67,7 @@ class LinksPageIntegrationTests {
 			.contains("93.75% + 6.25%");
 		page.inspect("group");
 		browser.click("Cancel members…");
-		browser.awaitText("Cancel 4 jobs?");
+		assertThat(browser.awaitText("Cancel 4 jobs?")).contains("This starts 1 other job", "import.done");
 		page.confirm("Cancel 4 jobs");
 		browser.awaitText("4 jobs cancelled.");
 		browser.click("Close");
@@ -84,9 +91,97 @@ class LinksPageIntegrationTests {
 		browser.click("Go back");
 	}
 
+	@Test
+	void failedMembersRunAgainAndTheLastIsGivenUpInFourClicksEach() throws Exception {
+		Shop.outOfStock = true;
+		UUID order = this.queue.enqueue("order.split", 1);
+		List<EnqueueRequest> parcels = IntStream.range(0, 12)
+			.mapToObj((parcel) -> new EnqueueRequest("parcel.pack", parcel, NOW.after(order)))
+			.toList();
+		List<EnqueueRequest> members = new ArrayList<>(parcels);
+		members.add(new EnqueueRequest("parcel.pack", -1, NOW.retryPolicy(RetryPolicy.fixed(Duration.ofDays(1)))));
+		UUID group = page.bean(Workflows.class).enqueueGroup(new EnqueueRequest("order.ship", 1), members).jobId();
+		UUID mail = this.queue.enqueue("order.mail", 1, NOW.after(group));
+		Polling.await("the members")
+			.until(() -> page.bean(Workflows.class).progress(group).pending() == 1 && !page.bean(Jobs.class)
+				.search(JobSearch.all().membersOf(group).retrying(), null, 1)
+				.hits()
+				.isEmpty());
+
+		Browser browser = page.open("overview");
+		browser.click("Workflows");
+		assertThat(browser.awaitText("order.mail")).containsSubsequence("stuck", "order.mail", "parcel.pack", "failed",
+				"Out of stock");
+		page.inspect("workflows");
+		browser.click("order.mail");
+		assertThat(browser.awaitText("3 failed"))
+			.containsSubsequence("order.split", "child of order.split", "order.ship", "Waiting for 1 of 13 members",
+					"order.mail", "after success of order.ship")
+			.contains("Out of stock", "Attempt 1 failed");
+		page.inspect("workflow");
+		Shop.outOfStock = false;
+		browser.click("Run all failed again…");
+		browser.awaitText("Run 3 jobs again?");
+		page.confirm("Run 3 jobs again");
+		browser.awaitText("3 jobs retried.");
+		browser.click("Close");
+		browser.awaitText("15 succeeded");
+		browser.click("Search members");
+		browser.awaitText("13 jobs found");
+
+		browser.click("Workflows");
+		browser.awaitText("The scale does not answer");
+		browser.click("parcel.pack");
+		browser.awaitText("Show workflow");
+		browser.click("Cancel…");
+		browser.awaitText("This starts 1 other job with nothing left to wait for: order.ship.");
+		page.inspect("consequences");
+		page.confirm("Cancel the job");
+		browser.awaitText("The job was cancelled.");
+		browser.click("Show workflow");
+		browser.awaitText("18 of 18 jobs ended");
+		assertThat(page.bean(Jobs.class).find(mail).orElseThrow().state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Shop {
+
+		static volatile boolean outOfStock;
+
+		@JobHandler("order.split")
+		void split(JobContext job) {
+			job.invokeChild("reserve", "stock.reserve", 1);
+			job.invokeChild("charge", "card.charge", 1);
+			job.awaitChild("reserve", Void.class);
+			job.awaitChild("charge", Void.class);
+		}
+
+		@JobHandler("stock.reserve")
+		void reserve() {
+		}
+
+		@JobHandler("card.charge")
+		void charge() {
+		}
+
+		@JobHandler("parcel.pack")
+		void pack(int parcel) {
+			if (parcel < 0) {
+				throw new IllegalStateException("The scale does not answer");
+			}
+			if (outOfStock && parcel % 4 == 0) {
+				throw new PermanentFailureException("Out of stock");
+			}
+		}
+
+		@JobHandler("order.ship")
+		void ship() {
+		}
+
+		@JobHandler("order.mail")
+		void mail() {
+		}
 
 		@JobHandler("import.row")
 		void importRow(int row) {

@@ -18,6 +18,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.store.StoreRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.LinkRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.RecurringJobRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.SignalRoutes;
+import dev.workhorse.autoconfigure.internal.endpoint.workflow.WorkflowRoutes;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 
@@ -42,6 +43,7 @@ final class RoutesConfiguration {
 				new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(), new KeyRoutes(jobs).routes(),
 				new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(), new DeadLetterRoutes(jobs).routes(),
 				new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
+				new WorkflowRoutes(workhorse.workflows()).routes(),
 				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
 				new RecurringJobRoutes(workhorse.recurringJobs()).routes())
 			.flatMap(List::stream)

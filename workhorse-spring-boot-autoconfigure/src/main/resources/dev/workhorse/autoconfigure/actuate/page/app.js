@@ -17,10 +17,12 @@ import * as recurring from './recurring.js';
 import * as signals from './signals.js';
 import * as nodes from './nodes.js';
 import * as stores from './stores.js';
+import * as workflows from './workflows.js';
+import * as workflow from './workflow.js';
 import { showsAllStores, store } from './store.js';
 
-const views = { overview, stores, jobs, job, queue, failed, recurring, signals, keys, nodes };
-const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
+const views = { overview, stores, jobs, job, queue, failed, workflows, workflow, recurring, signals, keys, nodes };
+const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', workflows: 'Workflows', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
 
 const INTERVAL = 3000;
 
@@ -123,7 +125,7 @@ function errorText({ error, at }) {
 }
 
 function Header({ view, at, failed, paused, setPaused }) {
-  const current = ['job', 'queue'].includes(view) ? 'jobs' : view;
+  const current = { job: 'jobs', queue: 'jobs', workflow: 'workflows' }[view] ?? view;
   return html`
     <header>
       <strong>Workhorse</strong>

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
+import { Consequences } from './consequences.js';
 import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
 import { many, time } from './format.js';
 import { TimeField } from './parts.js';
@@ -11,7 +12,7 @@ import { store } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {import('./dialog.js').Submit} Submit */
-/** @typedef {{ id: string, total: number, relatives: number, applied: number, skipped: number, done: boolean }} Count */
+/** @typedef {{ id: string, total: number, applied: number, skipped: number, done: boolean, consequences: import('./consequences.js').Consequence[] }} Count */
 
 /** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, warning?: string, danger?: boolean }>} */
 const ACTIONS = {
@@ -43,7 +44,7 @@ const ACTIONS = {
   },
   'cancel-members': {
     label: 'Cancel members…', command: 'Cancel #', result: '# cancelled.', states: [], danger: true,
-    text: 'Applies to the unfinished members that this group created. Running handlers are asked to stop. The callback still runs.',
+    text: 'Applies to the unfinished members that this group created. Running handlers are asked to stop.',
   },
   purge: {
     label: 'Remove waiting jobs…', command: 'Remove #', result: '# removed.', states: ['scheduled', 'ready', 'waiting'], danger: true,
@@ -52,7 +53,7 @@ const ACTIONS = {
 };
 
 /** @type {Record<string, string>} */
-const CRITERIA = { q: 'search', errorType: 'error' };
+const CRITERIA = { q: 'search', errorType: 'error', group: 'members of', workflow: 'workflow of' };
 
 /** @type {Record<string, string>} */
 const FLAGS = { ids: 'selected rows', retrying: 'being retried' };
@@ -62,7 +63,7 @@ const HOUR = 3600000;
 /** Where the tab remembers the action that it is running, so that a reload continues it. */
 const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
 
-/** @typedef {{ action: string, criteria: Criteria & { group?: string }, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
+/** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
 /** @typedef {{ count: Count, audit: Record<string, string> }} Running */
 
 /**
@@ -95,7 +96,7 @@ const Scope = ({ criteria }) => html`
  * @returns {Promise<Count>}
  */
 function countJobs({ action, criteria, deadLetters }, runAt) {
-  if (criteria.group) {
+  if (action === 'cancel-members') {
     return post(`links/${criteria.group}`, { action: `prepare-${action}` });
   }
   return deadLetters ? post('dead-letters', { ...criteria, action: `prepare-${action}` }) : post('bulk-actions', { ...criteria, action, runAt });
@@ -213,8 +214,7 @@ function BulkDialog({ request, running, close, onDone }) {
         ${warning && html`<p class="warning">${warning}</p>`}
         ${action !== 'dismiss' && failedWithPrerequisite(criteria) && html`
           <p class="warning">These jobs fail again at once while their prerequisite is still failed. Run the prerequisite again, and they run with it.</p>`}
-        ${count.relatives > 0 && html`
-          <p class="warning">This also ${danger ? 'ends' : 'retries'} ${many(count.relatives, 'other job')} of the same workflows.</p>`}
+        <${Consequences} items=${count.consequences} />
         <${AuditFields} focus />
         <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />

@@ -6,7 +6,7 @@ import { Field, TimeField } from './parts.js';
 import { refresh } from './refresh.js';
 
 const STATES = ['scheduled', 'ready', 'running', 'waiting', 'retrying', 'succeeded', 'failed', 'cancelled'];
-const MORE = ['tag', 'errorType', 'parent', 'from', 'until'];
+const MORE = ['tag', 'errorType', 'parent', 'group', 'workflow', 'from', 'until'];
 
 /** @param {Event & { target: HTMLFormElement }} event */
 function apply(event) {
@@ -49,6 +49,8 @@ export const JobFilter = ({ filter }) => html`
         <${Field} name="tag" label="Tag" filter=${filter} />
         <${Field} name="errorType" label="Error" filter=${filter} />
         <${Field} name="parent" label="Parent id" filter=${filter} />
+        <${Field} name="group" label="Group id" filter=${filter} />
+        <${Field} name="workflow" label="Workflow of job id" filter=${filter} />
         <${TimeField} name="from" label="Accepted from" filter=${filter} />
         <${TimeField} name="until" label="Accepted until" filter=${filter} />
       </div>

@@ -8,13 +8,14 @@ import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
 import { Children } from './children.js';
 import { Concerns } from './concerns.js';
+import { ConsequencesFor } from './consequences.js';
 import { errorLabel } from './error.js';
 import { Failure, awaitsFailureJob, withFailure } from './failure.js';
 import { Holds } from './holds.js';
 import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
-import { Links, withLinks } from './links.js';
+import { Links, WorkflowLink, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
@@ -106,17 +107,19 @@ function Actions({ job }) {
   const mayRun = isOpen && !awaitsFailureJob(job) && !(failureOf && dismissed);
   const errorType = errors.at(-1)?.type && errorLabel({ errorType: errors.at(-1).type, cause: failedAttempts.at(-1)?.cause });
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
+  const ending = html`<${ConsequencesFor} action="cancel" id=${id} />`;
   return html`
     <div class="buttons">
-      ${mayRun && !compensated && html`<${RunAgain} run=${recover} />`}
+      ${mayRun && !compensated && html`<${RunAgain} run=${recover} id=${id} />`}
       ${mayRun && html`<${StartOver} run=${recover} />`}
       ${isOpen && !dismissed && html`<${Dismiss} run=${recover} final=${Boolean(failureOf)} />`}
       ${(state === 'scheduled' || state === 'waiting') && html`<${Act} label="Run now…" title="Run the job now?" confirm="Run now"
         text="Skips its delay or sleep. It still has to wait for events, signals, other jobs and queue limits." run=${run('run-now')} />`}
       ${isLive && html`<${Act} danger label="Cancel…" title="Cancel the job?" confirm="Cancel the job"
-        text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} run=${run('cancel')} />`}
+        text=${state === 'running' ? 'Its handler is asked to stop.' : 'It will not run.'} fields=${ending} run=${run('cancel')} />`}
       ${state === 'running' && html`<${Act} danger label="Interrupt…" title="Cancel the job and interrupt its handler?" confirm="Interrupt"
-        text="This interrupts the handler’s thread." run=${run('cancel', { interrupt: true })} />`}
+        text="This interrupts the handler’s thread." fields=${ending} run=${run('cancel', { interrupt: true })} />`}
+      <${WorkflowLink} job=${job} />
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
     </div>
     ${(isLive || state === 'failed') && html`<${HowToAct} />`}`;

@@ -6,11 +6,12 @@ import { BulkButton } from './bulk.js';
 import { number } from './format.js';
 import { JobLink, State } from './parts.js';
 import { Progress } from './progress.js';
+import { link } from './route.js';
 
 /** @typedef {{ id: string, type?: string, state: string, kind: string }} Linked */
 /** @typedef {Record<'total' | 'pending' | 'succeeded' | 'failed' | 'cancelled' | 'removed', number>} Counts */
 /** @typedef {{ progress: Counts, prerequisites: Linked[], dependents: Linked[], dependentsCapped: boolean }} Graph */
-/** @typedef {{ id: string, type: string, state: string, attempt: number, links: Graph }} Job */
+/** @typedef {{ id: string, type: string, state: string, parentId?: string, children: { items: unknown[] }, links: Graph }} Job */
 
 /** @type {Record<string, string>} */
 const AS_PREREQUISITE = { after: 'must succeed', 'after-end': 'must end', member: 'member' };
@@ -23,6 +24,11 @@ export const withLinks = async (job) => ({ ...job, links: await get(`links/${job
 
 /** @param {Graph} links */
 const isGroup = ({ prerequisites }) => prerequisites[0]?.kind === 'member';
+
+/** @param {{ job: Job }} props */
+export const WorkflowLink = ({ job: { id, parentId, children, links } }) => (
+  (parentId || children.items.length + links.prerequisites.length + links.dependents.length > 0)
+  && html`<a class="button" href=${link('workflow', id)}>Show workflow</a>`);
 
 /** @param {{ job: Job }} props */
 export function Links({ job: { id, type, state, links } }) {
@@ -51,7 +57,11 @@ function Group({ id, counts: { total, pending, ...ended } }) {
       <${Progress} done=${total - pending} total=${total} label="Members that have ended"
         text=${[`${number(total - pending)} of ${number(total)} ended`, ...states].join(' · ')} />
     </div>
-    ${pending > 0 && html`<div class="buttons"><${BulkButton} action="cancel-members" filter=${{ group: id }} /></div>`}`;
+    <div class="buttons">
+      <a class="button" href=${link('jobs', null, { group: id })}>Search members</a>
+      ${ended.failed > 0 && html`<${BulkButton} action="retry" label="Run failed again…" filter=${{ group: id }} />`}
+      ${pending > 0 && html`<${BulkButton} action="cancel-members" filter=${{ group: id }} />`}
+    </div>`;
 }
 
 /** @param {{ side: string, label: string, jobs: Linked[], roles: Record<string, string>, more: string | false }} props */

@@ -2,6 +2,7 @@
 
 import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
+import { ConsequencesFor } from './consequences.js';
 import { number } from './format.js';
 import { Act } from './question.js';
 
@@ -10,10 +11,11 @@ import { Act } from './question.js';
 /** @typedef {(action: Action, audit: Audit) => Promise<unknown>} Run Sends an action and returns the message to show. */
 /** @typedef {{ type: string, errorName: string, jobs: number, latestAt: string }} Group */
 
-/** @param {{ run: Run }} props */
-export const RunAgain = ({ run }) => html`
+/** @param {{ run: Run, id: string }} props */
+export const RunAgain = ({ run, id }) => html`
   <${Act} primary label="Run again…" title="Run the job again?" confirm="Run again"
     text="A job keeps its id and continues at the step that failed. Parents and children that failed with it run again too."
+    fields=${html`<${ConsequencesFor} action="retry" id=${id} />`}
     run=${(/** @type {Audit} */ audit) => run('retry', audit)} />`;
 
 /** @param {{ run: Run }} props */

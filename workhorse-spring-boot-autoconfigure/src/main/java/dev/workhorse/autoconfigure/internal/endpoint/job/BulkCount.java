@@ -1,8 +1,10 @@
 package dev.workhorse.autoconfigure.internal.endpoint.job;
 
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -16,13 +18,31 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param applied the jobs that were changed
  * @param skipped the jobs that were left alone
  * @param done whether no job is left
+ * @param consequences what else the action starts or ends, if it was just prepared
  */
-public record BulkCount(UUID id, String action, long total, long relatives, long applied, long skipped,
-		boolean done) implements OperationResponseBody {
+public record BulkCount(UUID id, String action, long total, long relatives, long applied, long skipped, boolean done,
+		List<Effect> consequences) implements OperationResponseBody {
 
 	public static BulkCount of(BulkProgress progress) {
 		return new BulkCount(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
-				progress.applied(), progress.skipped(), progress.isDone());
+				progress.applied(), progress.skipped(), progress.isDone(),
+				progress.consequences().stream().map(Effect::of).toList());
+	}
+
+	/**
+	 * A {@link Consequence} as JSON.
+	 *
+	 * @param kind what happens to the jobs
+	 * @param jobs how many they are
+	 * @param types some of their types
+	 * @param jobId the oldest of them
+	 */
+	public record Effect(String kind, long jobs, List<String> types, UUID jobId) {
+
+		static Effect of(Consequence consequence) {
+			return new Effect(consequence.kind(), consequence.jobs(), consequence.types(), consequence.jobId());
+		}
+
 	}
 
 }

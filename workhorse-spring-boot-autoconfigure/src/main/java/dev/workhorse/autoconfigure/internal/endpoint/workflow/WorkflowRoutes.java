@@ -1,0 +1,100 @@
+package dev.workhorse.autoconfigure.internal.endpoint.workflow;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.workflow.WorkflowGraph;
+import dev.workhorse.workflow.WorkflowJob;
+import dev.workhorse.workflow.WorkflowSummary;
+import dev.workhorse.workflow.Workflows;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * Lists the workflows in progress, and shows the graph of one. Error messages are masked
+ * like payloads.
+ */
+public final class WorkflowRoutes {
+
+	private final Workflows workflows;
+
+	public WorkflowRoutes(Workflows workflows) {
+		this.workflows = workflows;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("workflows").reading(Parameters.SIZE).httpOnly().to(this::list),
+				Route.get("workflows/{id}").httpOnly().to(this::show));
+	}
+
+	private Summaries list(RouteRequest request) {
+		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.size());
+		return new Summaries(found.items().stream().map((workflow) -> Summary.of(workflow, request.values())).toList(),
+				found.capped());
+	}
+
+	private @Nullable Graph show(RouteRequest request) {
+		return this.workflows.graph(request.id())
+			.map((graph) -> new Graph(graph.nodes().stream().map((node) -> Node.of(node, request.values())).toList(),
+					graph.isCapped()))
+			.orElse(null);
+	}
+
+	private record Summaries(List<Summary> items, boolean capped) implements OperationResponseBody {
+	}
+
+	private record Summary(@Nullable Job job, boolean stuck, @Nullable Job awaited) {
+
+		static Summary of(WorkflowSummary workflow, Values values) {
+			return new Summary(Job.of(workflow.job(), values), workflow.isStuck(), Job.of(workflow.awaited(), values));
+		}
+
+	}
+
+	private record Graph(List<Node> nodes, boolean capped) implements OperationResponseBody {
+	}
+
+	private record Node(int stage, List<Edge> edges, List<Part> parts, @Nullable String type, @Nullable UUID groupId,
+			@Nullable UUID parentId, int steps, boolean hasGivenJob) {
+
+		static Node of(WorkflowGraph.Node node, Values values) {
+			List<Edge> edges = node.edges().stream().map((edge) -> new Edge(edge.from(), edge.kind())).toList();
+			List<Part> parts = node.parts()
+				.stream()
+				.map((part) -> new Part(part.state(), part.jobs(), Job.of(part.first(), values)))
+				.toList();
+			return new Node(node.stage(), edges, parts, node.type(), node.groupId(), node.parentId(), node.steps(),
+					node.hasGivenJob());
+		}
+
+	}
+
+	private record Edge(int from, String kind) {
+	}
+
+	private record Part(String state, long jobs, @Nullable Job first) {
+	}
+
+	private record Job(UUID id, String queue, String type, String state, Instant createdAt, List<Holds.Hold> holds,
+			@Nullable String errorType, @Nullable Object errorMessage) {
+
+		static @Nullable Job of(@Nullable WorkflowJob job, Values values) {
+			if (job == null) {
+				return null;
+			}
+			return new Job(job.id(), job.queue(), job.type(), job.state().label(), job.createdAt(),
+					Holds.describe(job.holds(), values), job.errorType(),
+					values.text("error.message", job.errorMessage()));
+		}
+
+	}
+
+}

@@ -1,0 +1,45 @@
+// Says which other jobs an action will start or end. The database decides that; these are only the words.
+
+import { html, useEffect, useState } from './preact.js';
+import { post } from './api.js';
+import { many } from './format.js';
+
+/** @typedef {{ kind: string, jobs: number, types: string[] }} Consequence */
+
+const MAX_TYPES = 5;
+
+/** @type {Record<string, (jobs: string, types: unknown) => unknown>} */
+const SENTENCES = {
+  cancelled: (jobs, types) => html`This also <strong>cancels ${jobs}</strong>: ${types}.`,
+  failed: (jobs, types) => html`This also <strong>fails ${jobs}</strong> for lack of a prerequisite: ${types}.`,
+  started: (jobs, types) => html`This <strong>starts ${jobs}</strong> with nothing left to wait for: ${types}.`,
+  resumed: (jobs, types) => html`This <strong>resumes ${jobs}</strong> with no child left to wait for: ${types}.`,
+  retried: (jobs, types) => html`This also <strong>retries ${jobs}</strong> of the same workflow: ${types}.`,
+};
+
+/** @param {Consequence} consequence */
+const named = ({ jobs, types }) => html`<code>${types.join(', ')}</code>${types.length === MAX_TYPES && jobs > MAX_TYPES && ' and perhaps others'}`;
+
+/** @param {{ items?: Consequence[] }} props */
+export const Consequences = ({ items = [] }) => items.map((item) => html`
+  <p class="warning" key=${item.kind}>${SENTENCES[item.kind](many(item.jobs, 'other job'), named(item))}</p>`);
+
+/**
+ * Asks for the consequences of an action on one job, by preparing a bulk action and discarding it.
+ * @param {{ action: string, id: string }} props
+ */
+export function ConsequencesFor({ action, id }) {
+  const [answer, setAnswer] = useState(null);
+  useEffect(() => {
+    post('bulk-actions', { action, ids: [id] }).then((count) => {
+      setAnswer({ items: count.consequences });
+      post(`bulk-actions/${count.id}`, { action: 'discard' }).catch(() => { /* It expires anyway. */ });
+    }, () => setAnswer({}));
+  }, [action, id]);
+  return html`
+    <div aria-live="polite">
+      ${!answer && html`<p class="hint">Checking which other jobs this affects…</p>`}
+      ${answer && !answer.items && html`<p class="warning">Could not check which other jobs this starts or ends.</p>`}
+      <${Consequences} items=${answer?.items} />
+    </div>`;
+}
