@@ -13,8 +13,8 @@ public final class Benchmarks {
 			DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(), new GroupWorkload(),
 			new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(), new BacklogWorkload(),
 			new OldTransactionWorkload(), new OldSnapshotWorkload(), new LimitsWorkload(), new ViewsWorkload(),
-			new IdleWorkload(), new StoresWorkload(), new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(),
-			new FlowWorkload());
+			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
+			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

@@ -49,6 +49,15 @@ public interface ErrorGroup {
 	long jobs();
 
 	/**
+	 * Count the dead letters that cannot be retried because a failure handler has undone
+	 * their steps or those of an ancestor, or has yet to finish.
+	 * @return the number of jobs
+	 */
+	default long heldByFailureHandler() {
+		return 0;
+	}
+
+	/**
 	 * Return the highest attempt count among these jobs.
 	 * @return the highest number of a failed attempt
 	 */

@@ -36,6 +36,14 @@ public interface JobDiagnosis {
 	Map<JobState, Long> childCounts();
 
 	/**
+	 * Count the scheduled children that wait for a retry.
+	 * @return how many of the counted children do
+	 */
+	default long retryingChildren() {
+		return 0;
+	}
+
+	/**
 	 * Return up to 20 of the counted children.
 	 * @return failed children first, then live ones, then the others
 	 */

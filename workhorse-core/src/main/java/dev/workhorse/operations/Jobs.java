@@ -84,6 +84,24 @@ public interface Jobs {
 	}
 
 	/**
+	 * List what needs attention, {@linkplain Issue#WORST_FIRST worst first}. The page,
+	 * the health details and the meters show this list.
+	 * @return up to 1,000 issues of each kind
+	 */
+	default Excerpt<Issue> issues() {
+		throw notImplemented("issues");
+	}
+
+	/**
+	 * Count the scheduled jobs that wait for a retry, up to {@link #COUNT_LIMIT} in
+	 * total.
+	 * @return the counts by queue
+	 */
+	default Map<String, Long> countAwaitingRetry() {
+		throw notImplemented("countAwaitingRetry");
+	}
+
+	/**
 	 * Group the jobs whose last attempt failed and that have attempts left. Looks at the
 	 * 10,000 that are due first.
 	 * @return the groups, the largest first

@@ -186,8 +186,8 @@ final class ServedStore {
 
 	StoreStatus status() {
 		boolean starting = !this.started;
-		return new StoreStatus(name(), starting, (starting) ? startProblem() : this.runtime.problem(),
-				this.runtime.idleFor());
+		return new StoreStatus(name(), this.database.dataSource, starting,
+				(starting) ? startProblem() : this.runtime.problem(), this.runtime.idleFor());
 	}
 
 	private @Nullable String startProblem() {

@@ -179,7 +179,8 @@ final class StoreRuntime {
 		PostgresEvents events = new PostgresEvents(transaction, enqueue, configuration.retention.events(), codec,
 				hasher, this.wakeUps, listeners, interceptor);
 		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
-		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity);
+		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity,
+				(max) -> recurringJobs().findTroubled(max));
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
 				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
 				new LinkQueries(transaction, codec),

@@ -3,6 +3,8 @@ package dev.workhorse.runtime;
 import java.time.Duration;
 import java.util.Objects;
 
+import javax.sql.DataSource;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,11 @@ public final class StoreStatus {
 
 	private final Duration idleFor;
 
-	StoreStatus(String name, boolean starting, @Nullable String problem, Duration idleFor) {
+	private final DataSource dataSource;
+
+	StoreStatus(String name, DataSource dataSource, boolean starting, @Nullable String problem, Duration idleFor) {
 		this.name = name;
+		this.dataSource = dataSource;
 		this.starting = starting;
 		this.problem = problem;
 		this.idleFor = idleFor;
@@ -31,6 +36,14 @@ public final class StoreStatus {
 	 */
 	public String name() {
 		return this.name;
+	}
+
+	/**
+	 * Return the pool that serves requests to the store. Stores in one database share it.
+	 * @return the data source
+	 */
+	public DataSource dataSource() {
+		return this.dataSource;
 	}
 
 	/**

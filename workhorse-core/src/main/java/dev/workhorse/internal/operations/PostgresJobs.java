@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.operations.attention.Issues;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.internal.operations.control.JobControl;
 import dev.workhorse.internal.operations.control.KeyControl;
@@ -42,6 +44,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobHold;
@@ -60,6 +63,7 @@ import dev.workhorse.operations.Retry;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.VacuumBlocker;
+import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +91,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final JobHolds holds;
 
+	private final Issues issues;
+
 	private final JobScanner scanner;
 
 	private final BulkEngine bulk;
@@ -101,7 +107,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final PostgresActivity activity;
 
-	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity) {
+	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity,
+			IntFunction<List<RecurringJob>> troubledRecurringJobs) {
 		super(transaction);
 		this.jobControl = new JobControl(transaction, wakeUps);
 		this.queueControl = new QueueControl(transaction, wakeUps);
@@ -113,6 +120,7 @@ public final class PostgresJobs extends JobQueries {
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.overrides = new QueueOverrides(transaction, wakeUps);
 		this.holds = new JobHolds(transaction, this.overrides::find);
+		this.issues = new Issues(transaction, this, troubledRecurringJobs);
 		this.scanner = new JobScanner(transaction, hasher);
 		this.bulk = new BulkEngine(transaction, hasher, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
@@ -125,6 +133,16 @@ public final class PostgresJobs extends JobQueries {
 	@Override
 	public Map<UUID, List<JobHold>> holds(Collection<UUID> jobIds) {
 		return this.holds.find(jobIds);
+	}
+
+	@Override
+	public Excerpt<Issue> issues() {
+		return this.issues.find();
+	}
+
+	@Override
+	public Map<String, Long> countAwaitingRetry() {
+		return this.counts.awaitingRetry();
 	}
 
 	@Override

@@ -1,17 +1,12 @@
 package dev.workhorse.autoconfigure.health;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
-import dev.workhorse.autoconfigure.internal.StoreSurvey;
-import dev.workhorse.operations.QueuePause;
-import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.WorkerStatus;
 import dev.workhorse.runtime.Workhorse;
@@ -25,58 +20,16 @@ import dev.workhorse.runtime.Workhorse;
  */
 final class WorkhorseHealth {
 
-	private static final int MOST_RECURRING_JOBS = 10;
-
 	private final Workhorse workhorse;
 
-	private final RecentAnswer<?> unhandledTypes;
-
-	private final RecentAnswer<?> troubledRecurringJobs;
-
-	private final RecentAnswer<?> vacuumBlockers;
-
-	private final RecentAnswer<?> pauses;
+	private final RecentAnswer<AllIssues.InStore> issues;
 
 	private final List<String> propertyWarnings;
 
 	WorkhorseHealth(Workhorse workhorse, List<String> propertyWarnings) {
 		this.workhorse = workhorse;
 		this.propertyWarnings = propertyWarnings;
-		this.unhandledTypes = recent(workhorse, workhorse.jobs()::unhandledTypes,
-				(store, type) -> new UnhandledInStore(store, type.queue(), type.type(), type.jobs()));
-		this.troubledRecurringJobs = recent(workhorse,
-				() -> workhorse.recurringJobs()
-					.findTroubled(MOST_RECURRING_JOBS)
-					.stream()
-					.map(WorkhorseHealth::describe)
-					.toList(),
-				(store, text) -> store + ": " + text);
-		this.pauses = recent(workhorse,
-				() -> workhorse.jobs().pauses().stream().map(WorkhorseHealth::describe).toList(),
-				(store, text) -> store + ": " + text);
-		this.vacuumBlockers = recent(workhorse,
-				() -> workhorse.jobs()
-					.vacuumBlocker()
-					.map((blocker) -> blocker.description() + " since " + blocker.since())
-					.stream()
-					.toList(),
-				(store, text) -> store + ": " + text);
-	}
-
-	/**
-	 * With several stores, the answer has an entry for each store that has findings.
-	 */
-	private static <T> RecentAnswer<?> recent(Workhorse workhorse, Supplier<List<T>> question,
-			BiFunction<String, T, Object> withStore) {
-		if (!workhorse.hasStores()) {
-			return new RecentAnswer<>(question);
-		}
-		StoreSurvey<List<T>> survey = new StoreSurvey<>(workhorse, Duration.ZERO, question);
-		return new RecentAnswer<>(() -> survey.answers()
-			.entrySet()
-			.stream()
-			.flatMap((store) -> store.getValue().stream().map((item) -> withStore.apply(store.getKey(), item)))
-			.toList());
+		this.issues = new RecentAnswer<>(new AllIssues(workhorse)::find);
 	}
 
 	/**
@@ -114,10 +67,7 @@ final class WorkhorseHealth {
 		if (!status.working()) {
 			return "DOWN";
 		}
-		details.accept("unhandledTypes", this.unhandledTypes.get());
-		details.accept("pausedQueues", this.pauses.get());
-		details.accept("recurringJobs", this.troubledRecurringJobs.get());
-		details.accept("vacuumHeldBackBy", this.vacuumBlockers.get());
+		new IssueDetails(this.issues.get()).addTo(details);
 		return "UP";
 	}
 
@@ -135,23 +85,6 @@ final class WorkhorseHealth {
 	private static String whyDown(Map<String, String> failing) {
 		return (failing.isEmpty() || failing.containsKey("heartbeat")) ? "heartbeat does not reach the database"
 				: "failing";
-	}
-
-	private static String describe(QueuePause pause) {
-		String end = (pause.until() != null) ? " until " + pause.until() : "";
-		String probe = (pause.nextProbeAt() != null) ? ", and probes next at " + pause.nextProbeAt() : "";
-		return "%s is paused by %s%s%s".formatted(pause.queue(),
-				("operator".equals(pause.source())) ? "an operator" : "its " + pause.source(), end, probe);
-	}
-
-	private static String describe(RecurringJob job) {
-		return (job.unsuccessfulSince() != null)
-				? "%s has not succeeded since %s".formatted(job.name(), job.unsuccessfulSince())
-				: "%s is late; it was due at %s".formatted(job.name(), job.nextTimes().get(0));
-	}
-
-	private record UnhandledInStore(String store, String queue, String type, long jobs) {
-
 	}
 
 }

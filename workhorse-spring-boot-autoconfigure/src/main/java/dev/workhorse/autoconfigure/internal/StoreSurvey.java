@@ -1,26 +1,33 @@
 package dev.workhorse.autoconfigure.internal;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import javax.sql.DataSource;
 
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every declared job store the same question. It reuses the answers of idle stores,
- * and does not wait for a database that hangs.
+ * Asks every declared job store the same question. Each database has a few threads of its
+ * own, so one that hangs delays no other, and no pool is drained. A store is not asked
+ * again before it has answered.
  *
  * @param <T> the type of the answers
  */
@@ -28,31 +35,30 @@ public final class StoreSurvey<T> {
 
 	private static final Logger logger = LoggerFactory.getLogger(StoreSurvey.class);
 
-	/** How long to wait for one store before the next is asked, too. */
-	private static final Duration HEAD_START = Duration.ofMillis(100);
+	private static final int THREADS_PER_DATABASE = 3;
 
-	/** How long to wait for late answers after the last store was asked. */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
-
-	private static final Duration MAX_AGE_WHILE_IDLE = Duration.ofMinutes(15);
+	/** How long the previous answer stands in for one that is overdue. */
+	private static final Duration MAX_OVERDUE = Duration.ofMinutes(1);
 
 	private final Workhorse workhorse;
 
-	private final Duration staleness;
+	private final Timing timing;
 
 	private final Supplier<T> question;
 
 	private final Map<String, Asked<T>> latest = new HashMap<>();
 
+	private final Map<DataSource, Executor> threads = new HashMap<>();
+
 	/**
 	 * Create a survey.
 	 * @param workhorse serves the stores
-	 * @param staleness how old the data of a new answer may be
+	 * @param timing how long to wait for answers, and to reuse them
 	 * @param question called as the tenant of each store
 	 */
-	public StoreSurvey(Workhorse workhorse, Duration staleness, Supplier<T> question) {
+	public StoreSurvey(Workhorse workhorse, Timing timing, Supplier<T> question) {
 		this.workhorse = workhorse;
-		this.staleness = staleness;
+		this.timing = timing;
 		this.question = question;
 	}
 
@@ -60,68 +66,104 @@ public final class StoreSurvey<T> {
 	 * Return the answers by store, without the stores that fail or have not answered yet.
 	 * @return the answers
 	 */
-	public synchronized Map<String, T> answers() {
-		List<StoreStatus> stores = this.workhorse.stores()
-			.stream()
-			.filter((store) -> !store.isStarting() && store.problem() == null)
-			.toList();
-		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).toList());
-		Map<String, T> answers = new TreeMap<>();
-		List<Asked<T>> asked = new ArrayList<>();
-		for (StoreStatus store : stores) {
-			Asked<T> before = this.latest.get(store.name());
-			if (before == null || isOutdated(before, store)) {
-				// a store that is merely slow keeps its previous answer
-				Optional.ofNullable(before)
-					.flatMap(Asked::answer)
-					.ifPresent((answer) -> answers.put(store.name(), answer));
-				asked.add(ask(store.name()));
+	public Map<String, Answer<T>> answers() {
+		Map<String, Answer<T>> answers = new TreeMap<>();
+		askAll().forEach((store, asked) -> {
+			Answer<T> answer = asked.await(this.timing.patience());
+			if (answer != null) {
+				answers.put(store, answer);
 			}
-		}
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
-		asked.forEach((pending) -> pending.await(deadline));
-		this.latest.forEach((store, last) -> last.answer().ifPresent((answer) -> answers.put(store, answer)));
+		});
 		return answers;
 	}
 
-	private boolean isOutdated(Asked<T> asked, StoreStatus store) {
-		Duration age = Duration.ofNanos(System.nanoTime() - asked.at());
-		boolean unchanged = store.idleFor().compareTo(age.plus(this.staleness)) > 0
-				&& age.compareTo(MAX_AGE_WHILE_IDLE) < 0;
-		return asked.future().isDone() && (asked.answer().isEmpty() || !unchanged);
-	}
-
-	private Asked<T> ask(String store) {
-		Asked<T> asked = new Asked<>(System.nanoTime(), CompletableFuture
-			.supplyAsync(() -> this.workhorse.inStore(store, this.question), StoreSurvey::startThread));
-		this.latest.put(store, asked);
-		asked.await(asked.at() + HEAD_START.toNanos());
+	private synchronized Map<String, Asked<T>> askAll() {
+		List<StoreStatus> stores = this.workhorse.stores();
+		this.latest.keySet().retainAll(stores.stream().map(StoreStatus::name).collect(Collectors.toSet()));
+		this.threads.keySet().retainAll(stores.stream().map(StoreStatus::dataSource).collect(Collectors.toSet()));
+		Map<String, Asked<T>> asked = new HashMap<>();
+		for (StoreStatus store : stores) {
+			if (!store.isStarting() && store.problem() == null) {
+				asked.put(store.name(), this.latest.compute(store.name(),
+						(name, before) -> (before == null || isOutdated(before, store)) ? ask(store, before) : before));
+			}
+		}
 		return asked;
 	}
 
-	private static void startThread(Runnable task) {
-		Thread thread = new Thread(task, "workhorse-survey");
-		thread.setDaemon(true);
-		thread.start();
+	private boolean isOutdated(Asked<T> asked, StoreStatus store) {
+		boolean unchanged = store.idleFor().compareTo(asked.age().plus(this.timing.staleness())) > 0
+				&& asked.age().compareTo(this.timing.maxAgeWhileIdle()) < 0;
+		return asked.future().isDone() && (asked.future().isCompletedExceptionally() || !unchanged);
 	}
 
-	private record Asked<T>(long at, CompletableFuture<T> future) {
+	private Asked<T> ask(StoreStatus store, @Nullable Asked<T> before) {
+		Answer<T> previous = (before != null) ? before.await(Duration.ZERO) : null;
+		return new Asked<>(System.nanoTime(), previous,
+				CompletableFuture.supplyAsync(
+						() -> new Answer<>(this.workhorse.inStore(store.name(), this.question), Instant.now(), false),
+						this.threads.computeIfAbsent(store.dataSource(), (database) -> newThreads())));
+	}
 
-		Optional<T> answer() {
-			return (this.future.isDone() && !this.future.isCompletedExceptionally()) ? Optional.of(this.future.join())
-					: Optional.empty();
+	// The threads end when they are idle, so there is nothing to close.
+	private static Executor newThreads() {
+		ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS_PER_DATABASE, THREADS_PER_DATABASE, 100,
+				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), (task) -> {
+					Thread thread = new Thread(task, "workhorse-survey");
+					thread.setDaemon(true);
+					return thread;
+				});
+		threads.allowCoreThreadTimeOut(true);
+		return threads;
+	}
+
+	/**
+	 * How long a survey waits for answers, and reuses them.
+	 *
+	 * @param patience how long to wait for a store after asking it
+	 * @param maxAgeWhileIdle how long to reuse the answer of a store that has had no work
+	 * @param staleness how old the data of a new answer may be
+	 */
+	public record Timing(Duration patience, Duration maxAgeWhileIdle, Duration staleness) {
+	}
+
+	/**
+	 * The answer of one store.
+	 *
+	 * @param <T> the type of the value
+	 * @param value what the store answered
+	 * @param at when it answered
+	 * @param superseded whether the store was asked again, and has not answered in time
+	 */
+	public record Answer<T>(T value, Instant at, boolean superseded) {
+	}
+
+	private record Asked<T>(long at, @Nullable Answer<T> previous, CompletableFuture<Answer<T>> future) {
+
+		Duration age() {
+			return Duration.ofNanos(System.nanoTime() - this.at);
 		}
 
-		void await(long deadline) {
+		@Nullable Answer<T> await(Duration patience) {
 			try {
-				this.future.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+				return this.future.get(patience.minus(age()).toNanos(), TimeUnit.NANOSECONDS);
 			}
-			catch (ExecutionException | TimeoutException ex) {
-				logger.debug("A job store has not answered", ex);
+			catch (ExecutionException ex) {
+				logger.debug("Could not query a job store", ex);
+				return null;
+			}
+			catch (TimeoutException ex) {
+				return standIn();
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
+				return standIn();
 			}
+		}
+
+		private @Nullable Answer<T> standIn() {
+			return (this.previous != null && age().compareTo(MAX_OVERDUE) < 0)
+					? new Answer<>(this.previous.value(), this.previous.at(), true) : null;
 		}
 
 	}

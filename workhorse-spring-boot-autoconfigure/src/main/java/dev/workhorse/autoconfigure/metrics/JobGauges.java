@@ -11,11 +11,14 @@ import java.util.Set;
 
 import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.autoconfigure.internal.TagNames;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.operations.VacuumBlocker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
@@ -32,6 +35,8 @@ final class JobGauges {
 	private static final int MOST_ROWS = 1_000;
 
 	private final TagNames queues = new TagNames();
+
+	private final Gauge issues;
 
 	private final Gauge jobs;
 
@@ -63,6 +68,8 @@ final class JobGauges {
 
 	JobGauges(MeterRegistry registry, Duration longestSilence) {
 		this.longestSilence = longestSilence;
+		this.issues = new Gauge(MultiGauge.builder("workhorse.issues").description("Issues that need attention"),
+				registry);
 		this.jobs = new Gauge(
 				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
 				registry);
@@ -108,12 +115,10 @@ final class JobGauges {
 		this.queues.addAll(freeSlots.keySet());
 		Map<Tags, Double> counts = new HashMap<>();
 		Map<Tags, Double> ages = new HashMap<>();
-		Map<Tags, Double> types = new HashMap<>();
 		Map<Tags, Double> modes = new HashMap<>();
 		Map<Tags, Double> deadLetters = new HashMap<>();
 		Map<Tags, Double> retrying = new HashMap<>();
 		Map<Tags, Double> nodes = new HashMap<>();
-		Map<Tags, Double> vacuumHeld = new HashMap<>();
 		Map<Tags, Double> flags = new HashMap<>();
 		for (Count store : stores) {
 			JobStatistics statistics = store.statistics();
@@ -123,9 +128,6 @@ final class JobGauges {
 			statistics.oldestReady()
 				.forEach((queue, since) -> ages.merge(queue(store, queue),
 						Math.max(0, Duration.between(since, statistics.takenAt()).toMillis()) / 1000.0, Math::max));
-			statistics.unhandled()
-				.forEach((type) -> types.merge(queue(store, type.queue()).and("type", type.type()),
-						(double) type.jobs(), Double::sum));
 			statistics.keys()
 				.forEach((mode, count) -> modes.merge(store.tags().and("mode", mode), (double) count, Double::sum));
 			statistics.deadLetters()
@@ -134,7 +136,6 @@ final class JobGauges {
 			store.retrying()
 				.forEach((type, jobs) -> retrying.merge(store.tags().and("type", type), (double) jobs, Double::sum));
 			nodes.merge(store.tags(), (double) statistics.nodes(), Math::max);
-			vacuumHeld.merge(store.tags(), (double) store.vacuumHeld().toSeconds(), Math::max);
 			capped(statistics.jobs(), store.deadLettersCapped())
 				.forEach((tags, flag) -> flags.merge(tags, flag, Math::max));
 		}
@@ -143,14 +144,36 @@ final class JobGauges {
 		this.updatedAt = System.nanoTime();
 		this.jobs.update(counts);
 		this.oldest.update(ages);
-		this.unhandled.update(types);
 		this.keys.update(modes);
 		this.deadLetters.update(deadLetters);
 		this.retrying.update(retrying);
 		this.nodes.update(nodes);
-		this.vacuumHeld.update(vacuumHeld);
 		this.freeSlots.update(slots);
 		this.capped.update(flags);
+		updateIssues(stores);
+	}
+
+	private void updateIssues(List<Count> stores) {
+		Map<Tags, Double> kinds = new HashMap<>();
+		Map<Tags, Double> types = new HashMap<>();
+		Map<Tags, Double> vacuumHeld = new HashMap<>();
+		for (Count store : stores) {
+			for (Issue issue : store.issues()) {
+				kinds.merge(
+						store.tags().and("kind", issue.kind()).and("severity", (issue.isError()) ? "error" : "warning"),
+						1.0, Double::sum);
+			}
+			store.details(UnhandledType.class)
+				.forEach((type) -> types.merge(queue(store, type.queue()).and("type", type.type()),
+						(double) type.jobs(), Double::sum));
+			vacuumHeld.putIfAbsent(store.tags(), 0.0);
+			store.details(VacuumBlocker.class)
+				.forEach((blocker) -> vacuumHeld.merge(store.tags(),
+						(double) Duration.between(blocker.since(), store.now()).toSeconds(), Math::max));
+		}
+		this.issues.update(kinds);
+		this.unhandled.update(types);
+		this.vacuumHeld.update(vacuumHeld);
 		updatePauses(stores);
 	}
 
@@ -158,7 +181,7 @@ final class JobGauges {
 		Map<Tags, Double> paused = new HashMap<>();
 		Map<Tags, Double> until = new HashMap<>();
 		for (Count store : stores) {
-			for (QueuePause pause : store.pauses()) {
+			for (QueuePause pause : store.details(QueuePause.class)) {
 				Tags queue = queue(store, pause.queue());
 				paused.put(queue.and("source", pause.source()), 1.0);
 				Instant next = (pause.until() != null) ? pause.until() : pause.nextProbeAt();
@@ -238,16 +261,19 @@ final class JobGauges {
 	 * @param statistics its jobs and keys
 	 * @param retrying its jobs that are being retried, by type
 	 * @param deadLettersCapped whether counting its dead letters stopped early
-	 * @param vacuumHeld how long its vacuum has been held back
-	 * @param pauses the pauses of its queues
+	 * @param issues what needs attention in it
+	 * @param now the time of its database
 	 * @param tags stores with the same tags are added up
 	 */
-	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, Duration vacuumHeld,
-			List<QueuePause> pauses, Tags tags) {
+	record Count(JobStatistics statistics, Map<String, Long> retrying, boolean deadLettersCapped, List<Issue> issues,
+			Instant now, Tags tags) {
 
-		Count of(String store) {
-			return new Count(this.statistics, this.retrying, this.deadLettersCapped, this.vacuumHeld, this.pauses,
-					Tags.of("store", store));
+		Count with(List<Issue> issues, Duration age, Tags tags) {
+			return new Count(this.statistics, this.retrying, this.deadLettersCapped, issues, this.now.plus(age), tags);
+		}
+
+		<T> List<T> details(Class<T> type) {
+			return this.issues.stream().flatMap((issue) -> issue.details(type).stream()).toList();
 		}
 
 	}

@@ -4,12 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobStatistics;
 import dev.workhorse.runtime.Workhorse;
 import io.micrometer.core.instrument.Gauge;
@@ -31,6 +34,18 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private static final int MOST_MISSED = 3;
 
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+	private static final Duration MAX_AGE_WHILE_IDLE = Duration.ofMinutes(15);
+
+	/**
+	 * Each node reads the issues itself, so it rests this many times as long as that
+	 * took.
+	 */
+	private static final int REST_FACTOR = 10;
+
+	private static final Duration MAX_REST = Duration.ofMinutes(1);
+
 	private final Workhorse workhorse;
 
 	private final Duration interval;
@@ -41,6 +56,12 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private final StoreSurvey<JobGauges.Count> survey;
 
+	private final AllIssues allIssues;
+
+	private List<AllIssues.InStore> issues = List.of();
+
+	private long issuesRestUntil = System.nanoTime();
+
 	private boolean failing;
 
 	private @Nullable ScheduledThreadPoolExecutor schedule;
@@ -48,7 +69,9 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	JobStatisticsPoller(Workhorse workhorse, MeterRegistry registry, WorkhorseMetricsProperties properties) {
 		Duration interval = properties.interval();
 		this.perStore = properties.perStore();
-		this.survey = new StoreSurvey<>(workhorse, interval, this::count);
+		this.survey = new StoreSurvey<>(workhorse, new StoreSurvey.Timing(PATIENCE, MAX_AGE_WHILE_IDLE, interval),
+				this::count);
+		this.allIssues = new AllIssues(workhorse);
 		if (workhorse.hasStores()) {
 			Gauge
 				.builder("workhorse.stores.failing",
@@ -96,25 +119,40 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	}
 
 	private List<JobGauges.Count> countAll() {
+		refreshIssues();
 		if (!this.workhorse.hasStores()) {
-			return List.of(count());
+			return List.of(count().with(issuesOf(null), Duration.ZERO, Tags.empty()));
 		}
 		List<JobGauges.Count> counts = new ArrayList<>();
-		this.survey.answers().forEach((store, count) -> counts.add((this.perStore) ? count.of(store) : count));
+		this.survey.answers()
+			.forEach((store,
+					answer) -> counts.add(answer.value()
+						.with(issuesOf(store), Duration.between(answer.at(), Instant.now()),
+								(this.perStore) ? Tags.of("store", store) : Tags.empty())));
 		return counts;
+	}
+
+	private void refreshIssues() {
+		long start = System.nanoTime();
+		if (start - this.issuesRestUntil >= 0) {
+			this.issues = this.allIssues.find();
+			this.issuesRestUntil = start + Math.min(MAX_REST.toNanos(), REST_FACTOR * (System.nanoTime() - start));
+		}
+	}
+
+	private List<Issue> issuesOf(@Nullable String store) {
+		return this.issues.stream()
+			.filter((found) -> Objects.equals(found.store(), store))
+			.map(AllIssues.InStore::issue)
+			.toList();
 	}
 
 	private JobGauges.Count count() {
 		// slightly less than the interval, or this node's own last count would be reused
 		JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
-		Duration vacuumHeld = this.workhorse.jobs()
-			.vacuumBlocker()
-			.filter((blocker) -> blocker.since().isBefore(statistics.takenAt()))
-			.map((blocker) -> Duration.between(blocker.since(), statistics.takenAt()))
-			.orElse(Duration.ZERO);
 		return new JobGauges.Count(statistics, this.workhorse.jobs().countRetrying(this.interval),
-				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), vacuumHeld,
-				this.workhorse.jobs().pauses(), Tags.empty());
+				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), List.of(),
+				statistics.takenAt(), Tags.empty());
 	}
 
 	@Override

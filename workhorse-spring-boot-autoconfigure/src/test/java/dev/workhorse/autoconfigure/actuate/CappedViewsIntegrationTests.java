@@ -49,7 +49,7 @@ class CappedViewsIntegrationTests {
 		assertThat(((PageDescriptor<?>) JavaCalls.released(get("queues"))).items()).hasSize(2)
 			.allSatisfy((queue) -> assertThat(((QueueDescriptor) queue).jobs()).containsEntry("scheduled",
 					new CountDescriptor(50_000, true)));
-		assertThat(json(get("queues"))).endsWith("\"capped\":true,\"pauses\":[]}");
+		assertThat(json(get("queues"))).endsWith("\"capped\":true,\"pauses\":[],\"retrying\":{}}");
 		assertThat(((QueueDescriptor) JavaCalls.released(get("queues/Q0"))).jobs()).containsEntry("scheduled",
 				new CountDescriptor(0, true));
 		assertThat(json(TestRoutes.post(this.workhorse, "queues/Q0", "pause"))).contains("\"outcome\":\"paused\"",

@@ -46,6 +46,9 @@ class FailurePageIntegrationTests {
 		browser.awaitText("Its failure job has succeeded. Steps of this job were undone, so it can only start over.");
 		assertThat(browser.text()).contains("Steps undone by its failure handler").doesNotContain("Run again…");
 		page.inspect("failure-compensated");
+		assertThat(page.open("overview").awaitText("1 job cannot run again")).doesNotContain("again…");
+		assertThat(page.open("failed").awaitText("Start over")).doesNotContain("again…");
+		page.open("job/" + order).awaitText("so it can only start over");
 		browser.click("Start over…");
 		page.confirm("Start over");
 		browser.awaitText("It will run again as a new job");

@@ -64,8 +64,8 @@ final class Diagnoses {
 		JobHistory history = new JobHistory(this.transaction, jobId);
 		return new Diagnosis(location.node(), this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()),
 				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
-				new Excerpt<>(shown, !fewChildren), history.latestSteps(MAX_ENTRIES, fewChildren),
-				history.latestEntries(MAX_ENTRIES, fewChildren));
+				children.stream().mapToLong(Child::retrying).max().orElse(0), new Excerpt<>(shown, !fewChildren),
+				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren));
 	}
 
 	private List<Child> children(UUID jobId) {
@@ -74,18 +74,18 @@ final class Diagnoses {
 					.addValue("max_rows", MAX_CHILDREN),
 				(row, index) -> new Child(row.getObject("id", UUID.class), row.getString("child_name"),
 						JobState.of(row.getString("state")), row.getString("error_type"),
-						row.getString("error_message"), row.getLong("jobs")));
+						row.getString("error_message"), row.getLong("jobs"), row.getLong("retrying")));
 	}
 
 	private record Location(@Nullable String node) {
 	}
 
 	private record Child(UUID id, String name, JobState state, @Nullable String errorType,
-			@Nullable String errorMessage, long inSameState) implements ChildJob {
+			@Nullable String errorMessage, long inSameState, long retrying) implements ChildJob {
 	}
 
 	private record Diagnosis(@Nullable String node, List<JobHold> holds, Excerpt<FailedAttempt> failedAttempts,
-			Map<JobState, Long> childCounts, Excerpt<ChildJob> children, Excerpt<JobStep> steps,
+			Map<JobState, Long> childCounts, long retryingChildren, Excerpt<ChildJob> children, Excerpt<JobStep> steps,
 			Excerpt<TimelineEntry> timeline) implements JobDiagnosis {
 	}
 

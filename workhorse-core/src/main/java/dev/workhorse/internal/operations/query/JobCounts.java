@@ -52,6 +52,9 @@ public final class JobCounts {
 	private static final SqlStatement COUNT_RETRYING_JOBS = SqlStatement.load(JobCounts.class,
 			"count-retrying-jobs.sql");
 
+	private static final SqlStatement COUNT_AWAITING_RETRY = SqlStatement.load(JobCounts.class,
+			"count-awaiting-retry.sql");
+
 	private static final SqlStatement FIND_STATISTICS = SqlStatement.load(JobCounts.class, "find-statistics.sql");
 
 	private static final SqlStatement STORE_STATISTICS = SqlStatement.load(JobCounts.class, "store-statistics.sql");
@@ -127,6 +130,15 @@ public final class JobCounts {
 	public Map<String, Long> retrying(Duration maxAge) {
 		Stored stored = current(maxAge);
 		return (stored != null) ? stored.retrying() : Map.of();
+	}
+
+	public Map<String, Long> awaitingRetry() {
+		Map<String, Long> counts = new TreeMap<>();
+		this.transaction
+			.query(COUNT_AWAITING_RETRY, new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT),
+					(row, index) -> Map.entry(row.getString("queue"), row.getLong("jobs")))
+			.forEach((count) -> counts.put(count.getKey(), count.getValue()));
+		return counts;
 	}
 
 	private @Nullable Stored current(Duration maxAge) {

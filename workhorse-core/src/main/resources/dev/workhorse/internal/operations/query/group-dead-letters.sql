@@ -2,7 +2,7 @@
 -- dismissed, redriven and replaced ones, and scans only the latest :max_scanned. The "limit 1" keeps the planner from
 -- joining whole tables.
 -- Locks: none.
--- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk.
+-- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk, job_failure_pk.
 with scanned as materialized (
   select job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type, job_outcome.error, job_outcome.attempt
   from workhorse.job_outcome
@@ -18,10 +18,16 @@ grouped as (
   select
     dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
     count(*) as jobs, max(scanned.attempt) as highest_attempt, min(scanned.finished_at) as first_at,
-    max(scanned.finished_at) as latest_at, (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id
+    max(scanned.finished_at) as latest_at, (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id,
+    count(
+      case when (select true from workhorse.job_failure limit 1) then coalesce(
+        workhorse.failure_state(scanned.job_id),
+        case when dead.parent_id is not null then workhorse.failure_obstacle(scanned.job_id) end
+      ) end
+    ) as held_by_failure_handler
   from scanned
   cross join lateral (
-    select job.type
+    select job.type, job.parent_id
     from workhorse.job
     where job.id = scanned.job_id
       and (cast(:queue as text) is null or job.queue = :queue)

@@ -8,16 +8,22 @@ with child as materialized (
     coalesce(
       (select replace(state, 'superseded', 'failed') from workhorse.job_outcome where job_id = job.id),
       (select cast(state as text) from workhorse.job_run where job_id = job.id)
-    ) as state
+    ) as state,
+    (
+      select
+        \ir awaits-retry.part.sql
+      from workhorse.job_run
+      where job_id = job.id
+    ) as retrying
   from workhorse.job
   where job.parent_id = :id
   order by job.child_name
   limit :max_scanned
 )
 select
-  counted.state, counted.jobs, listed.id, listed.child_name, failure.error_type,
+  counted.state, counted.jobs, counted.retrying, listed.id, listed.child_name, failure.error_type,
   failure.error ->> 'message' as error_message
-from (select state, count(*) as jobs from child group by state) as counted
+from (select state, count(*) as jobs, count(*) filter (where retrying) as retrying from child group by state) as counted
 cross join lateral (
   select id, child_name from child where child.state = counted.state order by id limit :max_rows
 ) as listed

@@ -45,7 +45,7 @@ final class RoutesConfiguration {
 				new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
 				new WorkflowRoutes(workhorse.workflows()).routes(),
 				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
-				new RecurringJobRoutes(workhorse.recurringJobs()).routes())
+				new RecurringJobRoutes(jobs, workhorse.recurringJobs()).routes())
 			.flatMap(List::stream)
 			.toList());
 	}

@@ -10,7 +10,7 @@ import { link } from './route.js';
 
 /** @typedef {import('./error.js').Failure & { id: string, name: string, state: string, holds: import('./holds.js').Hold[] }} Child */
 
-const STATES = ['failed', 'running', 'scheduled', 'waiting', 'ready', 'cancelled', 'succeeded'];
+const STATES = ['failed', 'running', 'retrying', 'scheduled', 'waiting', 'ready', 'cancelled', 'succeeded'];
 
 /** @type {{ name: string, kind?: string, cell: (child: Child) => unknown }[]} */
 const columns = [
@@ -19,8 +19,10 @@ const columns = [
   { name: 'why', kind: 'main error', cell: (child) => (child.errorType ? ErrorText(child) : Why(child)) },
 ];
 
-/** @param {{ parent: string, counts: Record<string, number>, countsCapped: boolean, items: Child[], capped: boolean }} props */
-export function Children({ parent, counts, countsCapped, items, capped }) {
+/** @param {{ parent: string, counts: Record<string, number>, retrying: number, countsCapped: boolean, items: Child[], capped: boolean }} props */
+export function Children({ parent, counts: byState, retrying, countsCapped, items, capped }) {
+  /** @type {Record<string, number>} */
+  const counts = { ...byState, retrying, scheduled: (byState.scheduled ?? 0) - retrying };
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const done = counts.succeeded ?? 0;
   // Among many children, a sample of the successful ones says nothing.
@@ -30,7 +32,7 @@ export function Children({ parent, counts, countsCapped, items, capped }) {
       <h2>Children</h2>
       <${Progress} done=${done} total=${total} label="Children that succeeded" text=${`${number(done)} of ${number(total)} succeeded`} />
       <p class="counts">${STATES.filter((state) => counts[state]).map((state) => html`
-        <a class="state ${state}" href=${link('jobs', null, { parent, state })}>${number(counts[state])} ${state}</a>`)}</p>
+        <a class="state ${state}" href=${link('jobs', null, state === 'retrying' ? { parent, retrying: 'true' } : { parent, state })}>${number(counts[state])} ${state}</a>`)}</p>
       ${countsCapped && html`<p class="hint">Counting stopped at ${number(total)} children.${' '}
         <a href=${link('jobs', null, { parent, state: 'failed' })}>Search all for failures</a></p>`}
       <${Table} label="Children" columns=${columns} rows=${shown.map((child) => ({ key: child.id, ...child }))} />

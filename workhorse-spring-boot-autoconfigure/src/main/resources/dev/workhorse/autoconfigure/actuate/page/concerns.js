@@ -1,4 +1,4 @@
-// Finds what needs somebody, the worst first, each with its next step.
+// Shows the issues that the endpoint has found and ranked, each with its next step. It decides nothing itself.
 
 import { html } from './preact.js';
 import { count, many, number, since } from './format.js';
@@ -9,76 +9,96 @@ import { lingering } from './lingering.js';
 import { failedWithPrerequisite } from './bulk.js';
 import { PauseDetails, Resume } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
+import { retrying } from './retrying.js';
+import { vacuumHeldBack } from './vacuum.js';
 
-/** A queue is late once a job has been due for so long. */
-const LATE = 10000;
+/**
+ * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string,
+ *   queue?: string, type?: string, details?: any }} Issue
+ * @typedef {{ after?: unknown, details?: unknown, figure?: unknown, buttons?: unknown }} Parts What follows the summary.
+ */
 
-const DAY = 24 * 3600 * 1000;
+/** @param {string} href */
+const look = (href) => html`<a class="button" href=${href}>View</a>`;
 
-export function concerns(queues, failures, handlers) {
-  // A pause that no operator asked for is an outage in progress.
-  const pauses = (/** @type {boolean} */ byOperator) => queues
-    .filter((queue) => queue.paused && (queue.paused.source === 'operator') === byOperator).map(pausedQueue);
-  return [
-    ...pauses(false),
-    ...failures.filter(({ latestAt }) => Date.now() - Date.parse(latestAt) < DAY).map(failed),
-    ...queues.flatMap(({ unhandled }) => unhandled).map(unhandled),
-    ...lingering(handlers),
-    ...pauses(true),
-    ...queues.filter(isLate).map(late),
-  ];
+/** @param {Issue} issue */
+const affected = ({ jobs, capped }) => count({ count: jobs, capped });
+
+/** @param {Issue} issue */
+function failed({ details: group }) {
+  const { type, errorName: errorType, jobs, firstAt, latestAt, heldByFailureHandler: held } = group;
+  return {
+    after: html` ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
+    details: [
+      jobs > 1 && html`Most recently at <${Time} at=${latestAt} />. `,
+      held > 0 && `${many(held, 'job')} cannot run again, because a failure handler has undone steps or has yet to finish.`,
+    ],
+    buttons: [look(link('failed', null, { type, errorType })), errorType && !failedWithPrerequisite({ errorType }) && jobs > held
+      && html`<${RunAllAgain} deadLetters jobs=${jobs - held} filter=${ofGroup(group)} />`],
+  };
 }
 
-const Concern = ({ level, what, details, figure, buttons }) => html`
-  <li class=${level}>
-    <div><p>${what}</p><p class="details">${details}</p></div>
+/** @type {Record<string, (issue: Issue, queue?: { nodes: string[], jobs: any, overridden: boolean }) => Parts>} */
+const PARTS = {
+  failed,
+  retrying: ({ details }) => retrying(details),
+  'lingering-handler': ({ details }) => {
+    const parts = lingering(details);
+    return { ...parts, buttons: [look(link('job', details.jobId)), parts.buttons] };
+  },
+  vacuum: ({ details }) => vacuumHeldBack(details),
+  unhandled: ({ queue, type, jobs, capped }) => ({
+    after: ` – ${capped ? `${number(jobs)}+ jobs` : many(jobs, 'job')} in the queue ${queue}`,
+    details: 'No running node handles this type in this queue.',
+    buttons: look(link('jobs', null, { queue, type, state: 'ready' })),
+  }),
+  paused: (issue) => ({
+    after: html` since <${Time} at=${issue.since} /> – ${affected(issue)} ready`,
+    details: html`<${PauseDetails} ...${issue.details} />`,
+    buttons: html`<${Resume} queue=${issue.queue} />`,
+  }),
+  late: (issue, queue) => ({
+    after: ` by ${since(issue.since)} – ${affected(issue)} ready, ${count(queue?.jobs.running)} running`,
+    details: queue && [
+      queue.nodes.length ? `Served by ${many(queue.nodes.length, 'node')}.` : 'No node serves this queue.',
+      queue.overridden && html` <a href=${link('queue', issue.queue)}>Its limits are overridden</a>.`,
+    ],
+    buttons: look(link('jobs', null, { queue: issue.queue, state: 'ready' })),
+  }),
+  recurring: (issue) => ({
+    after: html` since <${Time} at=${issue.since} />`,
+    details: `A recurring job of type ${issue.type} in the queue ${issue.queue}.`,
+    buttons: look(link('recurring')),
+  }),
+  'stuck-workflows': () => ({
+    details: 'Their jobs wait for one that has failed, keeps failing or cannot start.',
+    buttons: look(link('workflows')),
+  }),
+};
+
+/** @param {Issue} issue */
+export const level = ({ severity }) => (severity === 'error' ? 'bad' : 'warn');
+
+/**
+ * Returns the entry of an issue.
+ * @param {Issue} issue
+ * @param {any[]} queues
+ */
+export const concern = (issue, queues) => ({
+  key: [issue.kind, issue.queue, issue.type, issue.details?.errorName ?? issue.details?.jobId ?? (issue.kind === 'recurring' && issue.summary)].join('/'),
+  level: level(issue),
+  summary: issue.summary,
+  ...PARTS[issue.kind]?.(issue, queues.find(({ queue }) => queue === issue.queue)),
+});
+
+/** @param {Parts & { level: string, summary: string }} props */
+const Concern = ({ level: kind, summary, after, details, figure, buttons }) => html`
+  <li class=${kind}>
+    <div><p><strong>${summary}</strong>${after}</p><p class="details">${details}</p></div>
     ${figure}
     <div class="buttons">${buttons}</div>
   </li>`;
 
+/** @param {{ items: { key: string }[] }} props */
 export const Concerns = ({ items }) => items.length > 0 && html`
-  <ul class="concerns">${items.map((concern) => html`<${Concern} key=${concern.key} ...${concern} />`)}</ul>`;
-
-const look = (href) => html`<a class="button" href=${href}>View</a>`;
-
-function failed(group) {
-  const { type, errorName: errorType, jobs, firstAt, latestAt } = group;
-  return {
-    key: `failed/${type}/${errorType}`,
-    level: 'bad',
-    what: html`<strong>${number(jobs)}${group.capped && '+'} × ${type} failed</strong> ${jobs > 1 ? 'since' : 'at'} <${Time} at=${firstAt} /> – <${ErrorText} ...${group} />`,
-    details: jobs > 1 && html`Most recently at <${Time} at=${latestAt} />`,
-    buttons: [look(link('failed', null, { type, errorType })), errorType && !failedWithPrerequisite({ errorType })
-      && html`<${RunAllAgain} deadLetters jobs=${jobs} filter=${ofGroup(group)} />`],
-  };
-}
-
-const unhandled = ({ queue, type, jobs }) => ({
-  key: `unhandled/${queue}/${type}`,
-  level: 'bad',
-  what: html`<strong>No handler for ${type}</strong> – ${many(jobs, 'job')} in the queue ${queue}`,
-  details: 'No running node handles this type in this queue.',
-  buttons: look(link('jobs', null, { queue, type, state: 'ready' })),
-});
-
-const pausedQueue = ({ queue, jobs, paused }) => ({
-  key: `paused/${queue}`,
-  level: 'warn',
-  what: html`<strong>${queue} is paused</strong> since <${Time} at=${paused.pausedAt} /> – ${count(jobs.ready)} ready`,
-  details: html`<${PauseDetails} ...${paused} />`,
-  buttons: html`<${Resume} queue=${queue} />`,
-});
-
-const isLate = ({ readySince, paused, unhandled: types }) => readySince && !paused && types.length === 0
-  && Date.now() - Date.parse(readySince) > LATE;
-
-const late = ({ queue, jobs, readySince, nodes, overridden }) => ({
-  key: `late/${queue}`,
-  level: 'warn',
-  what: html`<strong>${queue} is ${since(readySince)} late</strong> – ${count(jobs.ready)} ready, ${count(jobs.running)} running`,
-  details: [
-    nodes.length ? `Served by ${many(nodes.length, 'node')}.` : 'No node serves this queue.',
-    overridden && html` <a href=${link('queue', queue)}>Its limits are overridden</a>.`,
-  ],
-  buttons: look(link('jobs', null, { queue, state: 'ready' })),
-});
+  <ul class="concerns">${items.map((item) => html`<${Concern} key=${item.key} ...${item} />`)}</ul>`;

@@ -20,11 +20,12 @@ export async function load({ filter }) {
 
 /** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
 function Choices({ jobs, ...props }) {
+  const retry = (/** @type {boolean} */ primary) => jobs > 0 && html`<${RunAllAgain} primary=${primary} jobs=${jobs} ...${props} />`;
   const redrive = html`<${BulkButton} action="redrive" ...${props} />`;
   const dismiss = html`<${BulkButton} action="dismiss" ...${props} />`;
   return failedWithPrerequisite(props.filter)
-    ? html`${dismiss} <${RunAllAgain} primary=${false} jobs=${jobs} ...${props} /> ${redrive}`
-    : html`<${RunAllAgain} jobs=${jobs} ...${props} /> ${redrive} ${dismiss}`;
+    ? html`${dismiss} ${retry(false)} ${redrive}`
+    : html`${retry(true)} ${redrive} ${dismiss}`;
 }
 
 const groupColumns = (filter) => [
@@ -34,7 +35,7 @@ const groupColumns = (filter) => [
   { name: 'first', kind: 'number wide', cell: ({ firstAt }) => html`<${Time} at=${firstAt} />` },
   { name: 'latest', kind: 'number wide', cell: ({ latestAt }) => html`<${Time} at=${latestAt} />` },
   { name: '', kind: 'buttons', cell: (group) => group.errorType && html`
-    <${Choices} deadLetters jobs=${group.jobs} filter=${ofGroup(group, filter)} />` },
+    <${Choices} deadLetters jobs=${group.jobs - group.heldByFailureHandler} filter=${ofGroup(group, filter)} />` },
   ];
 
 const became = ({ redrivenAs, newerJob }) => {

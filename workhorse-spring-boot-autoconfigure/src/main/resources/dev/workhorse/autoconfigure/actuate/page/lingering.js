@@ -2,14 +2,10 @@
 
 import { html } from './preact.js';
 import { get, post } from './api.js';
-import { link } from './route.js';
 import { Time } from './parts.js';
 import { Act } from './question.js';
 
 /** @typedef {{ jobId: string, queue: string, type: string, node: string, cause: string, since: string }} LingeringHandler */
-
-/** A superseded handler often needs a moment to return, so only older ones need attention. */
-const GRACE_MILLIS = 10000;
 
 /** @type {Record<string, string>} */
 const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped: 'was stopped', 'lease-lost': 'lost its lease' };
@@ -24,25 +20,19 @@ const FreePlace = ({ jobId }) => html`
       return outcome === 'released' ? 'The slot is free.' : 'The slot was already free.';
     }} />`;
 
-/** @param {LingeringHandler} handler */
-const entry = ({ jobId, queue, type, node, cause, since }) => ({
-  key: `lingering/${jobId}/${since}`,
-  level: 'warn',
-  what: html`<strong>A handler for ${type} has not returned</strong> – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
+/**
+ * Returns the parts of an entry.
+ * @param {LingeringHandler} handler
+ */
+export const lingering = ({ jobId, queue, node, cause, since }) => ({
+  after: html` – it ${CAUSES[cause] ?? cause} at <${Time} at=${since} />`,
   details: `It is still running on ${node} and occupies a slot in the queue ${queue}.`,
   buttons: html`<${FreePlace} jobId=${jobId} />`,
 });
 
-/**
- * Returns the entries for the overview.
- * @param {LingeringHandler[]} handlers
- */
-export const lingering = (handlers) => handlers
-  .filter(({ since }) => Date.now() - Date.parse(since) > GRACE_MILLIS)
-  .map((handler) => ({
-    ...entry(handler),
-    buttons: html`<a class="button" href=${link('job', handler.jobId)}>View</a><${FreePlace} jobId=${handler.jobId} />`,
-  }));
+/** @param {LingeringHandler} handler */
+const entry = (handler) => (
+  { key: handler.since, level: 'warn', summary: `A handler for ${handler.type} has not returned`, ...lingering(handler) });
 
 /**
  * Adds the entries for a job's own handlers, which can block other jobs even after it has ended.

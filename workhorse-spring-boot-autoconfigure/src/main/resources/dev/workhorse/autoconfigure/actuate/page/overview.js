@@ -7,37 +7,34 @@ import { link } from './route.js';
 import { Chart, Spark } from './chart.js';
 import { HowToAct } from './question.js';
 import { Table } from './parts.js';
-import { OccasionalRetries, incidents } from './retrying.js';
-import { Concerns, concerns } from './concerns.js';
+import { Concerns, concern } from './concerns.js';
 import { withPauses } from './queue.js';
-import { vacuumHeldBack } from './vacuum.js';
 
 export const title = () => 'Overview';
 
 export async function load() {
-  const [queues, failures, handlers, activity, retrying, limits, blockers] = await Promise.all([
-    get('queues'), get('dead-letter-causes'), get('lingering-handlers'), get('activity'), get('retrying'), get('limits'),
-    get('vacuum-blockers')]);
+  const [issues, queues, failures, activity, limits] = await Promise.all([
+    get('issues'), get('queues'), get('dead-letter-causes'), get('activity'), get('limits')]);
   return {
+    issues,
     queues: withPauses(queues).map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
     queuesCapped: queues.capped,
-    failures: failures.items.map((group) => ({ ...group, capped: failures.capped })),
-    handlers: handlers.items,
+    // For the badge in the menu.
+    failures: failures.items,
     activity,
-    retrying,
-    blockers: blockers.items,
   };
 }
 
-export function View({ data: { queues, queuesCapped, failures, handlers, activity, retrying, blockers } }) {
-  const found = [...incidents(retrying), ...concerns(queues, failures, handlers), ...blockers.map(vacuumHeldBack)];
+export function View({ data: { issues, queues, queuesCapped, activity } }) {
+  const found = issues.items.map((issue) => concern(issue, queues));
+  const retrying = issues.items.some(({ kind }) => kind === 'retrying') ? 0 : sum(queues.map(({ jobs }) => jobs.retrying.count));
   const finished = sum(activity.total.succeeded);
   return html`
     <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>
     <p class="lead">
       ${finished ? `${many(finished, 'job')} succeeded in the last hour.` : 'No jobs succeeded in the last hour.'}
-      ${found.length > 0 && ' Everything else is on time.'}
-      <${OccasionalRetries} ...${retrying} />
+      ${found.length > 0 && (issues.capped ? ' There may be more issues than these.' : ' Everything else is on time.')}
+      ${retrying > 0 && html` <a href=${link('jobs', null, { retrying: 'true' })}>${many(retrying, 'job is', 'jobs are')} waiting for a retry</a>.`}
     </p>
     <${Concerns} items=${found} />
     ${found.length > 0 && html`<${HowToAct} />`}
@@ -90,6 +87,7 @@ function Queues({ queues, capped, activity }) {
       <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}` },
     { name: 'running', kind: 'number', cell: ({ jobs }) => count(jobs.running) },
     { name: 'ready', kind: 'number', cell: ({ jobs }) => count(jobs.ready) },
+    { name: 'retrying', kind: 'number wide', cell: ({ jobs }) => count(jobs.retrying) },
     { name: 'scheduled', kind: 'number wide', cell: ({ jobs }) => count(jobs.scheduled) },
     { name: 'waiting', kind: 'number wide', cell: ({ jobs }) => count(jobs.waiting) },
     { name: 'oldest', kind: 'number', cell: ({ readySince }) => (readySince ? since(readySince) : '–') },

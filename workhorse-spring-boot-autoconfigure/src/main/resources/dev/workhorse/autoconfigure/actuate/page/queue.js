@@ -7,15 +7,16 @@ import { count, many } from './format.js';
 import { Limits } from './limits.js';
 import { Time } from './parts.js';
 import { Act, HowToAct } from './question.js';
+import { withRetrying } from './retrying.js';
 import { link } from './route.js';
 
 /**
  * @typedef {{ queue: string, source: string, pausedAt: string, by: string, reason: string, until?: string,
  *   nextProbeAt?: string }} QueuePause
- * @typedef {{ queue: string, jobs: Record<string, object>, nodes: string[], paused?: QueuePause }} Queue
+ * @typedef {{ queue: string, jobs: import('./retrying.js').Counts, nodes: string[], paused?: QueuePause }} Queue
  */
 
-const STATES = ['running', 'ready', 'scheduled', 'waiting'];
+const STATES = ['running', 'ready', 'retrying', 'scheduled', 'waiting'];
 
 /** @type {(queue: string, action: string, message: string) => (audit: object) => Promise<string>} */
 const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { action, ...audit }).then(() => message);
@@ -43,8 +44,15 @@ const Controls = ({ queue, paused }) => html`
   ${paused && html`<${Resume} queue=${queue} />`}
   ${(!paused || paused.until || paused.nextProbeAt) && html`<${Pause} queue=${queue} />`}`;
 
-/** Gives each queue of a list its pause in full. @param {{ items: Queue[], pauses: QueuePause[] }} list */
-export const withPauses = ({ items, pauses }) => items.map((item) => ({ ...item, paused: pauses.find(({ queue }) => queue === item.queue) }));
+/**
+ * Gives each queue of a list its pause in full, and its count of retrying jobs.
+ * @param {{ items: Queue[], pauses: QueuePause[], retrying: Record<string, number> }} list
+ */
+export const withPauses = ({ items, pauses, retrying }) => items.map((item) => ({
+  ...item,
+  jobs: withRetrying(item.jobs, Object.hasOwn(retrying, item.queue) ? retrying[item.queue] : 0),
+  paused: pauses.find(({ queue }) => queue === item.queue),
+}));
 
 /** @type {Record<string, (by: string) => string>} */
 const SOURCES = { handler: (type) => `the handler of ${type}`, breaker: () => 'its breaker' };
@@ -79,7 +87,11 @@ export async function load({ name }) {
   const inPath = !name.includes('/');
   const [queues, tuning] = await Promise.all([get('queues'), inPath ? get(`limits/${name}`) : null]);
   const listed = withPauses(queues).find(({ queue }) => queue === name);
-  return { queue: listed ?? (queues.capped && inPath ? await get(`queues/${name}`) : { queue: name, jobs: {}, nodes: [] }), tuning };
+  if (listed || !queues.capped || !inPath) {
+    return { queue: listed ?? { queue: name, jobs: {}, nodes: [] }, tuning };
+  }
+  const queue = await get(`queues/${name}`);
+  return { queue: { ...queue, jobs: withRetrying(queue.jobs, queue.retrying) }, tuning };
 }
 
 /** @param {{ route: { name: string }, data: { queue: Queue, tuning: import('./limits.js').Tuning } }} props */
@@ -93,6 +105,6 @@ export const View = ({ route: { name }, data: { queue, tuning } }) => html`
   </div>
   <${HowToAct} />
   <div class="queue-counts">
-    ${STATES.map((state) => html`<a href=${link('jobs', null, { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state}</a>`)}
+    ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state}</a>`)}
   </div>
   ${tuning && html`<${Limits} queue=${name} tuning=${tuning} />`}`;

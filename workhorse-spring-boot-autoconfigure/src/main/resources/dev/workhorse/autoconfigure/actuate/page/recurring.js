@@ -30,16 +30,16 @@ const columns = [
   { name: 'when', cell: ({ cron, every, zone }) => (cron ? html`<code>${cron}</code> ${zone}` : `every ${every.slice(2).toLowerCase()}`) },
   { name: 'next', kind: 'number', cell: ({ pause, nextTimes }) => (pause
     ? html`<span title=${`by ${pause.audit.by}: ${pause.audit.reason}`}>paused</span>` : html`<${Time} at=${nextTimes[0]} />`) },
-  { name: 'last', cell: ({ lastJob }) => (lastJob
-    ? html`<${JobLink} id=${lastJob.id}><${Time} at=${lastJob.planned} /><//> ${lastJob.state && html`<${State} state=${lastJob.state.toLowerCase()} />`}` : '–') },
+  { name: 'last', cell: ({ lastJob, holds }) => (lastJob
+    ? html`<${JobLink} id=${lastJob.id}><${Time} at=${lastJob.planned} /><//> ${lastJob.state && html`<${State} state=${lastJob.state.toLowerCase()} holds=${holds} />`}` : '–') },
   { name: 'no success since', kind: 'number wide', cell: ({ unsuccessfulSince }) => html`<${Time} at=${unsuccessfulSince} />` },
   { name: 'skipped', kind: 'number wide', cell: ({ skipped }) => number(skipped) },
   { name: '', kind: 'buttons', cell: (job) => html`<${Actions} ...${job} />` },
 ];
 
-export const View = ({ route: { filter }, data: { items, next } }) => html`
+export const View = ({ route: { filter }, data: { items, next, lastJobHolds } }) => html`
   <h1>Recurring jobs</h1>
-  <${Table} label="Recurring jobs" columns=${columns} rows=${items.map((job) => ({ key: job.name, ...job }))}
+  <${Table} label="Recurring jobs" columns=${columns} rows=${items.map((job, index) => ({ key: job.name, ...job, holds: lastJobHolds[index] }))}
     empty="No recurring jobs. Annotate a handler with @Recurring, or use RecurringJobs." />
   <${HowToAct} />
   <p class="pages">

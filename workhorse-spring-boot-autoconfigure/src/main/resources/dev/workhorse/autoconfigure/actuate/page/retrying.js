@@ -3,21 +3,14 @@
 import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
 import { ErrorText } from './error.js';
-import { many, number } from './format.js';
+import { many } from './format.js';
 import { JobLink, Time } from './parts.js';
 import { link } from './route.js';
 
 /**
  * @typedef {import('./error.js').Failure & { type: string, errorName: string, jobs: number, highestAttempt: number,
  *   firstAt: string, latestJob: string, nextAttemptAt?: string, failedAttempts: number[] }} Group
- * @typedef {{ items: Group[], capped: boolean }} Groups
  */
-
-/**
- * An occasional retry is normal.
- * @param {Group} group
- */
-const isIncident = ({ jobs, highestAttempt }) => jobs >= 10 || highestAttempt >= 3;
 
 /** @param {{ values: number[] }} props */
 function FailedAttempts({ values }) {
@@ -33,27 +26,32 @@ function FailedAttempts({ values }) {
 }
 
 /**
- * Returns the entries for the overview.
- * @param {Groups} groups
+ * Returns the parts of an entry for the overview.
+ * @param {Group} group
  */
-export const incidents = ({ items, capped }) => items.filter(isIncident).map((group) => {
+export function retrying(group) {
   const { type, errorName, jobs, highestAttempt, firstAt, latestJob, nextAttemptAt, failedAttempts } = group;
   const filter = { retrying: 'true', type, errorType: errorName };
+  const who = jobs === 1 ? 'It' : (highestAttempt > 1 && 'The worst job') || 'Each job';
   return {
-    key: `retrying/${type}/${errorName}`,
-    level: 'bad',
-    what: html`<strong>${number(jobs)}${capped && '+'} × ${type} ${jobs === 1 ? 'is' : 'are'} being retried</strong><br />
-      <${ErrorText} ...${group} />`,
-    details: html`Since <${Time} at=${firstAt} />, ${highestAttempt > 1 && 'up to '}${many(highestAttempt, 'attempt')} each${
-      nextAttemptAt && html`, next at <${Time} at=${nextAttemptAt} />`}. <${JobLink} id=${latestJob}>Latest failure<//>`,
+    after: html`<br /><${ErrorText} ...${group} />`,
+    details: html`Since <${Time} at=${firstAt} />. ${who} has failed ${highestAttempt > 1 ? many(highestAttempt, 'time') : 'once'} so far.${
+      nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest failure<//>`,
     figure: html`<${FailedAttempts} values=${failedAttempts} />`,
     buttons: html`<a class="button" href=${link('jobs', null, filter)}>View</a>
       <${BulkButton} action="run-now" label="Retry all now…" primary filter=${filter} />`,
   };
-});
+}
 
-/** @param {Groups} groups */
-export function OccasionalRetries({ items }) {
-  const jobs = items.filter((group) => !isIncident(group)).reduce((sum, group) => sum + group.jobs, 0);
-  return jobs > 0 && html` <a href=${link('jobs', null, { retrying: 'true' })}>${many(jobs, 'job is', 'jobs are')} on a first or second retry</a>.`;
+/** @typedef {Record<string, { count: number, capped: boolean }>} Counts */
+
+/**
+ * Moves the jobs that wait for a retry out of the scheduled ones.
+ * @param {Counts} jobs
+ * @param {number} [waiting]
+ * @returns {Counts}
+ */
+export function withRetrying(jobs, waiting = 0) {
+  const { count = 0, capped = false } = jobs.scheduled ?? {};
+  return { ...jobs, scheduled: { count: Math.max(0, count - waiting), capped }, retrying: { count: waiting, capped: capped && waiting >= count } };
 }

@@ -1,37 +1,74 @@
-// All job stores with their totals, those with a problem first.
+// All job stores with their issues and totals, the worst first.
 
 import { html } from './preact.js';
 import { get } from './api.js';
+import { level } from './concerns.js';
+import { errorLabel } from './error.js';
 import { count, many } from './format.js';
-import { Table } from './parts.js';
+import { Table, Time } from './parts.js';
+import { withRetrying } from './retrying.js';
 import { store, storeQuery } from './store.js';
 
-/** @typedef {Record<string, { count: number, capped: boolean }>} Counts */
-/** @typedef {{ name: string, jobs?: Counts, problem?: string, total?: boolean }} Row */
+/**
+ * @typedef {import('./retrying.js').Counts} Counts
+ * @typedef {{ name: string, jobs?: Counts, retrying?: { count: number }, problem?: string, total?: boolean,
+ *   issues?: import('./concerns.js').Issue[], issueCount?: number, lastAnsweredAt?: string }} Row
+ */
 
 export const title = () => 'Stores';
 
 export const load = () => get('stores');
 
 /** @param {Row} row */
-const name = (row) => (row.total ? html`<strong>${row.name}</strong>` : html`
-  <a href=${storeQuery(row.name)}>${row.name}</a>${row.problem && html` <span class="state failed">unavailable</span> ${row.problem}`}`);
+function Issues({ name, problem, issues = [], issueCount = 0, lastAnsweredAt, total }) {
+  if (problem) {
+    return html`<span class="state failed">unavailable</span> ${problem}`;
+  }
+  if (issueCount === 0 && !lastAnsweredAt) {
+    return !total && html`<span class="details">No issues</span>`;
+  }
+  return html`
+    <ul class="store-issues">
+      ${lastAnsweredAt && html`<li class="warn">Slow to answer. This row is from <${Time} at=${lastAnsweredAt} />.</li>`}
+      ${issues.map((issue) => html`
+        <li class=${level(issue)}>
+          <a href=${storeQuery(name)}>${issue.summary}</a>
+          ${issue.details?.errorType && html` <span class="details">${errorLabel(issue.details)}</span>`}
+        </li>`)}
+      ${issueCount > issues.length && html`<li><a href=${storeQuery(name)}>and ${issueCount - issues.length} more</a></li>`}
+    </ul>`;
+}
 
+/** @type {{ name: string, kind?: string, cell: (row: Row) => unknown }[]} */
 const columns = [
-  { name: 'store', kind: 'main', cell: name },
-  ...['ready', 'running', 'scheduled', 'waiting', 'failed'].map((state) => (
-    { name: state, kind: 'number', cell: (/** @type {Row} */ { jobs }) => (jobs ? count(jobs[state]) : '–') })),
+  { name: 'store', cell: ({ name, total }) => html`<strong>${total ? name : html`<a href=${storeQuery(name)}>${name}</a>`}</strong>` },
+  { name: 'issues', kind: 'main', cell: Issues },
+  ...['ready', 'running', 'retrying', 'scheduled', 'waiting', 'failed'].map((state) => ({
+    name: state,
+    kind: ['scheduled', 'waiting'].includes(state) ? 'number wide' : 'number',
+    cell: (/** @type {Row} */ { jobs, retrying }) => (jobs ? count(withRetrying(jobs, retrying?.count)[state]) : '–'),
+  })),
 ];
 
-/** @param {{ data: { items: Row[], totals: Counts } }} properties */
-export function View({ data: { items, totals } }) {
-  const counted = items.filter(({ jobs }) => jobs);
-  const total = { name: `Total of ${many(counted.length, 'store')}`, jobs: totals, total: true };
-  const rows = items.length ? [total, ...items.filter(({ jobs }) => !jobs), ...counted] : [];
+/** @param {Row[]} items */
+function verdict(items) {
+  const troubled = items.filter(({ problem, issueCount, lastAnsweredAt }) => problem || issueCount || lastAnsweredAt).length;
+  if (troubled) {
+    return `${troubled} of ${many(items.length, 'store')} ${troubled === 1 ? 'needs' : 'need'} attention`;
+  }
+  return items.length ? 'No store needs attention' : 'Stores';
+}
+
+/** @param {{ data: { items: Row[], totals: Counts, retrying: { count: number }, worstFirst: string[] } }} properties */
+export function View({ data: { items, totals, retrying, worstFirst } }) {
+  const total = { name: `Total of ${many(items.filter(({ jobs }) => jobs).length, 'store')}`, jobs: totals, retrying, total: true };
+  const ranked = [...items].sort((first, second) => worstFirst.indexOf(first.name) - worstFirst.indexOf(second.name));
   return html`
-    <h1>Stores</h1>
-    <${Table} label="Stores" columns=${columns} rows=${rows.map((row) => ({ key: row.name, ...row }))}
-      empty="The application has no stores yet." />`;
+    <h1 aria-live="polite">${verdict(items)}</h1>
+    <div class="stores">
+      <${Table} label="Stores" columns=${columns} rows=${(items.length ? [total, ...ranked] : []).map((row) => ({ key: row.name, ...row }))}
+        empty="The application has no stores yet." />
+    </div>`;
 }
 
 /** Names the current store in the header, and leads back to the list. */

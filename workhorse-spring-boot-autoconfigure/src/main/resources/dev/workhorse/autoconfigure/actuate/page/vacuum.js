@@ -12,12 +12,10 @@ const NEXT_STEPS = {
 };
 
 /**
- * Returns the entry for the overview.
+ * Returns the parts of an entry for the overview.
  * @param {{ kind: string, description: string, since: string }} blocker
  */
 export const vacuumHeldBack = ({ kind, description, since }) => ({
-  key: `vacuum/${description}`,
-  level: 'warn',
-  what: html`<strong>Vacuum is held back</strong> since <${Time} at=${since} /> – by ${description}`,
+  after: html` since <${Time} at=${since} /> – by ${description}`,
   details: `The job tables keep their dead rows and grow. ${NEXT_STEPS[kind]}`,
 });

@@ -57,7 +57,8 @@ final class DiagnosisView {
 
 	}
 
-	private record Children(Map<String, Long> counts, boolean countsCapped, List<Child> items, boolean capped) {
+	private record Children(Map<String, Long> counts, long retrying, boolean countsCapped, List<Child> items,
+			boolean capped) {
 
 		static Children of(JobDiagnosis diagnosis, Jobs jobs, Values values) {
 			Map<String, Long> counts = new LinkedHashMap<>();
@@ -65,7 +66,7 @@ final class DiagnosisView {
 			long total = counts.values().stream().mapToLong(Long::longValue).sum();
 			List<ChildJob> shown = diagnosis.children().items();
 			Holds holds = Holds.find(jobs, shown.stream().map(ChildJob::id).toList(), values);
-			return new Children(counts, total >= Jobs.COUNT_LIMIT,
+			return new Children(counts, diagnosis.retryingChildren(), total >= Jobs.COUNT_LIMIT,
 					shown.stream().map((child) -> Child.of(child, holds, values)).toList(),
 					diagnosis.children().capped());
 		}

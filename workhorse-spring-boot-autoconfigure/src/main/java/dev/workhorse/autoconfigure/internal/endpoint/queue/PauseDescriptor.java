@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param until when the pause ends, if it does
  * @param nextProbeAt when the breaker probes next, if it does
  */
-record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason, @Nullable Instant until,
-		@Nullable Instant nextProbeAt) {
+public record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason,
+		@Nullable Instant until, @Nullable Instant nextProbeAt) {
 
-	static PauseDescriptor of(QueuePause pause) {
+	public static PauseDescriptor of(QueuePause pause) {
 		return new PauseDescriptor(pause.queue(), pause.source(), pause.pausedAt(), pause.by(), pause.reason(),
 				pause.until(), pause.nextProbeAt());
 	}

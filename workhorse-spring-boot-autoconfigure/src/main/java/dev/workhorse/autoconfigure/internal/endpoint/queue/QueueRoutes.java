@@ -13,6 +13,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,22 +45,25 @@ public final class QueueRoutes {
 
 	private Extended list() {
 		QueueView view = new QueueView(this.jobs);
-		return new Extended(Descriptors.onlyPage(view.queues())).with("capped", view.isCapped())
-			.with("pauses", this.jobs.pauses().stream().map(PauseDescriptor::of).toList());
+		List<QueuePause> pauses = this.jobs.pauses();
+		return new Extended(Descriptors.onlyPage(view.queues(pauses))).with("capped", view.isCapped())
+			.with("pauses", pauses.stream().map(PauseDescriptor::of).toList())
+			.with("retrying", this.jobs.countAwaitingRetry());
 	}
 
 	private @Nullable Extended queue(RouteRequest request) {
-		QueueDescriptor queue = new QueueView(this.jobs).queue(request.name());
+		List<QueuePause> pauses = this.jobs.pauses();
+		QueueDescriptor queue = new QueueView(this.jobs).queue(request.name(), pauses);
 		if (queue == null) {
 			return null;
 		}
-		return new Extended(queue).with("pause",
-				this.jobs.pauses()
-					.stream()
-					.filter((pause) -> pause.queue().equals(queue.queue()))
-					.map(PauseDescriptor::of)
-					.findFirst()
-					.orElse(null));
+		return new Extended(queue).with("retrying", this.jobs.countAwaitingRetry().getOrDefault(queue.queue(), 0L))
+			.with("pause",
+					pauses.stream()
+						.filter((pause) -> pause.queue().equals(queue.queue()))
+						.map(PauseDescriptor::of)
+						.findFirst()
+						.orElse(null));
 	}
 
 	private ActionDescriptor pause(RouteRequest request) {

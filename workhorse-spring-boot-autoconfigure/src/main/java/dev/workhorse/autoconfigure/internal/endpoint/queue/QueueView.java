@@ -17,6 +17,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.operations.QueueCount;
+import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.WorkerNode;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +74,8 @@ public final class QueueView {
 	 * @return the queue, or {@code null} if it certainly has no jobs, no pause and no
 	 * node
 	 */
-	@Nullable QueueDescriptor queue(String name) {
-		return queues((isCapped()) ? Set.of(Bounds.name("name", name)) : Set.of()).stream()
+	@Nullable QueueDescriptor queue(String name, List<QueuePause> pauses) {
+		return queues((isCapped()) ? Set.of(Bounds.name("name", name)) : Set.of(), pauses).stream()
 			.filter((queue) -> queue.queue().equals(name))
 			.findFirst()
 			.orElse(null);
@@ -83,12 +84,14 @@ public final class QueueView {
 	/**
 	 * All queues that have counted jobs, are paused or have a node that works on them.
 	 */
-	List<QueueDescriptor> queues() {
-		return queues(Set.of());
+	List<QueueDescriptor> queues(List<QueuePause> pauses) {
+		return queues(Set.of(), pauses);
 	}
 
-	private List<QueueDescriptor> queues(Set<String> assumed) {
-		List<PausedQueue> paused = this.jobs.pausedQueues();
+	private List<QueueDescriptor> queues(Set<String> assumed, List<QueuePause> pauses) {
+		List<PausedQueue> paused = pauses.stream()
+			.map((pause) -> new PausedQueue(pause.queue(), pause.pausedAt(), pause.by(), pause.reason()))
+			.toList();
 		List<UnhandledType> unhandled = this.jobs.unhandledTypes();
 		List<WorkerNode> nodes = this.jobs.workers().stream().filter(WorkerNode::alive).toList();
 		Map<String, Instant> readySince = this.jobs.oldestReady();

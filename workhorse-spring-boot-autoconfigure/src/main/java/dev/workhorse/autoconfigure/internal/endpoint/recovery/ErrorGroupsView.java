@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows failing jobs by type, error and root cause.
  */
-final class ErrorGroupsView {
+public final class ErrorGroupsView {
 
 	private ErrorGroupsView() {
 	}
@@ -25,15 +25,19 @@ final class ErrorGroupsView {
 			.with("capped", groups.capped());
 	}
 
+	public static Object describe(ErrorGroup group, Values values) {
+		return Group.of(group, values);
+	}
+
 	private record Group(String type, @Nullable String errorName, @Nullable String errorType, @Nullable String cause,
 			@Nullable Object errorMessage, long jobs, int highestAttempt, Instant firstAt, Instant latestAt,
-			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts) {
+			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts, long heldByFailureHandler) {
 
 		static Group of(ErrorGroup group, Values values) {
 			return new Group(group.type(), group.errorName(), group.errorType(), group.cause(),
 					values.text("error.message", group.errorMessage()), group.jobs(), group.highestAttempt(),
-					group.firstAt(), group.latestAt(), group.latestJob(), group.nextAttemptAt(),
-					group.failedAttempts());
+					group.firstAt(), group.latestAt(), group.latestJob(), group.nextAttemptAt(), group.failedAttempts(),
+					group.heldByFailureHandler());
 		}
 
 	}

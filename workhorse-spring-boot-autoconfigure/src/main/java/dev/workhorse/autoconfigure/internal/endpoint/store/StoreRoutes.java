@@ -12,7 +12,11 @@ import dev.workhorse.autoconfigure.actuate.JobStoreDescriptor;
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.queue.QueueView;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.WorkerStatus;
@@ -46,9 +50,17 @@ public final class StoreRoutes {
 		return List.of(Route.get("").lenient().to((request) -> jobStore()),
 				Route.get("stores")
 					.lenient()
-					.to((request) -> (this.workhorse.hasStores()) ? this.stores.obtain().list() : null),
+					.to((request) -> (this.workhorse.hasStores()) ? this.stores.obtain().list(request.values()) : null),
+				Route.get("issues").to((request) -> issues(request.values())),
 				Route.get("activity").to((request) -> activity()),
 				Route.get("vacuum-blockers").to((request) -> vacuumBlockers()));
+	}
+
+	private Extended issues(Values values) {
+		Excerpt<Issue> issues = this.jobs.issues();
+		return new Extended(Descriptors
+			.onlyPage(issues.items().stream().map((issue) -> IssueDescriptor.of(issue, values)).toList()))
+			.with("capped", issues.capped());
 	}
 
 	private PageDescriptor<VacuumBlockerDescriptor> vacuumBlockers() {

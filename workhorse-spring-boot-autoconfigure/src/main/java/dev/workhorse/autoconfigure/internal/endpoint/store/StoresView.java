@@ -1,81 +1,102 @@
 package dev.workhorse.autoconfigure.internal.endpoint.store;
 
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
 import dev.workhorse.autoconfigure.actuate.CountDescriptor;
-import dev.workhorse.autoconfigure.internal.CappedStates;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
-import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
-import dev.workhorse.operations.DeadLetterCount;
-import dev.workhorse.operations.DeadLetterFilter;
-import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.JobStatistics;
-import dev.workhorse.operations.Jobs;
+import dev.workhorse.autoconfigure.internal.StoreSurvey.Answer;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Lists the declared job stores with their jobs, and the totals of all that answer.
+ * Lists the declared job stores with their issues and jobs, and the totals of all that
+ * answer.
  */
 final class StoresView {
 
-	private static final Duration MAX_AGE = Duration.ofSeconds(5);
+	private static final int ISSUES_SHOWN = 3;
+
+	/** Stores without an answer, then by their worst issue, then the slow ones. */
+	private static final Comparator<Row> WORST_FIRST = Comparator.comparing((Row row) -> row.answer() != null)
+		.thenComparing(Row::worstIssue, Comparator.nullsLast(Issue.WORST_FIRST))
+		.thenComparing((row) -> row.answer() == null || !row.answer().superseded());
 
 	private final Workhorse workhorse;
 
-	private final StoreSurvey<Map<String, CountDescriptor>> counts;
+	private final StoreSurvey<StoreReport> survey;
 
 	StoresView(Workhorse workhorse) {
 		this.workhorse = workhorse;
-		this.counts = new StoreSurvey<>(workhorse, MAX_AGE, () -> count(workhorse.jobs()));
+		this.survey = StoreReport.survey(workhorse);
 	}
 
-	private static Map<String, CountDescriptor> count(Jobs jobs) {
-		JobStatistics statistics = jobs.statistics(MAX_AGE);
-		Map<String, CountDescriptor> states = new TreeMap<>();
-		CappedStates.of(statistics.jobs()).forEach((state) -> states.put(state.label(), new CountDescriptor(0, true)));
-		statistics.jobs()
-			.forEach((count) -> states.merge(count.state().label(), Descriptors.count(count.jobs()), StoresView::sum));
-		long failed = statistics.deadLetters().stream().mapToLong(DeadLetterCount::jobs).sum();
-		states.put(JobState.FAILED.label(),
-				new CountDescriptor(failed, failed > 0 && jobs.areDeadLetterCountsCapped(DeadLetterFilter.all())));
-		return states;
-	}
-
-	private static CountDescriptor sum(CountDescriptor first, CountDescriptor second) {
-		return new CountDescriptor(first.count() + second.count(), first.capped() || second.capped());
-	}
-
-	Stores list() {
-		Map<String, Map<String, CountDescriptor>> answers = this.counts.answers();
+	Stores list(Values values) {
+		Map<String, Answer<StoreReport>> answers = this.survey.answers();
+		List<Row> rows = this.workhorse.stores()
+			.stream()
+			.map((store) -> new Row(store, answers.get(store.name())))
+			.toList();
 		Map<String, CountDescriptor> totals = new TreeMap<>();
-		answers.values()
-			.forEach((states) -> states.forEach((state, count) -> totals.merge(state, count, StoresView::sum)));
-		List<Map<String, Object>> items = new ArrayList<>();
-		for (StoreStatus store : this.workhorse.stores()) {
-			Map<String, CountDescriptor> jobs = answers.get(store.name());
-			items.add((jobs != null) ? Map.of("name", store.name(), "jobs", jobs)
-					: Map.of("name", store.name(), "problem", Objects.requireNonNullElse(store.problem(),
-							(store.isStarting()) ? "starting" : "not counted yet")));
+		CountDescriptor retrying = new CountDescriptor(0, false);
+		for (Answer<StoreReport> answer : answers.values()) {
+			answer.value().jobs().forEach((state, count) -> totals.merge(state, count, StoreReport::sum));
+			retrying = StoreReport.sum(retrying, answer.value().retrying());
 		}
-		return new Stores(items, totals);
+		return new Stores(rows.stream().map((row) -> row.describe(values)).toList(), totals, retrying,
+				rows.stream().sorted(WORST_FIRST).map((row) -> row.store().name()).toList());
+	}
+
+	private record Row(StoreStatus store, @Nullable Answer<StoreReport> answer) {
+
+		@Nullable Issue worstIssue() {
+			return (this.answer != null) ? this.answer.value().issues().stream().findFirst().orElse(null) : null;
+		}
+
+		Map<String, Object> describe(Values values) {
+			Map<String, Object> members = new LinkedHashMap<>(Map.of("name", this.store.name()));
+			if (this.answer == null) {
+				members.put("problem", Objects.requireNonNullElse(this.store.problem(),
+						(this.store.isStarting()) ? "starting" : "has not answered"));
+				return members;
+			}
+			StoreReport report = this.answer.value();
+			members.put("jobs", report.jobs());
+			members.put("retrying", report.retrying());
+			members.put("issueCount", report.issues().size());
+			members.put("issues",
+					report.issues()
+						.stream()
+						.limit(ISSUES_SHOWN)
+						.map((issue) -> IssueDescriptor.of(issue, values))
+						.toList());
+			if (this.answer.superseded()) {
+				members.put("lastAnsweredAt", this.answer.at());
+			}
+			return members;
+		}
+
 	}
 
 	/**
 	 * The list of job stores.
 	 *
-	 * @param items each store with its jobs or its problem
+	 * @param items each store with its jobs and worst issues, or its problem, by name
 	 * @param totals the jobs of all stores that answered, by state
+	 * @param retrying how many of the scheduled jobs wait for a retry
+	 * @param worstFirst the names of the stores, ranked by harm
 	 */
-	record Stores(List<Map<String, Object>> items,
-			Map<String, CountDescriptor> totals) implements OperationResponseBody {
+	record Stores(List<Map<String, Object>> items, Map<String, CountDescriptor> totals, CountDescriptor retrying,
+			List<String> worstFirst) implements OperationResponseBody {
 	}
 
 }

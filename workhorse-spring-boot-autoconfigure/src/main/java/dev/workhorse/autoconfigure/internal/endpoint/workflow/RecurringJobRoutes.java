@@ -2,14 +2,19 @@ package dev.workhorse.autoconfigure.internal.endpoint.workflow;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 import dev.workhorse.autoconfigure.actuate.RecurringJobDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.Page;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +28,10 @@ public final class RecurringJobRoutes {
 
 	private final RecurringJobs recurringJobs;
 
-	public RecurringJobRoutes(RecurringJobs recurringJobs) {
+	private final Jobs jobs;
+
+	public RecurringJobRoutes(Jobs jobs, RecurringJobs recurringJobs) {
+		this.jobs = jobs;
 		this.recurringJobs = recurringJobs;
 	}
 
@@ -44,7 +52,20 @@ public final class RecurringJobRoutes {
 	}
 
 	private OperationResponseBody list(RouteRequest request) {
-		return Descriptors.page(this.recurringJobs.list(request.after(), request.size()), RecurringJobRoutes::describe);
+		Page<RecurringJob> page = this.recurringJobs.list(request.after(), request.size());
+		List<UUID> lastJobs = page.items()
+			.stream()
+			.map(RecurringJob::lastJob)
+			.filter(Objects::nonNull)
+			.map(RecurringJob.LastJob::id)
+			.toList();
+		Holds holds = Holds.find(this.jobs, lastJobs, request.values());
+		return new Extended(Descriptors.page(page, RecurringJobRoutes::describe)).with("lastJobHolds",
+				page.items()
+					.stream()
+					.map(RecurringJob::lastJob)
+					.map((last) -> (last != null) ? holds.of(last.id()) : List.of())
+					.toList());
 	}
 
 	private @Nullable RecurringJobDescriptor show(RouteRequest request) {

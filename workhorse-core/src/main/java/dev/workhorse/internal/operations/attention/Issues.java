@@ -1,0 +1,117 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.operations.query.OpenWorkflows;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.workflow.WorkflowSummary;
+
+/**
+ * Decides what needs attention. It runs one statement, and then only the bounded queries
+ * for which there are {@link Signs}. Ages are measured by the database's clock.
+ */
+public final class Issues {
+
+	/** Older failures stay dead letters, but no longer raise an issue. */
+	private static final Duration RECENT_FAILURE = Duration.ofDays(1);
+
+	/** An occasional retry is normal. */
+	private static final int MANY_RETRYING_JOBS = 10;
+
+	private static final int MANY_ATTEMPTS = 3;
+
+	/** A superseded handler often needs a moment to return. */
+	private static final Duration LINGERING_GRACE = Duration.ofSeconds(10);
+
+	private static final int MAX_OF_A_KIND = Bounds.MAX_PAGE;
+
+	private final CallerTransaction transaction;
+
+	private final Jobs jobs;
+
+	private final IntFunction<List<RecurringJob>> troubledRecurringJobs;
+
+	public Issues(CallerTransaction transaction, Jobs jobs, IntFunction<List<RecurringJob>> troubledRecurringJobs) {
+		this.transaction = transaction;
+		this.jobs = jobs;
+		this.troubledRecurringJobs = troubledRecurringJobs;
+	}
+
+	public Excerpt<Issue> find() {
+		Signs signs = Signs.find(this.transaction);
+		List<Issue> issues = new ArrayList<>(new QueueIssues(this.transaction, this.jobs).find(signs));
+		Instant recent = signs.now().minus(RECENT_FAILURE);
+		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
+			issues.addAll(failed(recent));
+		}
+		if (signs.retrying()) {
+			issues.addAll(retrying());
+		}
+		if (signs.workflows()) {
+			issues.addAll(stuckWorkflows());
+		}
+		if (signs.recurring()) {
+			this.troubledRecurringJobs.apply(MAX_OF_A_KIND).forEach((job) -> issues.add(FoundIssue.recurring(job)));
+		}
+		if (signs.lingering()) {
+			issues.addAll(lingering(signs.now().minus(LINGERING_GRACE)));
+		}
+		if (signs.activity()) {
+			this.jobs.vacuumBlocker().map(FoundIssue::vacuum).ifPresent(issues::add);
+		}
+		return ranked(issues);
+	}
+
+	private List<Issue> failed(Instant recent) {
+		Excerpt<ErrorGroup> groups = this.jobs.deadLettersByError(DeadLetterFilter.all());
+		return groups.items()
+			.stream()
+			.filter((group) -> group.latestAt().isAfter(recent))
+			.map((group) -> FoundIssue.failed(group, groups.capped()))
+			.toList();
+	}
+
+	private List<Issue> retrying() {
+		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
+		return groups.items()
+			.stream()
+			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || group.highestAttempt() >= MANY_ATTEMPTS)
+			.map((group) -> FoundIssue.retrying(group, groups.capped()))
+			.toList();
+	}
+
+	private List<Issue> stuckWorkflows() {
+		Excerpt<WorkflowSummary> open = new OpenWorkflows(this.transaction, this.jobs::holds).list(Bounds.MAX_PAGE);
+		long stuck = open.items().stream().filter(WorkflowSummary::isStuck).count();
+		return (stuck > 0) ? List.of(FoundIssue.stuckWorkflows(stuck, open.capped())) : List.of();
+	}
+
+	private List<Issue> lingering(Instant before) {
+		return this.jobs.lingeringHandlers()
+			.stream()
+			.filter((handler) -> handler.since().isBefore(before))
+			.map(FoundIssue::lingering)
+			.toList();
+	}
+
+	private static Excerpt<Issue> ranked(List<Issue> issues) {
+		issues.sort(Issue.WORST_FIRST.thenComparing(Issue::summary));
+		Map<String, Integer> ofKind = new HashMap<>();
+		issues.removeIf((issue) -> ofKind.merge(issue.kind(), 1, Integer::sum) > MAX_OF_A_KIND);
+		return new Excerpt<>(List.copyOf(issues), ofKind.values().stream().anyMatch((count) -> count >= MAX_OF_A_KIND));
+	}
+
+}

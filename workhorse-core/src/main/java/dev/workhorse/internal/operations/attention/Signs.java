@@ -1,0 +1,40 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Instant;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Says which kinds of issue are worth a query.
+ *
+ * @param now the time of the database
+ * @param lastFailedAt when the latest open dead letter failed
+ * @param retrying whether a live job has used an attempt
+ * @param ready whether a job is ready
+ * @param pauses whether a queue may be paused
+ * @param lingering whether a handler may linger
+ * @param recurring whether there is a recurring job
+ * @param activity whether there are counts by which to date a vacuum blocker
+ * @param workflows whether jobs may wait for other jobs
+ */
+record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, boolean ready, boolean pauses,
+		boolean lingering, boolean recurring, boolean activity, boolean workflows) {
+
+	private static final SqlStatement FIND_SIGNS = SqlStatement.load(Signs.class, "find-signs.sql");
+
+	static Signs find(CallerTransaction transaction) {
+		return transaction
+			.query(FIND_SIGNS, new MapSqlParameterSource(),
+					(row, index) -> new Signs(SqlValues.instant(row, "at"),
+							SqlValues.instantOrNull(row, "last_failed_at"), row.getBoolean("retrying"),
+							row.getBoolean("ready"), row.getBoolean("pauses"), row.getBoolean("lingering"),
+							row.getBoolean("recurring"), row.getBoolean("activity"), row.getBoolean("workflows")))
+			.get(0);
+	}
+
+}

@@ -1,0 +1,83 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something in a job store that needs attention, see {@link Jobs#issues()}. Only
+ * Workhorse implements this interface.
+ */
+public interface Issue {
+
+	/**
+	 * Ranks by harm: errors before warnings, then the issue that affects more jobs, then
+	 * the older one.
+	 */
+	Comparator<Issue> WORST_FIRST = Comparator.comparing((Issue issue) -> !issue.isError())
+		.thenComparing(Comparator.comparingLong(Issue::jobs).reversed())
+		.thenComparing(Issue::since, Comparator.nullsLast(Comparator.naturalOrder()));
+
+	/**
+	 * Return what is wrong: {@code failed}, {@code retrying}, {@code unhandled},
+	 * {@code paused}, {@code late}, {@code stuck-workflows}, {@code recurring},
+	 * {@code lingering-handler} or {@code vacuum}.
+	 * @return the kind; later releases may add others
+	 */
+	String kind();
+
+	/**
+	 * Return whether work fails or has stopped unintentionally.
+	 * @return {@code true} for an error, {@code false} for a warning
+	 */
+	boolean isError();
+
+	/**
+	 * Describe the issue for people. The text contains no payload or error message.
+	 * @return a short phrase, whose wording may change
+	 */
+	String summary();
+
+	/**
+	 * Count the affected jobs, or the stuck workflows.
+	 * @return the count
+	 */
+	long jobs();
+
+	/**
+	 * Return whether counting stopped early.
+	 * @return whether {@link #jobs()} is a lower bound
+	 */
+	boolean isCapped();
+
+	/**
+	 * Return when the issue began.
+	 * @return the time, or {@code null} if it is not known
+	 */
+	@Nullable Instant since();
+
+	/**
+	 * Return the affected queue.
+	 * @return the queue, or {@code null} if the issue is not about one queue
+	 */
+	@Nullable String queue();
+
+	/**
+	 * Return the affected job type.
+	 * @return the type, or {@code null} if the issue is not about one type
+	 */
+	@Nullable String type();
+
+	/**
+	 * Return what the issue was derived from: an {@link ErrorGroup},
+	 * {@link UnhandledType}, {@link QueuePause}, {@link LingeringHandler},
+	 * {@link VacuumBlocker} or {@code RecurringJob}.
+	 * @param <T> the type of the details
+	 * @param type the type of the details
+	 * @return the details, or nothing if the issue has none of this type
+	 */
+	<T> Optional<T> details(Class<T> type);
+
+}

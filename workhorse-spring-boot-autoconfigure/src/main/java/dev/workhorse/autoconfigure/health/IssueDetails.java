@@ -1,0 +1,89 @@
+package dev.workhorse.autoconfigure.health;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.workhorse.autoconfigure.internal.AllIssues.InStore;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.QueuePause;
+import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.operations.VacuumBlocker;
+import dev.workhorse.recurring.RecurringJob;
+
+/**
+ * Turns issues into health details: the worst of all kinds, and a list for each of four.
+ */
+final class IssueDetails {
+
+	private static final int MAX_ISSUES = 20;
+
+	private static final int MAX_RECURRING_JOBS = 10;
+
+	private final List<InStore> issues;
+
+	IssueDetails(List<InStore> issues) {
+		this.issues = issues;
+	}
+
+	void addTo(BiConsumer<String, Object> details) {
+		details.accept("issueCount", this.issues.size());
+		details.accept("issues",
+				this.issues.stream()
+					.limit(MAX_ISSUES)
+					.map((found) -> withStore(found, describe(found.issue())))
+					.toList());
+		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandled).toList());
+		details.accept("pausedQueues", texts(QueuePause.class, IssueDetails::describe).toList());
+		details.accept("recurringJobs",
+				texts(RecurringJob.class, IssueDetails::describe).limit(MAX_RECURRING_JOBS * stores()).toList());
+		details.accept("vacuumHeldBackBy",
+				texts(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since()).toList());
+	}
+
+	private long stores() {
+		return this.issues.stream().map(InStore::store).distinct().count();
+	}
+
+	private <T> Stream<String> texts(Class<T> type, Function<T, String> describe) {
+		return this.issues.stream()
+			.flatMap((
+					found) -> found.issue().details(type).map(describe).map((text) -> withStore(found, text)).stream());
+	}
+
+	private static String withStore(InStore found, String text) {
+		return (found.store() != null) ? found.store() + ": " + text : text;
+	}
+
+	private static Stream<Object> unhandled(InStore found) {
+		String store = found.store();
+		return found.issue()
+			.details(UnhandledType.class)
+			.<Object>map((type) -> (store != null) ? new UnhandledInStore(store, type.queue(), type.type(), type.jobs())
+					: type)
+			.stream();
+	}
+
+	private static String describe(Issue issue) {
+		return issue.summary() + ((issue.since() != null) ? " since " + issue.since() : "");
+	}
+
+	private static String describe(QueuePause pause) {
+		String end = (pause.until() != null) ? " until " + pause.until() : "";
+		String probe = (pause.nextProbeAt() != null) ? ", and probes next at " + pause.nextProbeAt() : "";
+		return "%s is paused by %s%s%s".formatted(pause.queue(),
+				("operator".equals(pause.source())) ? "an operator" : "its " + pause.source(), end, probe);
+	}
+
+	private static String describe(RecurringJob job) {
+		return (job.unsuccessfulSince() != null)
+				? "%s has not succeeded since %s".formatted(job.name(), job.unsuccessfulSince())
+				: "%s is late; it was due at %s".formatted(job.name(), job.nextTimes().get(0));
+	}
+
+	private record UnhandledInStore(String store, String queue, String type, long jobs) {
+
+	}
+
+}

@@ -1,0 +1,62 @@
+package dev.workhorse.autoconfigure.internal;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+import dev.workhorse.operations.Issue;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the issues of all job stores, for the health details and the meters.
+ */
+public final class AllIssues {
+
+	/** An issue can arise in an idle store merely because time passes. */
+	private static final StoreSurvey.Timing TIMING = new StoreSurvey.Timing(Duration.ofSeconds(2),
+			Duration.ofMinutes(1), Duration.ZERO);
+
+	private final Workhorse workhorse;
+
+	private final StoreSurvey<List<Issue>> survey;
+
+	/**
+	 * Create a reader.
+	 * @param workhorse serves the stores
+	 */
+	public AllIssues(Workhorse workhorse) {
+		this.workhorse = workhorse;
+		this.survey = new StoreSurvey<>(workhorse, TIMING, this::ofCurrentStore);
+	}
+
+	private List<Issue> ofCurrentStore() {
+		return this.workhorse.jobs().issues().items();
+	}
+
+	/**
+	 * Read the issues.
+	 * @return the issues, worst first
+	 */
+	public List<InStore> find() {
+		if (!this.workhorse.hasStores()) {
+			return ofCurrentStore().stream().map((issue) -> new InStore(null, issue)).toList();
+		}
+		return this.survey.answers()
+			.entrySet()
+			.stream()
+			.flatMap((store) -> store.getValue().value().stream().map((issue) -> new InStore(store.getKey(), issue)))
+			.sorted(Comparator.comparing(InStore::issue, Issue.WORST_FIRST))
+			.toList();
+	}
+
+	/**
+	 * An issue with its store.
+	 *
+	 * @param store the name of the store, or {@code null} if there is only one
+	 * @param issue the issue
+	 */
+	public record InStore(@Nullable String store, Issue issue) {
+	}
+
+}

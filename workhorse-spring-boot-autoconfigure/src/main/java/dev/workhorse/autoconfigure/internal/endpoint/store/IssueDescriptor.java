@@ -1,0 +1,43 @@
+package dev.workhorse.autoconfigure.internal.endpoint.store;
+
+import java.time.Instant;
+
+import dev.workhorse.autoconfigure.internal.endpoint.queue.PauseDescriptor;
+import dev.workhorse.autoconfigure.internal.endpoint.recovery.ErrorGroupsView;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.LingeringHandler;
+import dev.workhorse.operations.QueuePause;
+import dev.workhorse.operations.VacuumBlocker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON form of an {@link Issue}.
+ *
+ * @param kind what is wrong
+ * @param severity {@code error} or {@code warning}
+ * @param summary the words for people
+ * @param jobs how many jobs it affects
+ * @param capped whether counting stopped early
+ * @param since when it began
+ * @param queue the affected queue
+ * @param type the affected job type
+ * @param details the error group, pause, handler or vacuum blocker, as its own route
+ * shows it
+ */
+record IssueDescriptor(String kind, String severity, String summary, long jobs, boolean capped, @Nullable Instant since,
+		@Nullable String queue, @Nullable String type, @Nullable Object details) {
+
+	static IssueDescriptor of(Issue issue, Values values) {
+		Object details = issue.details(ErrorGroup.class)
+			.map((group) -> ErrorGroupsView.describe(group, values))
+			.or(() -> issue.details(QueuePause.class).map(PauseDescriptor::of))
+			.or(() -> issue.details(LingeringHandler.class).map(LingeringHandlerDescriptor::of))
+			.or(() -> issue.details(VacuumBlocker.class).map(VacuumBlockerDescriptor::of))
+			.orElse(null);
+		return new IssueDescriptor(issue.kind(), (issue.isError()) ? "error" : "warning", issue.summary(), issue.jobs(),
+				issue.isCapped(), issue.since(), issue.queue(), issue.type(), details);
+	}
+
+}

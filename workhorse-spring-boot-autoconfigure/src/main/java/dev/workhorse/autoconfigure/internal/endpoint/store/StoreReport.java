@@ -1,0 +1,55 @@
+package dev.workhorse.autoconfigure.internal.endpoint.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.workhorse.autoconfigure.actuate.CountDescriptor;
+import dev.workhorse.autoconfigure.internal.CappedStates;
+import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Descriptors;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.DeadLetterGroup;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueCount;
+import dev.workhorse.runtime.Workhorse;
+
+/**
+ * What the list of stores shows of one store. A quiet store takes three statements, and
+ * none writes.
+ *
+ * @param issues what needs attention, worst first
+ * @param jobs the live jobs and open dead letters, by state
+ * @param retrying how many of the scheduled jobs wait for a retry
+ */
+public record StoreReport(List<Issue> issues, Map<String, CountDescriptor> jobs, CountDescriptor retrying) {
+
+	/** Leaves time to send the list within a second. No answer is reused. */
+	private static final StoreSurvey.Timing TIMING = new StoreSurvey.Timing(Duration.ofMillis(800), Duration.ZERO,
+			Duration.ZERO);
+
+	public static StoreSurvey<StoreReport> survey(Workhorse workhorse) {
+		return new StoreSurvey<>(workhorse, TIMING, () -> read(workhorse.jobs()));
+	}
+
+	static StoreReport read(Jobs jobs) {
+		List<QueueCount> live = jobs.countLive();
+		Map<String, CountDescriptor> states = new TreeMap<>();
+		CappedStates.of(live).forEach((state) -> states.put(state.label(), new CountDescriptor(0, true)));
+		live.forEach((count) -> states.merge(count.state().label(), Descriptors.count(count.jobs()), StoreReport::sum));
+		long failed = jobs.deadLetterGroups(DeadLetterFilter.all()).stream().mapToLong(DeadLetterGroup::jobs).sum();
+		states.put(JobState.FAILED.label(),
+				new CountDescriptor(failed, failed > 0 && jobs.areDeadLetterCountsCapped(DeadLetterFilter.all())));
+		long retrying = (states.containsKey(JobState.SCHEDULED.label()))
+				? jobs.countAwaitingRetry().values().stream().mapToLong(Long::longValue).sum() : 0;
+		return new StoreReport(jobs.issues().items(), states, Descriptors.count(retrying));
+	}
+
+	static CountDescriptor sum(CountDescriptor first, CountDescriptor second) {
+		return new CountDescriptor(first.count() + second.count(), first.capped() || second.capped());
+	}
+
+}
