@@ -12,7 +12,7 @@ import { MaskedHint, ValueList, isMasked } from './value-list.js';
 /** @typedef {import('./answer-form.js').Schema} Schema */
 
 const LOOK_EVERY_MS = 250;
-const MAX_LOOKS = 12;
+const MAX_LOOKS = 20;
 
 /** @type {Record<string, string>} */
 const REFUSALS = {
