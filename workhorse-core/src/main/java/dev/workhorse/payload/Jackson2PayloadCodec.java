@@ -43,6 +43,8 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	private final Supplier<ObjectMapper> strict;
 
+	private final Supplier<ObjectMapper> likeJackson3;
+
 	/**
 	 * Create a codec with the default settings.
 	 */
@@ -81,6 +83,9 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes())
 			.setDeserializerModifier(new Jackson2Decimals()));
 		copy.addHandler(new Jackson2Spellings());
+		Jackson2Compatibility compatibility = new Jackson2Compatibility(copy);
+		copy.registerModule(compatibility.readers());
+		this.likeJackson3 = SingletonSupplier.of(() -> compatibility.writingLikeJackson3(copy));
 		this.mapper = copy;
 		this.orderKeeping = copy.copy()
 			.registerModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
@@ -134,7 +139,8 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	public List<String> writeEquivalents(Object value) {
 		ObjectWriter writer = this.mapper.writer();
 		return List.of(writeMarkingSets(writer, value),
-				writeMarkingSets(writer.withAttribute(Jackson2ErasedTypes.OMIT, true), value));
+				writeMarkingSets(writer.withAttribute(Jackson2ErasedTypes.OMIT, true), value),
+				writeMarkingSets(this.likeJackson3.get().writer(), value));
 	}
 
 	private static String writeMarkingSets(ObjectWriter writer, Object value) {

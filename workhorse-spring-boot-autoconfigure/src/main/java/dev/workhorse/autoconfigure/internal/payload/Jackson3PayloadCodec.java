@@ -62,6 +62,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private final Supplier<JsonMapper> strict;
 
+	private final Supplier<JsonMapper> likeJackson2;
+
 	private final PayloadCodec jackson2 = new Jackson2PayloadCodec();
 
 	/**
@@ -85,11 +87,13 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					adjustsToOwnZone(mapper.deserializationConfig()))
 			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes())
 				.setDeserializerModifier(new Jackson3Decimals()))
+			.addModule(Jackson3Compatibility.readers())
 			.addHandler(new Jackson3Spellings())
 			.build();
 		this.orderKeeping = this.mapper.rebuild()
 			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
 			.build();
+		this.likeJackson2 = SingletonSupplier.of(() -> Jackson3Compatibility.writingLikeJackson2(this.mapper));
 		this.strict = SingletonSupplier.of(() -> this.mapper.rebuild()
 			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -151,7 +155,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		}
 		ObjectWriter writer = this.mapper.writer();
 		return List.of(writeMarkingSets(writer, value),
-				writeMarkingSets(writer.withAttribute(Jackson3ErasedTypes.OMIT, true), value));
+				writeMarkingSets(writer.withAttribute(Jackson3ErasedTypes.OMIT, true), value),
+				writeMarkingSets(this.likeJackson2.get().writer(), value));
 	}
 
 	private static String writeMarkingSets(ObjectWriter writer, Object value) {
