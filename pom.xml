@@ -50,6 +50,8 @@
 
 		<!-- The line: one property -->
 		<spring-boot.version>4.1.2</spring-boot.version>
+		<!-- The oldest line that the same jars run on -->
+		<spring-boot3.version>3.5.15</spring-boot3.version>
 		<!-- Liquibase 5 is no longer open source; ahead of the BOM below -->
 		<liquibase.version>4.33.0</liquibase.version>
 
@@ -380,6 +382,8 @@
 			</activation>
 			<modules>
 				<module>workhorse-test-support</module>
+				<module>workhorse-spring-boot-starter-test/boot3</module>
+				<module>workhorse-spring-boot-starter-test/boot4</module>
 				<module>benchmarks</module>
 			</modules>
 			<build>

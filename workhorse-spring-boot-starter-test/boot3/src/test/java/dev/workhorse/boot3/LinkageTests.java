@@ -1,0 +1,117 @@
+package dev.workhorse.boot3;
+
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaAnnotation;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Workhorse is compiled against Spring Boot 4. These tests find each class and member
+ * that it uses and that Spring Boot 3.5 or one of its libraries lacks, also in code that
+ * no test runs.
+ */
+class LinkageTests {
+
+	/** Starts of the names of classes that a condition keeps from loading on 3.5. */
+	private static final List<String> BOOT_4_ONLY = List.of(
+			"dev.workhorse.autoconfigure.health.WorkhorseHealthContributorAutoConfiguration",
+			"dev.workhorse.autoconfigure.health.WorkhorseHealthIndicator",
+			"dev.workhorse.autoconfigure.internal.payload.Jackson3",
+			"dev.workhorse.autoconfigure.internal.payload.PayloadCodecConfigurations$Jackson3");
+
+	private static final List<JavaClass> classes = new ClassFileImporter()
+		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+		.withImportOption((location) -> !location.contains("/testsupport/"))
+		.importPackages("dev.workhorse")
+		.stream()
+		.filter((type) -> !isBoot4Only(type))
+		.toList();
+
+	@Test
+	void allPublishedModulesAreChecked() {
+		assertThat(classes).map(JavaClass::getPackageName)
+			.contains("dev.workhorse", "dev.workhorse.autoconfigure", "dev.workhorse.citus", "dev.workhorse.test");
+	}
+
+	@Test
+	void everyClassExists() {
+		assertThat(classes.stream()
+			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+			.filter((dependency) -> !exists(dependency.getTargetClass().getBaseComponentType()))
+			.map(Dependency::getDescription)).isEmpty();
+	}
+
+	@Test
+	void classesForBoot4AreNotCalled() {
+		assertThat(accesses().filter((access) -> isBoot4Only(access.getTargetOwner())).map(JavaAccess::getDescription))
+			.isEmpty();
+	}
+
+	@Test
+	void everyMethodAndFieldExists() {
+		assertThat(accesses().filter((access) -> isLibrary(access.getTargetOwner()))
+			.filter((access) -> access.getTarget().resolveMember().isEmpty())
+			.map(JavaAccess::getDescription)).isEmpty();
+	}
+
+	@Test
+	void everyAttributeOfAnAnnotationExists() {
+		assertThat(classes.stream().flatMap(LinkageTests::annotations).flatMap(LinkageTests::unknownAttributes))
+			.isEmpty();
+	}
+
+	// Spring 7 may have a default for a method that is abstract in 6.2.
+	@Test
+	void everyAbstractMethodIsImplemented() {
+		assertThat(classes.stream()
+			.filter((type) -> !type.getModifiers().contains(JavaModifier.ABSTRACT) && !type.isInterface())
+			.filter((type) -> type.getAllClassesSelfIsAssignableTo().stream().anyMatch(LinkageTests::isLibrary))
+			.flatMap((type) -> Stream.of(type.reflect().getMethods())
+				.filter((method) -> Modifier.isAbstract(method.getModifiers()))
+				.map((method) -> type.getName() + " lacks " + method)))
+			.isEmpty();
+	}
+
+	private static Stream<JavaAccess<?>> accesses() {
+		return classes.stream().flatMap((type) -> type.getAccessesFromSelf().stream());
+	}
+
+	private static Stream<JavaAnnotation<?>> annotations(JavaClass type) {
+		return Stream.concat(type.getAnnotations().stream(),
+				type.getMembers().stream().flatMap((member) -> member.getAnnotations().stream()));
+	}
+
+	private static Stream<String> unknownAttributes(JavaAnnotation<?> annotation) {
+		return annotation.getProperties()
+			.keySet()
+			.stream()
+			.filter((name) -> annotation.getRawType().tryGetMethod(name).isEmpty())
+			.map((name) -> name + " in " + annotation.getDescription());
+	}
+
+	private static boolean exists(JavaClass type) {
+		return !isLibrary(type)
+				|| LinkageTests.class.getResource("/" + type.getName().replace('.', '/') + ".class") != null;
+	}
+
+	private static boolean isLibrary(JavaClass type) {
+		String name = type.getName();
+		return !type.isPrimitive() && !type.isArray() && !name.startsWith("java.")
+				&& !name.startsWith("dev.workhorse.");
+	}
+
+	private static boolean isBoot4Only(JavaClass type) {
+		return BOOT_4_ONLY.stream().anyMatch(type.getName()::startsWith);
+	}
+
+}
