@@ -74,6 +74,10 @@ public final class JobScanner {
 	 * @param action takes the matches of each step
 	 */
 	public void forEachStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
+		if (search.groupId() != null || search.workflowJobId() != null) {
+			forEachLinkedStep(search, source, action);
+			return;
+		}
 		UUID after = null;
 		do {
 			Scan scan = scan(search, source, after);
@@ -83,39 +87,81 @@ public final class JobScanner {
 		while (after != null);
 	}
 
+	// Reads all ids at once, because each step would follow all links again.
+	private void forEachLinkedStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
+		MapSqlParameterSource values = values(search, Objects.requireNonNull(narrowest(search)), null)
+			.addValue("needed", source.label())
+			.addValue("max_jobs", LinkQueries.MAX_WALKED);
+		Scan scan;
+		do {
+			scan = this.transaction.queryMany(SCAN_JOBS, values, Scan::read).get(0);
+			forEachMatch(search, scan.ids(), action);
+			values.addValue("before_id", scan.lastId());
+		}
+		while (scan.lastId() != null);
+	}
+
+	private void forEachMatch(JobSearch search, List<UUID> ids, Consumer<List<UUID>> action) {
+		String text = search.text();
+		for (int from = 0; from < ids.size();) {
+			List<UUID> step = ids.subList(from, Math.min(ids.size(), from + MAX_JOBS));
+			if (text != null) {
+				TextMatcher.Matches matches = match(search, text, step);
+				action.accept(List.copyOf(matches.jobs().keySet()));
+				from += matches.examined();
+			}
+			else {
+				action.accept(step);
+				from += step.size();
+			}
+		}
+	}
+
 	private Scan scan(JobSearch search, Source source, @Nullable UUID after) {
 		Scan scan = candidates(search, source, after);
 		String text = search.text();
 		if (text == null || scan.ids().isEmpty()) {
 			return scan;
 		}
+		return scan.narrowTo(match(search, text, scan.ids()));
+	}
+
+	private TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
 		JobMatcher matcher = new JobMatcher(this.hasher, text, search);
-		return scan
-			.narrowTo(new TextMatcher(this.transaction, matcher, search.searchableValues() != null).match(scan.ids()));
+		return new TextMatcher(this.transaction, matcher, search.searchableValues() != null).match(ids);
 	}
 
 	private Scan candidates(JobSearch search, Source source, @Nullable UUID after) {
-		if (search.ids() != null) {
-			return read(search, Source.GIVEN, after);
-		}
-		if (search.parentId() != null) {
-			return read(search, Source.CHILDREN, after);
-		}
-		if (search.groupId() != null) {
-			return read(search, Source.MEMBERS, after);
-		}
-		if (search.workflowJobId() != null) {
-			return read(search, Source.WORKFLOW, after);
+		Source narrowest = narrowest(search);
+		if (narrowest != null) {
+			return read(search, narrowest, after);
 		}
 		Scan scan = read(search, source, after);
 		boolean rareTag = search.filter().tag() != null && scan.lastId() != null && scan.ids().size() < RARE_TAG;
 		return (rareTag && source == Source.ALL) ? read(search, Source.TAGGED, after) : scan;
 	}
 
+	private static @Nullable Source narrowest(JobSearch search) {
+		if (search.ids() != null) {
+			return Source.GIVEN;
+		}
+		if (search.parentId() != null) {
+			return Source.CHILDREN;
+		}
+		if (search.groupId() != null) {
+			return Source.MEMBERS;
+		}
+		return (search.workflowJobId() != null) ? Source.WORKFLOW : null;
+	}
+
 	private Scan read(JobSearch search, Source source, @Nullable UUID after) {
+		return this.transaction.queryMany(SCAN_JOBS, values(search, source, after), Scan::read).get(0);
+	}
+
+	private static MapSqlParameterSource values(JobSearch search, Source source, @Nullable UUID after) {
 		JobFilter filter = search.filter();
 		JobState state = filter.state();
-		MapSqlParameterSource values = new MapSqlParameterSource("source", source.label())
+		return new MapSqlParameterSource("source", source.label()).addValue("needed", Source.ALL.label())
 			.addValue("before_id", (after != null) ? after : firstId(filter.acceptedUntil(), new UUID(-1, -1)))
 			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
 			.addValue("ids", SqlArrays.uuid(Objects.requireNonNullElse(search.ids(), Set.of())))
@@ -130,7 +176,6 @@ public final class JobScanner {
 			.addValue("retrying", search.isRetrying())
 			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
-		return this.transaction.queryMany(SCAN_JOBS, values, Scan::read).get(0);
 	}
 
 	// Ids begin with the time of acceptance.

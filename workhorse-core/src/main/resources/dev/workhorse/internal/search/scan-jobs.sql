@@ -1,4 +1,5 @@
 -- Scans the next :max_jobs jobs of one source, newest first, and returns those that meet all criteria except the text.
+-- If only live jobs or dead letters are :needed, it leaves out the others.
 -- Also returns whether the workflow to search has :max_walked jobs and links, which is too many.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk, job_link_pk,
@@ -55,7 +56,15 @@ candidate as materialized (
 ),
 passing as materialized (
   select candidate.id, candidate.row_no
-  from (select id, row_number() over (order by id desc) as row_no from candidate) as candidate
+  from (
+    select id, row_number() over (order by id desc) as row_no
+    from candidate
+    where case :needed
+      when 'live' then (select true from workhorse.job_run where job_id = candidate.id)
+      when 'dead-letters' then (select state = 'failed' from workhorse.job_outcome where job_id = candidate.id)
+      else true
+    end
+  ) as candidate
   cross join lateral (
     select job.id
     from workhorse.job

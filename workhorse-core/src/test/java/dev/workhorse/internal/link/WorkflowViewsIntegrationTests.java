@@ -213,6 +213,10 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 			.containsExactly(callback);
 		assertThat(find(JobSearch.of(JobFilter.all().in(JobState.FAILED)).membersOf(callback))).hasSize(2);
 		assertThat(find(members.matching("open").inPayloads())).hasSize(1);
+		assertThat(this.jobs.prepareBulk(BulkAction.cancel(), members.matching("open").inPayloads()).total()).isOne();
+		assertThat(this.jobs.prepareBulk(BulkAction.retry(), members.matching("open").inPayloads()).total()).isZero();
+		assertThat(this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all().inWorkflowOf(callback)).total())
+			.isEqualTo(2);
 
 		this.broken.clear();
 		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.retry(), members).id(), AUDIT);

@@ -9,19 +9,20 @@ walked as materialized (
   select *, row_number() over () as row_no from (select * from walk limit :max_walked) as walk
 ),
 placed as (
-  select
-    side.id, min(walked.row_no) as row_no,
-    md5(string_agg(side.neighbor, ',' order by side.neighbor collate "C")) as neighbors
+  -- A sum of hashes identifies the neighbors without sorting them.
+  select side.id, min(walked.row_no) as row_no, sum(side.neighbor) as neighbors
   from walked
   cross join lateral (
-    values (walked.id, walked.kind || '>' || walked.to_id), (walked.to_id, walked.kind || '<' || walked.id)
+    values
+      (walked.id, uuid_hash_extended(walked.to_id, 2 * cast(hashtext(walked.kind) as bigint))),
+      (walked.to_id, uuid_hash_extended(walked.id, 2 * cast(hashtext(walked.kind) as bigint) + 1))
   ) as side (id, neighbor)
   where side.id is not null
   group by side.id
 ),
 alike as materialized (
   select
-    (array_agg(placed.id order by placed.id))[1] as id, min(placed.row_no) as row_no, job.type, job.queue,
+    cast(min(cast(placed.id as text) collate "C") as uuid) as id, min(placed.row_no) as row_no, job.type, job.queue,
     coalesce(run.state, replace(outcome.state, 'superseded', 'failed'), 'removed') as state, count(*) as jobs,
     bool_or(placed.id = :workflow_id) as has_start
   from placed

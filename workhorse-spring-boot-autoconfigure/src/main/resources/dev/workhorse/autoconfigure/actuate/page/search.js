@@ -17,6 +17,9 @@ import { refreshes } from './refresh.js';
 
 const PAGE_SIZE = 50;
 
+/** A search that takes no more milliseconds is repeated with every update of the page. */
+const QUICK = 500;
+
 /** A search that scans more jobs is not repeated with every update of the page. */
 export const MAX_LIVE_SCAN = 30000;
 
@@ -69,6 +72,7 @@ async function step({ q, ...filter }, before) {
 export function useSearch(criteria, update) {
   const [search, setSearch] = useState(START);
   const current = useRef(null);
+  const restUntil = useRef(0);
 
   /**
    * @param {Search} from
@@ -76,6 +80,7 @@ export function useSearch(criteria, update) {
    */
   async function run(from, quiet) {
     const turn = current.current = Symbol();
+    const began = Date.now();
     for (let state = from; state.status === 'searching';) {
       state = await step(criteria, state);
       if (current.current !== turn) {
@@ -84,6 +89,10 @@ export function useSearch(criteria, update) {
       if (!quiet || state.status !== 'searching' || state.scanned > MAX_LIVE_SCAN) {
         setSearch(state);
       }
+    }
+    // These follow all links, however few jobs they scan, so a slow one is repeated less often.
+    if (criteria.group || criteria.workflow) {
+      restUntil.current = Date.now() + 10 * (Date.now() - began - QUICK);
     }
     current.current = null;
   }
@@ -99,7 +108,7 @@ export function useSearch(criteria, update) {
   }, []);
 
   useEffect(() => {
-    if (!current.current && search.status === 'done' && search.scanned <= MAX_LIVE_SCAN) {
+    if (!current.current && search.status === 'done' && search.scanned <= MAX_LIVE_SCAN && Date.now() > restUntil.current) {
       run(START, true);
     }
   }, [update]);

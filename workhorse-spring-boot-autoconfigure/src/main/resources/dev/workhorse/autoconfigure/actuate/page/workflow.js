@@ -64,7 +64,7 @@ export function View({ route: { name: workflow }, data: { nodes, capped } }) {
   const parts = nodes.flatMap((node) => node.parts);
   const failed = countJobs(parts, ['failed']);
   return html`
-    <h1>Workflow of ${nodes.find(({ hasGivenJob }) => hasGivenJob)?.type ?? workflow.slice(-12)}</h1>
+    <h1>Workflow of ${nodes.find(({ hasGivenJob }) => hasGivenJob)?.type ?? html`job <code>${workflow.slice(-12)}</code>`}</h1>
     ${capped && html`<p class="warning">This workflow is too large to show whole. The picture and its counts cover the jobs nearest to this one.</p>`}
     <p class="lead">${number(countJobs(parts) - countLive(parts))} of ${many(countJobs(parts), 'job')} ended.</p>
     <${StateBar} parts=${parts} />
