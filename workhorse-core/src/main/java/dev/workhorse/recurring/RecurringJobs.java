@@ -46,6 +46,17 @@ public interface RecurringJobs {
 	boolean remove(String name);
 
 	/**
+	 * Like {@link #remove(String)}, and log who did it and why. Nothing of a removed
+	 * recurring job is stored, so the log is the only record.
+	 * @param name the recurring job
+	 * @param audit the actor and the reason
+	 * @return whether it was removed
+	 */
+	default boolean remove(String name, Audit audit) {
+		return remove(name);
+	}
+
+	/**
 	 * Pause a recurring job until it is resumed. The pause survives deployments.
 	 * @param name the recurring job
 	 * @param audit the actor and the reason

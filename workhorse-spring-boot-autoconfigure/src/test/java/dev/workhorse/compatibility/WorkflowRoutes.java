@@ -59,13 +59,16 @@ final class WorkflowRoutes {
 		get("jobs/{dead}");
 		act("jobs/{dead}", "retry", "retried");
 		act("jobs/{done}", "retry", "not-a-dead-letter");
-		for (String action : List.of("cancel", "purge", "run-now", "retry", "dismiss")) {
+		for (String action : List.of("cancel", "purge", "run-now", "retry", "dismiss", "erase")) {
 			prepare(Map.of("action", action, "type", "logging"));
 		}
 		act("bulk-actions/{bulk}", "discard", "discarded");
 		prepare(Map.of("action", "reschedule", "type", "logging", "runAt", Instant.now().plusSeconds(3600).toString()));
 		assertThat(this.responses.act(ENDPOINT + "bulk-actions/{bulk}", "proceed").path("applied").asInt())
 			.isPositive();
+		prepare(Map.of("action", "erase", "ids", this.ids.get("dead").toString()));
+		this.responses.act(ENDPOINT + "bulk-actions/{bulk}", "proceed");
+		assertThat(get("diagnoses/{dead}").has("erasure")).isTrue();
 	}
 
 	Set<String> lines() {

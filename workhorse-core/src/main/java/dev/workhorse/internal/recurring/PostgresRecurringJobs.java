@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.PrintableText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.job.JobReader;
@@ -189,6 +190,16 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	@Override
 	public boolean remove(String name) {
 		return change("remove a recurring job", REMOVE_RECURRING_JOB, name, new MapSqlParameterSource());
+	}
+
+	@Override
+	public boolean remove(String name, Audit audit) {
+		boolean removed = remove(name);
+		if (removed) {
+			this.transaction.afterCommit(() -> logger.info("Recurring job '{}' was removed by {}: {}",
+					PrintableText.of(name), PrintableText.of(audit.by()), PrintableText.of(audit.reason())));
+		}
+		return removed;
 	}
 
 	@Override

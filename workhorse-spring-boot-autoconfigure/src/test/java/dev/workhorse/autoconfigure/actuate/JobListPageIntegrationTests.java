@@ -18,8 +18,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,49 @@ class JobListPageIntegrationTests {
 		assertThat(browser.run("performance.getEntriesByType('resource').map(({ name }) => name).join()").asText())
 			.contains("/search?")
 			.doesNotContain("q=");
+	}
+
+	@Test
+	void erasesACustomerWithHerRecurringJobInFiveClicks() throws Exception {
+		Map<String, String> hers = Map.of("to", "mia@example.org");
+		EnqueueOptions webhook = EnqueueOptions.idempotencyKey("hook-7").queue("letters");
+		UUID letter = this.queue.enqueue("letter", hers, webhook);
+		this.queue.enqueue("letter", hers, EnqueueOptions.defaults().queue("letters"));
+		UUID other = this.queue.enqueue("letter", Map.of("to", "bob@example.org"),
+				EnqueueOptions.defaults().queue("letters"));
+		RecurringJobs recurringJobs = page.bean(RecurringJobs.class);
+		recurringJobs.put("digest-7", "letter", hers, Recurrence.cron("0 0 0 29 2 *"));
+		recurringJobs.put("digest-8", "letter", "", Recurrence.cron("0 0 0 29 2 *"));
+
+		Browser browser = page.open("");
+		browser.click("Jobs");
+		browser.awaitText("State");
+		browser.fill("Search", "mia@example.org");
+		browser.click("Search");
+		browser.awaitText("2 jobs found.");
+		browser.click("Erase data…");
+		assertThat(browser.awaitText("Erase 2 jobs?")).contains("Remove digest-7").doesNotContain("digest-8");
+		browser.fill("Reason", "Mia@example.org asked");
+		assertThat(browser.run("document.querySelector('dialog [name=reason]').validationMessage").asText())
+			.contains("The reason is kept");
+		browser.run("document.querySelector('dialog [type=checkbox]').click()");
+		page.inspect("erase");
+		page.confirm("Erase 2 jobs");
+		browser.awaitText("2 jobs erased.");
+
+		assertThat(recurringJobs.find("digest-7")).isEmpty();
+		assertThat(this.queue.enqueue("letter", hers, webhook)).isEqualTo(letter);
+		assertThat(this.jobs.search(JobSearch.all().matching("mia@example.org").inPayloads(), null, 10).hits())
+			.isEmpty();
+		assertThat(this.jobs.find(other).orElseThrow().payload()).contains("bob");
+		assertThat(page.open("job/" + letter).awaitText("Its data was erased")).contains("by ada: ticket 4711")
+			.doesNotContain("Payload", "Erase data…");
+		page.inspect("erased-job");
+
+		page.open("recurring").awaitText("digest-8");
+		browser.click("Remove…");
+		page.confirm("Remove");
+		browser.awaitText("digest-8 was removed.");
 	}
 
 	@Test

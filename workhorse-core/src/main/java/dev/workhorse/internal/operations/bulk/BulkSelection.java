@@ -99,7 +99,7 @@ final class BulkSelection {
 	PreparedAction withRelatives(PreparedAction action) {
 		BulkOperation operation = this.operations.apply(action.kind());
 		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID())
-			.addValue("ending", (operation.effect() == BulkOperation.Effect.ENDS) ? "cancelled" : "removed")
+			.addValue("ending", (operation.effect() == BulkOperation.Effect.DELETES) ? "removed" : "cancelled")
 			.addValue("max_types", MAX_TYPES);
 		return this.transaction.writeMany("prepare a bulk action", (session) -> {
 			if (operation.effect() == BulkOperation.Effect.RECOVERS) {

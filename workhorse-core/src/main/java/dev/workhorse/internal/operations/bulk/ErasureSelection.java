@@ -1,7 +1,5 @@
 package dev.workhorse.internal.operations.bulk;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,6 +12,7 @@ import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobSearch;
 
@@ -65,16 +64,14 @@ final class ErasureSelection {
 				this.selection.add(action, distant, NAME);
 			}
 		}
-		List<String> matching = new ScheduleScanner(this.transaction).find(search, MAX_NAMES + 1);
-		return this.transaction.writeMany(NAME, (session) -> session.jdbc()
-			.queryOne(COUNT_ERASED_RELATIVES, values, (row, index) -> count(row, matching)));
-	}
-
-	private static Count count(ResultSet row, List<String> matching) throws SQLException {
-		SortedSet<String> names = new TreeSet<>(matching);
-		names.addAll(SqlValues.texts(row, "recurring_jobs"));
-		return Count.of(PreparedAction.read(row, 0),
-				new Excerpt<>(names.stream().limit(MAX_NAMES).toList(), names.size() > MAX_NAMES));
+		List<Consequence> consequences = this.selection.withRelatives(action).consequences();
+		SortedSet<String> names = new TreeSet<>(new ScheduleScanner(this.transaction).find(search, MAX_NAMES + 1));
+		return this.transaction.writeMany(NAME,
+				(session) -> session.jdbc().queryOne(COUNT_ERASED_RELATIVES, values, (row, index) -> {
+					names.addAll(SqlValues.texts(row, "recurring_jobs"));
+					return Count.of(PreparedAction.read(row, index).with(consequences),
+							new Excerpt<>(names.stream().limit(MAX_NAMES).toList(), names.size() > MAX_NAMES));
+				}));
 	}
 
 	/**
@@ -87,14 +84,15 @@ final class ErasureSelection {
 	 * @param relatives the number of jobs that are erased with them
 	 * @param applied the number of selected jobs that were erased
 	 * @param skipped the number of selected jobs that were no longer stored
+	 * @param consequences what happens to other jobs because live ones are cancelled
 	 * @param recurringJobs the recurring jobs
 	 */
 	record Count(UUID id, BulkAction.Kind kind, long total, long relatives, long applied, long skipped,
-			Excerpt<String> recurringJobs) implements BulkProgress {
+			List<Consequence> consequences, Excerpt<String> recurringJobs) implements BulkProgress {
 
 		static Count of(BulkProgress action, Excerpt<String> recurringJobs) {
 			return new Count(action.id(), action.kind(), action.total(), action.relatives(), action.applied(),
-					action.skipped(), recurringJobs);
+					action.skipped(), action.consequences(), recurringJobs);
 		}
 
 	}

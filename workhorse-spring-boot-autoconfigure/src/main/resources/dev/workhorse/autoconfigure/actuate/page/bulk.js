@@ -4,6 +4,7 @@ import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js'
 import { post } from './api.js';
 import { Consequences } from './consequences.js';
 import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
+import { ErasureDetails, removeSelectedSchedules } from './erase.js';
 import { many, time } from './format.js';
 import { TimeField } from './parts.js';
 import { Progress } from './progress.js';
@@ -49,6 +50,11 @@ const ACTIONS = {
   purge: {
     label: 'Remove waiting jobs…', command: 'Remove #', result: '# removed.', states: ['scheduled', 'ready', 'waiting'], danger: true,
     text: 'Applies to unfinished jobs that are not running. Their payloads, keys and history are deleted.',
+  },
+  erase: {
+    label: 'Erase data…', command: 'Erase #', result: '# erased.', states: [], danger: true,
+    text: 'Deletes payloads, results, steps, errors, logs and tags, and cancels unfinished jobs. '
+      + 'Ids, types, states and times stay. A request under a key that is still held creates nothing.',
   },
 };
 
@@ -132,6 +138,15 @@ function useBulkAction(request, running) {
     }
   }
 
+  /** @param {Record<string, string>} fields */
+  async function start(fields) {
+    try {
+      await proceed(request.action === 'erase' ? await removeSelectedSchedules(fields) : fields);
+    } catch (error) {
+      setState({ ...state, error });
+    }
+  }
+
   /** @param {Record<string, string>} audit */
   async function proceed(audit) {
     let { count } = state;
@@ -149,7 +164,7 @@ function useBulkAction(request, running) {
     }
   }
 
-  return { ...state, prepare, proceed, stop: () => { life.stopped = true; } };
+  return { ...state, prepare, start, proceed, stop: () => { life.stopped = true; } };
 }
 
 /** @param {{ count: Count, result: string, busy: boolean }} props */
@@ -165,7 +180,7 @@ const Outcome = ({ count, result, busy }) => html`
 function BulkDialog({ request, running, close, onDone }) {
   const { action, criteria } = request;
   const { command, result, text, warning, danger } = ACTIONS[action];
-  const { count, runAt, audit, busy, error, prepare, proceed, stop } = useBulkAction(request, running);
+  const { count, runAt, audit, busy, error, prepare, start, proceed, stop } = useBulkAction(request, running);
   const needsTime = action === 'reschedule' && !count;
   const phrase = command.replace('#', count ? many(count.total, 'job') : 'jobs');
   const asks = count?.total > 0 && !audit;
@@ -194,7 +209,7 @@ function BulkDialog({ request, running, close, onDone }) {
   function submit(event) {
     const fields = submitted(event);
     if (count) {
-      proceed(audit ?? fields).then(onDone);
+      (audit ? proceed(audit) : start(fields)).then(onDone);
     } else {
       prepare(fields.runAt && new Date(fields.runAt).toISOString());
     }
@@ -215,6 +230,7 @@ function BulkDialog({ request, running, close, onDone }) {
         ${action !== 'dismiss' && failedWithPrerequisite(criteria) && html`
           <p class="warning">These jobs fail again at once while their prerequisite is still failed. Run the prerequisite again, and they run with it.</p>`}
         <${Consequences} items=${count.consequences} />
+        ${action === 'erase' && html`<${ErasureDetails} count=${count} criteria=${criteria} />`}
         <${AuditFields} focus />
         <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />

@@ -6,9 +6,11 @@ import { duration, many, since } from './format.js';
 import { link } from './route.js';
 import { Act, HowToAct } from './question.js';
 import { JobLink, State, Table, Tags, Time } from './parts.js';
+import { BulkButton } from './bulk.js';
 import { Children } from './children.js';
 import { Concerns } from './concerns.js';
 import { ConsequencesFor } from './consequences.js';
+import { Erased } from './erase.js';
 import { errorLabel } from './error.js';
 import { Failure, awaitsFailureJob, withFailure } from './failure.js';
 import { Holds } from './holds.js';
@@ -29,6 +31,7 @@ export const load = ({ name }) => get(`diagnoses/${name}`).then(withSignalWait).
 export const View = ({ data: job }) => html`
   <h1>${job.type} <${State} state=${job.state} holds=${job.holds} /></h1>
   <p class="lead">${stands(job)}</p>
+  <${Erased} erasure=${job.erasure} />
   <${Failure} job=${job} />
   <${Concerns} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
@@ -40,7 +43,7 @@ export const View = ({ data: job }) => html`
     <div>
       <${Children} parent=${job.id} ...${job.children} />
       <section><h2>What happened</h2><${Timeline} job=${job} /></section>
-      <${Value} name="Payload" value=${job.payload} />
+      <${Value} name="Payload" value=${job.erasure ? null : job.payload} />
       <${Value} name="Result" value=${job.result} />
       <${Value} name="Progress" value=${job.progress} />
     </div>
@@ -78,10 +81,11 @@ const OUTCOMES = {
   'parent-cancelled': 'The job cannot run again: its parent was cancelled or purged. Dismiss it.',
   'schedule-changed': 'The job cannot run again: its recurring job has changed. Run the recurring job instead.',
   'child-dismissed': 'The job needs a child that was dismissed. Run that child again.',
-  'child-lost': 'The job needs a child that was cancelled, removed or started over. Start the job over, or dismiss it.',
+  'child-lost': 'The job needs a child that was cancelled, removed, erased or started over. Start the job over, or dismiss it.',
   'failure-job-open': 'The job cannot run again until its failure job, or that of a relative, has finished or was dismissed.',
   'failure-job-closed': 'This failure job was dismissed or started over, so it cannot run again.',
   compensated: 'A failure handler has undone steps of this job or a relative. Start the job or its topmost failed parent over.',
+  erased: 'The job cannot run again: its data was erased.',
   cancelled: 'The job was cancelled.',
   requested: 'Cancellation requested. The handler will be notified within seconds.',
   'already-finished': 'The job has already finished.',
@@ -103,7 +107,7 @@ function Actions({ job }) {
   };
   /** @type {import('./recover.js').Run} */
   const recover = (action, audit) => run(action)(audit);
-  const isOpen = state === 'failed' && !newerJob && redrivenAs.length === 0;
+  const isOpen = state === 'failed' && !newerJob && redrivenAs.length === 0 && !job.erasure;
   const mayRun = isOpen && !awaitsFailureJob(job) && !(failureOf && dismissed);
   const errorType = errors.at(-1)?.type && errorLabel({ errorType: errors.at(-1).type, cause: failedAttempts.at(-1)?.cause });
   const isLive = ['scheduled', 'ready', 'running', 'waiting'].includes(state);
@@ -121,6 +125,7 @@ function Actions({ job }) {
         text="This interrupts the handler’s thread." fields=${ending} run=${run('cancel', { interrupt: true })} />`}
       <${WorkflowLink} job=${job} />
       ${state === 'failed' && errorType && html`<a class="button" href=${link('failed', null, { type, errorType })}>Same error</a>`}
+      ${!job.erasure && html`<${BulkButton} action="erase" filter=${{ ids: id }} />`}
     </div>
     ${(isLive || state === 'failed') && html`<${HowToAct} />`}`;
 }

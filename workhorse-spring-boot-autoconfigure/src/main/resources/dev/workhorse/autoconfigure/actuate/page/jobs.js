@@ -3,6 +3,7 @@
 import { html, useState } from './preact.js';
 import { get } from './api.js';
 import { BulkButton, actionsFor } from './bulk.js';
+import { mayErase } from './erase.js';
 import { many } from './format.js';
 import { JobFilter } from './job-filter.js';
 import { JobRows } from './job-rows.js';
@@ -53,8 +54,9 @@ function Results({ filter, data }) {
   const toggle = (/** @type {string} */ id) => setPicked(
     picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id]);
   const complete = !search.next && !filter.after;
-  const actions = mayAct && search.items.length > 0 ? actionsFor(filter, complete ? search.items : undefined) : [];
   const scope = { ...filter, after: undefined, ids: picked.length > 0 ? picked.join(',') : filter.ids };
+  const actions = mayAct && search.items.length > 0
+    ? [...actionsFor(filter, complete ? search.items : undefined), ...(mayErase(scope) ? ['erase'] : [])] : [];
   const all = Object.values(scope).some(Boolean) ? 'All matching jobs' : 'All jobs';
   return html`
     ${search.error && html`<p class="warning" role="alert">${search.error}</p>`}

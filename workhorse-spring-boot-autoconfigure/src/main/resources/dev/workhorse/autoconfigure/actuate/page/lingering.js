@@ -8,7 +8,7 @@ import { Act } from './question.js';
 /** @typedef {{ jobId: string, queue: string, type: string, node: string, cause: string, since: string }} LingeringHandler */
 
 /** @type {Record<string, string>} */
-const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped: 'was stopped', 'lease-lost': 'lost its lease' };
+const CAUSES = { superseded: 'was superseded', 'timed-out': 'timed out', stopped: 'was stopped', erased: 'was erased', 'lease-lost': 'lost its lease' };
 
 /** @param {{ jobId: string }} props */
 const FreePlace = ({ jobId }) => html`

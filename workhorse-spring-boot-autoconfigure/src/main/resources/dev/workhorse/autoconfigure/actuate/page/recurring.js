@@ -16,14 +16,16 @@ const send = (name, action, message) => async (audit) => {
   return outcome === 'nothing-to-do' ? 'There was nothing to do.' : message;
 };
 
-const Actions = ({ name, pause }) => html`
+const Actions = ({ name, pause, declared }) => html`
   ${pause
     ? html`<${Act} label="Resume…" title=${`Resume ${name}?`} text="It runs again at its next planned time." confirm="Resume"
         run=${send(name, 'resume', `${name} was resumed.`)} />`
     : html`<${Act} label="Pause…" title=${`Pause ${name}?`} text="It does not run until it is resumed, even after a deployment."
         confirm="Pause" run=${send(name, 'pause', `${name} is paused.`)} />`}
   <${Act} label="Run now…" title=${`Run ${name} now?`} text="Starts one run, unless the previous one is still in progress." confirm="Run now"
-    run=${send(name, 'run-now', `Requested a run of ${name}.`)} />`;
+    run=${send(name, 'run-now', `Requested a run of ${name}.`)} />
+  ${!declared && html`<${Act} danger label="Remove…" title=${`Remove ${name}?`} confirm="Remove"
+    text="It never runs again, and its payload is deleted. The jobs that it has created stay." run=${send(name, 'remove', `${name} was removed.`)} />`}`;
 
 const columns = [
   { name: 'name', kind: 'main', cell: ({ name }) => name },
@@ -41,6 +43,7 @@ export const View = ({ route: { filter }, data: { items, next, lastJobHolds } })
   <h1>Recurring jobs</h1>
   <${Table} label="Recurring jobs" columns=${columns} rows=${items.map((job, index) => ({ key: job.name, ...job, holds: lastJobHolds[index] }))}
     empty="No recurring jobs. Annotate a handler with @Recurring, or use RecurringJobs." />
+  ${items.some(({ declared }) => declared) && html`<p class="hint">To remove a recurring job that the code declares, remove its annotation.</p>`}
   <${HowToAct} />
   <p class="pages">
     ${filter.after && html`<a href=${link('recurring')}>First</a>`}

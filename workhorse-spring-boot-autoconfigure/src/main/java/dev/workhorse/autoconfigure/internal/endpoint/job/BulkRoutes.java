@@ -6,6 +6,7 @@ import java.util.List;
 
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
@@ -38,6 +39,7 @@ public final class BulkRoutes {
 				preparing("retry").to((request) -> prepare(BulkAction.retry(), request)),
 				preparing("redrive").to((request) -> prepare(BulkAction.redrive(), request)),
 				preparing("dismiss").to((request) -> prepare(BulkAction.dismiss(), request)),
+				preparing("erase").to(this::prepareErasure),
 				Route.action("bulk-actions/{id}", "proceed").httpOnly().to(this::proceed),
 				Route.action("bulk-actions/{id}", "discard").httpOnly().to(this::discard));
 	}
@@ -48,6 +50,13 @@ public final class BulkRoutes {
 
 	private BulkCount prepare(BulkAction action, RouteRequest request) {
 		return BulkCount.of(this.jobs.prepareBulk(action, JobCriteria.search(request)));
+	}
+
+	private Extended prepareErasure(RouteRequest request) {
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request));
+		return new Extended(BulkCount.of(count)).with("recurringJobs", count.recurringJobs().items())
+			.with("recurringJobsCapped", count.recurringJobs().capped())
+			.with("payloadsSearched", request.values().areShown());
 	}
 
 	private ActionDescriptor discard(RouteRequest request) {

@@ -34,6 +34,7 @@ final class DiagnosisView {
 
 	private static Extended of(JobDetails job, JobDiagnosis diagnosis, Jobs jobs, Values values) {
 		return JobDescriptors.details(job, diagnosis.steps().items(), diagnosis.timeline().items(), MAX_ERRORS, values)
+			.with("erasure", job.erasure())
 			.with("stepsCapped", diagnosis.steps().capped())
 			.with("timelineCapped", diagnosis.timeline().capped())
 			.with("node", diagnosis.node())

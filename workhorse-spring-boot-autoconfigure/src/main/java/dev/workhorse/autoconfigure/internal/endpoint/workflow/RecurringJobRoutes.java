@@ -41,7 +41,7 @@ public final class RecurringJobRoutes {
 				action("pause", "paused", (request) -> this.recurringJobs.pause(request.name(), request.audit())),
 				action("resume", "resumed", (request) -> this.recurringJobs.resume(request.name())),
 				action("run-now", "due", (request) -> this.recurringJobs.runNow(request.name(), request.audit())),
-				action("remove", "removed", (request) -> this.recurringJobs.remove(request.name())));
+				action("remove", "removed", (request) -> this.recurringJobs.remove(request.name(), request.audit())));
 	}
 
 	private Route action(String action, String outcome, Predicate<RouteRequest> change) {
