@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -19,6 +22,7 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,9 +37,29 @@ final class BulkWorkload implements Workload {
 	/** Logs a stack trace for each job that fails on purpose. */
 	private static final Logger WORKER_LOG = (Logger) LoggerFactory.getLogger("dev.workhorse.internal");
 
+	private final String name;
+
+	private final Set<BulkAction.Kind> kinds;
+
+	private BulkWorkload(String name, Set<BulkAction.Kind> kinds) {
+		this.name = name;
+		this.kinds = kinds;
+	}
+
+	static BulkWorkload all() {
+		return new BulkWorkload("bulk", EnumSet.allOf(BulkAction.Kind.class));
+	}
+
+	/**
+	 * Compares only erasing with cancelling, which needs no dead letters.
+	 */
+	static BulkWorkload erase() {
+		return new BulkWorkload("erase", EnumSet.of(BulkAction.Kind.CANCEL, BulkAction.Kind.ERASE));
+	}
+
 	@Override
 	public String name() {
-		return "bulk";
+		return this.name;
 	}
 
 	@Override
@@ -52,7 +76,7 @@ final class BulkWorkload implements Workload {
 			int size = arguments.jobs(shape.jobs);
 			Setup small = setUp(database, node, shape, size / 10);
 			Setup large = setUp(database, node, shape, size);
-			shape.actions().forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
+			shape.actions().stream().filter((action) -> this.kinds.contains(action.kind())).forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
 		}
 		// warm-up
 		rows.forEach((row) -> row.small().microsPerJob(node, row.action()));
@@ -82,11 +106,14 @@ final class BulkWorkload implements Workload {
 		return table.toString();
 	}
 
-	private static Setup setUp(BenchmarkDatabase database, Workhorse node, Shape shape, int size)
+	private Setup setUp(BenchmarkDatabase database, Workhorse node, Shape shape, int size)
 			throws InterruptedException {
 		String name = shape.label() + "_" + size;
 		enqueue(database, node, shape, size);
 		SavedJobs live = SavedJobs.save(database, "live_" + name);
+		if (!this.kinds.contains(BulkAction.Kind.RETRY)) {
+			return new Setup(shape, size, live, null);
+		}
 		failAll(node);
 		return new Setup(shape, size, live, SavedJobs.save(database, "failed_" + name));
 	}
@@ -142,7 +169,7 @@ final class BulkWorkload implements Workload {
 		}
 
 		List<BulkAction> actions() {
-			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(),
+			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(), BulkAction.erase(),
 					BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss()));
 			if (this == INDEPENDENT) {
 				actions.addAll(List.of(rescheduleToTomorrow(), BulkAction.runNow()));
@@ -152,11 +179,11 @@ final class BulkWorkload implements Workload {
 
 	}
 
-	private record Setup(Shape shape, int size, SavedJobs live, SavedJobs failed) {
+	private record Setup(Shape shape, int size, SavedJobs live, @Nullable SavedJobs failed) {
 
 		double microsPerJob(Workhorse node, BulkAction action) {
 			switch (action.kind()) {
-				case RETRY, REDRIVE, DISMISS -> this.failed.restore();
+				case RETRY, REDRIVE, DISMISS -> Objects.requireNonNull(this.failed).restore();
 				default -> this.live.restore();
 			}
 			if (action.kind() == BulkAction.Kind.RUN_NOW) {
