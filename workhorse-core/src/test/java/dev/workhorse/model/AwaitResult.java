@@ -3,7 +3,6 @@ package dev.workhorse.model;
 import java.time.Duration;
 import java.util.List;
 
-import dev.workhorse.operations.JobState;
 import dev.workhorse.workflow.AwaitTimeoutException;
 import dev.workhorse.workflow.JobNotSucceededException;
 import dev.workhorse.workflow.Workflows;
@@ -33,7 +32,7 @@ record AwaitResult(String job) implements Step {
 		if (job.isLive()) {
 			return Job.State.PENDING;
 		}
-		return (job.state == Job.State.SUCCEEDED) ? job.result : job.state;
+		return (job.state == Job.State.SUCCEEDED && !job.erased) ? job.result : job.state;
 	}
 
 	private static Object answer(World world, Job job) {
@@ -48,7 +47,7 @@ record AwaitResult(String job) implements Step {
 			if (ex.state() == null) {
 				return Job.State.REMOVED;
 			}
-			return (ex.state() == JobState.FAILED) ? Job.State.FAILED : Job.State.CANCELLED;
+			return Job.State.valueOf(ex.state().name());
 		}
 	}
 

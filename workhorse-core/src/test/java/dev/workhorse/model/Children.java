@@ -107,7 +107,7 @@ final class Children {
 			else if (!haveEnded(parent)) {
 				DurableSteps.expectSuspension(claim, answer, DurableSteps.Wait.CHILDREN);
 			}
-			else if (children.stream().allMatch((child) -> child.state == Job.State.SUCCEEDED)) {
+			else if (children.stream().allMatch((child) -> child.state == Job.State.SUCCEEDED && !child.erased)) {
 				Violation.expect(children.stream().map((child) -> child.content).toList(), answer,
 						"results of children", claim);
 				world.reached("children succeeded");

@@ -16,6 +16,9 @@ enum Decision {
 			return CREATE;
 		}
 		boolean open = now < holder.keyExpiresAt;
+		if (holder.erased) {
+			return afterErasure(request, holder, now);
+		}
 		return switch (request.mode()) {
 			case ENQUEUE, INVOKE -> CREATE;
 			case IDEMPOTENT, THROTTLE -> (open) ? repeat(request, holder.request) : CREATE;
@@ -24,6 +27,19 @@ enum Decision {
 			case LATEST -> latest(holder);
 			case THROTTLE_SLOT -> (open && holder.isLive()) ? DROP : CREATE;
 			case DEBOUNCE_SLOT -> debounceSlot(holder, open);
+		};
+	}
+
+	private static Decision afterErasure(Request request, Job holder, long now) {
+		if ((request.mode().dedupes()) ? Retention.isOver(holder, now) : now >= holder.keyExpiresAt) {
+			return CREATE;
+		}
+		return switch (request.mode()) {
+			case IDEMPOTENT -> REPLAY;
+			case THROTTLE -> COALESCE;
+			case DEBOUNCE, FOLLOW_UP -> (holder.request.mode().debounces()) ? NOT_PENDING : INCOMPATIBLE;
+			case THROTTLE_SLOT -> DROP;
+			default -> RETAIN;
 		};
 	}
 

@@ -18,7 +18,7 @@ final class Draw {
 		.of(Requests.moves(), Links.moves(), Claims.moves(), Handlers.moves(), Results.moves(), Cluster.moves(),
 				Operators.moves(), Bulk.moves(), Overrides.moves(), Lingering.moves(), Recovery.moves(),
 				Retries.moves(), Redrives.moves(), Events.moves(), Signals.moves(), AwaitResult.moves(),
-				Schedules.moves(), Outages.moves(), Failures.moves(), Retention.moves())
+				Schedules.moves(), Outages.moves(), Failures.moves(), Retention.moves(), Erasures.moves())
 		.flatMap(List::stream)
 		.toList();
 

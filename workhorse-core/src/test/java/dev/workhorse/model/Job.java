@@ -139,6 +139,10 @@ final class Job {
 
 	boolean dismissed;
 
+	boolean erased;
+
+	boolean forEvent;
+
 	/** The job that handles its latest final failure. */
 	@Nullable Job failureJob;
 

@@ -43,12 +43,15 @@ final class Keys {
 			Violation.expect((decision != Decision.DROP) ? holder : null, this.world.jobs.get(id), "job in the answer",
 					request);
 		}
+		if (holder != null && holder.erased && !decision.createsJob()) {
+			this.world.reached("repeat of an erased job");
+		}
 		switch (decision) {
 			case CREATE -> create(request, id, null);
 			case FOLLOW -> create(request, id, holder);
 			case SUPERSEDE -> supersede(holder, create(request, id, null));
 			case REPLACE -> replace(holder, request);
-			case RETAIN -> holder.content = request.content();
+			case RETAIN -> holder.content = (holder.erased) ? holder.content : request.content();
 			default -> {
 			}
 		}

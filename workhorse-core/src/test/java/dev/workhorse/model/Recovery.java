@@ -40,7 +40,7 @@ final class Recovery {
 
 	private static boolean isUnwanted(World world, Job job) {
 		Job root = root(job);
-		return job.abandoned || (job.cancelWithParent && root.isLive() && root.cancelRequested)
+		return job.erased || job.abandoned || (job.cancelWithParent && root.isLive() && root.cancelRequested)
 				|| (isDead(root) && world.schedules.hasChangedSince(root));
 	}
 

@@ -61,7 +61,7 @@ final class Retries {
 	private static boolean lacksChild(Job parent, List<Job> retried) {
 		return parent.failedAtChild && parent.children.values()
 			.stream()
-			.anyMatch((child) -> child.redriven || child.state == Job.State.CANCELLED
+			.anyMatch((child) -> child.erased || child.redriven || child.state == Job.State.CANCELLED
 					|| child.state == Job.State.REMOVED || (child.dismissed && !retried.contains(child)));
 	}
 

@@ -65,7 +65,7 @@ final class Signals {
 			return job.signals.stream()
 				.filter((earlier) -> earlier.withKey() && this.withKey)
 				.findFirst()
-				.map((earlier) -> (earlier.content() == this.content) ? "REPLAYED" : "CONFLICT")
+				.map((earlier) -> (job.erased || earlier.content() == this.content) ? "REPLAYED" : "CONFLICT")
 				.orElse((job.isLive()) ? "ACCEPTED" : "JOB_ENDED");
 		}
 

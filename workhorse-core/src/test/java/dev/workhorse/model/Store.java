@@ -169,8 +169,12 @@ final class Store implements AutoCloseable {
 
 		static Row of(ResultSet row) throws SQLException {
 			return new Row((UUID) row.getObject("id"), row.getString("type"),
-					Integer.parseInt(row.getString("payload")), state(row.getString("state")), row.getInt("attempts"),
+					content(row.getString("payload")), state(row.getString("state")), row.getInt("attempts"),
 					(UUID) row.getObject("redrive_of"), row.getString("schedule"), (UUID) row.getObject("failure_of"));
+		}
+
+		private static int content(String payload) {
+			return (payload.equals("null")) ? Erasures.NO_CONTENT : Integer.parseInt(payload);
 		}
 
 		private static Job.State state(String stored) {

@@ -14,7 +14,7 @@ interface Feature {
 	static List<Feature> all() {
 		return List.of(new Handlers(), new DueTimes(), new Keys(), new OrderedKeys(), new Limits(), new Dependents(),
 				new Groups(), new Children(), new Signals(), new Removals(), new Recoveries(), new Pauses(),
-				new Failures(), new Outages(), new Transactions(), new OldSnapshots());
+				new Failures(), new Outages(), new Erasures(), new Transactions(), new OldSnapshots());
 	}
 
 	/** Add handlers and queues to a node. */

@@ -171,7 +171,7 @@ final class Keys implements Feature {
 			List<Request> lasts = requests.stream().filter((request) -> request.call.end >= lastStart).toList();
 			verdict.require(
 					lasts.stream()
-						.anyMatch((last) -> history.has(last.job, Kind.CANCELLED, Kind.PURGED)
+						.anyMatch((last) -> history.has(last.job, Kind.CANCELLED, Kind.PURGED, Kind.ERASED)
 								|| runs.stream().anyMatch((run) -> run.work.equals(last.work))),
 					LAST_RUNS, "", lasts.get(0).job);
 		}

@@ -62,6 +62,9 @@ final class Transactions implements Feature {
 			return call.transaction.equals(Isolation.REPEATABLE_READ.name())
 					|| call.transaction.equals(Isolation.SERIALIZABLE.name());
 		}
+		if (call.failure instanceof InvalidRequestException refusal && refusal.field().equals("isolation")) {
+			return call.name.equals(Erasures.CALL) && !call.transaction.equals(Isolation.READ_COMMITTED.name());
+		}
 		if (call.failure instanceof InvalidRequestException) {
 			return history.changes((change) -> change.is(Kind.PURGED) && change.at() < call.end)
 				.stream()

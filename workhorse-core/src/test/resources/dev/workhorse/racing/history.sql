@@ -18,6 +18,8 @@ create function public.note_job() returns trigger language plpgsql as $$
 begin
   if tg_op = 'DELETE' then
     insert into public.change (job_id, kind) values (old.id, 'purged');
+  elsif new.options -> 'erased' is not null and old.options -> 'erased' is null then
+    insert into public.change (job_id, kind) values (new.id, 'erased');
   elsif tg_op = 'UPDATE' then
     insert into public.change (job_id, kind, detail) values (new.id, 'replaced', new.payload ->> 'number');
   elsif new.redrive_of is not null then
