@@ -51,7 +51,7 @@ final class SteppedWorker {
 	SteppedWorker(Workhorse workhorse) {
 		this.store = call(Objects.requireNonNull(get(workhorse, "stores")), "current");
 		this.pool = part(this.store, WorkerPool.class);
-		this.runner = part(this.pool, AttemptRunner.class);
+		this.runner = part(this.pool.manualRuns(), AttemptRunner.class);
 		set(this.runner, "timer", this.timer);
 		heartbeat();
 		// as after a real start, the node may recover leases at once
@@ -68,12 +68,12 @@ final class SteppedWorker {
 	}
 
 	void storeOpening(String queue) {
-		part(this.pool, QueuePauses.class).storeOpening(queue);
+		part(this.pool.manualRuns(), QueuePauses.class).storeOpening(queue);
 	}
 
 	List<Held> probe(String queue) {
 		Optional<?> job = (Optional<?>) call(claimer(queue), "probe",
-				part(this.pool, QueuePauses.class).breaker(queue));
+				part(this.pool.manualRuns(), QueuePauses.class).breaker(queue));
 		return job.stream().map(ClaimedJob.class::cast).map(this.runner::acceptProbe).map(Held::new).toList();
 	}
 
@@ -107,9 +107,12 @@ final class SteppedWorker {
 	}
 
 	private JobClaimer claimer(String queue) {
-		Map<?, ?> dispatchers = (Map<?, ?>) get(this.pool, "dispatchers");
-		call(dispatchers.get(queue), "applyOverride");
-		return part(dispatchers.get(queue), JobClaimer.class);
+		Object dispatcher = ((Map<?, ?>) get(this.pool, "dispatchers")).get(queue);
+		Object limits = get(dispatcher, "limits");
+		if ((boolean) call(limits, "apply")) {
+			call(get(dispatcher, "dispatched"), "recall");
+		}
+		return part(limits, JobClaimer.class);
 	}
 
 	private List<Held> accept(String queue, List<?> jobs) {
