@@ -17,6 +17,8 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
@@ -93,6 +95,22 @@ class DeadLetterDocsIntegrationTests {
 		assertThat(done.applied()).isOne();
 		assertThat(this.jobs.find(spring).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
 		assertThat(this.jobs.cancel(summer, new Audit("ada", "Cleaning up"))).isEqualTo(CancelOutcome.CANCELLED);
+	}
+
+	@Test
+	void customerIsErased() {
+		RecurringJobs recurringJobs = workhorse.recurringJobs();
+		recurringJobs.put("report-7", "mail.send", 7, Recurrence.cron("0 0 0 29 2 *").tags("customer:7"));
+		UUID mail = workhorse.queue().enqueue("mail.send", 7, EnqueueOptions.defaults().delay(Duration.ofDays(1)).tags("customer:7"));
+		// tag::erase[]
+		JobSearch customer = JobSearch.of(JobFilter.all().tagged("customer:7"));
+		Audit audit = new Audit("ada", "Privacy request 17");
+
+		BulkProgress erased = this.jobs.erase(customer, audit);
+		erased.recurringJobs().items().forEach((name) -> recurringJobs.remove(name, audit));
+		// end::erase[]
+		assertThat(this.jobs.find(mail).orElseThrow().erasure()).isNotNull();
+		assertThat(recurringJobs.find("report-7")).isEmpty();
 	}
 
 	private static UUID deadLetter() {
