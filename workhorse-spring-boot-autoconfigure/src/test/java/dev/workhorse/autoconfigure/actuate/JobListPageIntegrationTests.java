@@ -152,6 +152,7 @@ class JobListPageIntegrationTests {
 		page.inspect("erase");
 		page.confirm("Erase 2 jobs");
 		browser.awaitText("2 jobs erased.");
+		browser.click("Close");
 
 		assertThat(recurringJobs.find("digest-7")).isEmpty();
 		assertThat(this.queue.enqueue("letter", hers, webhook)).isEqualTo(letter);

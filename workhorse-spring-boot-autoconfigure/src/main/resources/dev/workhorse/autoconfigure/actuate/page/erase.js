@@ -32,7 +32,7 @@ export function ErasureDetails({ count: { relatives, recurringJobs, recurringJob
     ${q && !payloadsSearched && html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`}
     ${recurringJobs.length > 0 && html`
       <fieldset class="erase-schedules">
-        <legend>These recurring jobs may store the data again</legend>
+        <legend>Recurring jobs with this data</legend>
         ${recurringJobs.map((name) => html`<label key=${name}><input type="checkbox" name=${REMOVE + name} /> Remove ${name}</label>`)}
         ${recurringJobsCapped && html`<p class="hint">Showing the first ${recurringJobs.length}.</p>`}
       </fieldset>`}
@@ -61,4 +61,4 @@ const refusal = (message) => Object.assign(new Error(`${message} Nothing was era
 
 /** @param {{ erasure?: { at: string, by: string, reason: string } }} props */
 export const Erased = ({ erasure }) => erasure && html`
-  <p class="warning">Its data was erased at <${Time} at=${erasure.at} /> by <strong>${erasure.by}</strong>: ${erasure.reason}</p>`;
+  <p class="warning erased">Its data was erased at <${Time} at=${erasure.at} /> by <strong>${erasure.by}</strong>: ${erasure.reason}</p>`;

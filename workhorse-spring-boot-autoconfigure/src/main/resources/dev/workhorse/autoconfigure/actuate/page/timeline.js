@@ -25,6 +25,7 @@ const SENTENCES = {
   compensated: () => 'Steps undone by its failure handler',
   dismissed: () => 'Dismissed',
   purged: () => 'Purged',
+  erased: () => 'Erased',
   superseded: () => 'Superseded by a newer request',
   succeeded: ({ attempt }) => `Attempt ${attempt} succeeded`,
   failed: () => 'Failed permanently',
