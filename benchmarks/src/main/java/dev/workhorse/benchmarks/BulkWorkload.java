@@ -76,7 +76,10 @@ final class BulkWorkload implements Workload {
 			int size = arguments.jobs(shape.jobs);
 			Setup small = setUp(database, node, shape, size / 10);
 			Setup large = setUp(database, node, shape, size);
-			shape.actions().stream().filter((action) -> this.kinds.contains(action.kind())).forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
+			shape.actions()
+				.stream()
+				.filter((action) -> this.kinds.contains(action.kind()))
+				.forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
 		}
 		// warm-up
 		rows.forEach((row) -> row.small().microsPerJob(node, row.action()));
@@ -106,8 +109,7 @@ final class BulkWorkload implements Workload {
 		return table.toString();
 	}
 
-	private Setup setUp(BenchmarkDatabase database, Workhorse node, Shape shape, int size)
-			throws InterruptedException {
+	private Setup setUp(BenchmarkDatabase database, Workhorse node, Shape shape, int size) throws InterruptedException {
 		String name = shape.label() + "_" + size;
 		enqueue(database, node, shape, size);
 		SavedJobs live = SavedJobs.save(database, "live_" + name);
@@ -169,8 +171,8 @@ final class BulkWorkload implements Workload {
 		}
 
 		List<BulkAction> actions() {
-			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(), BulkAction.erase(),
-					BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss()));
+			List<BulkAction> actions = new ArrayList<>(List.of(BulkAction.cancel(), BulkAction.purge(),
+					BulkAction.erase(), BulkAction.retry(), BulkAction.redrive(), BulkAction.dismiss()));
 			if (this == INDEPENDENT) {
 				actions.addAll(List.of(rescheduleToTomorrow(), BulkAction.runNow()));
 			}

@@ -101,7 +101,8 @@ class DeadLetterDocsIntegrationTests {
 	void customerIsErased() {
 		RecurringJobs recurringJobs = workhorse.recurringJobs();
 		recurringJobs.put("report-7", "mail.send", 7, Recurrence.cron("0 0 0 29 2 *").tags("customer:7"));
-		UUID mail = workhorse.queue().enqueue("mail.send", 7, EnqueueOptions.defaults().delay(Duration.ofDays(1)).tags("customer:7"));
+		UUID mail = workhorse.queue()
+			.enqueue("mail.send", 7, EnqueueOptions.defaults().delay(Duration.ofDays(1)).tags("customer:7"));
 		// tag::erase[]
 		JobSearch customer = JobSearch.of(JobFilter.all().tagged("customer:7"));
 		Audit audit = new Audit("ada", "Privacy request 17");

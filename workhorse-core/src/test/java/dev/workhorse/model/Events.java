@@ -84,7 +84,7 @@ final class Events {
 					Job job = world.accept("e" + event.content() + queue, made.get(0).id())
 						.define(program, Options.in(queue), event.content());
 					job.place = job.place.or(event.time());
-job.forEvent = true;
+					job.forEvent = true;
 				});
 			}
 			world.events.pending.clear();

@@ -168,9 +168,9 @@ final class Store implements AutoCloseable {
 			@Nullable String schedule, @Nullable UUID failureOf) {
 
 		static Row of(ResultSet row) throws SQLException {
-			return new Row((UUID) row.getObject("id"), row.getString("type"),
-					content(row.getString("payload")), state(row.getString("state")), row.getInt("attempts"),
-					(UUID) row.getObject("redrive_of"), row.getString("schedule"), (UUID) row.getObject("failure_of"));
+			return new Row((UUID) row.getObject("id"), row.getString("type"), content(row.getString("payload")),
+					state(row.getString("state")), row.getInt("attempts"), (UUID) row.getObject("redrive_of"),
+					row.getString("schedule"), (UUID) row.getObject("failure_of"));
 		}
 
 		private static int content(String payload) {

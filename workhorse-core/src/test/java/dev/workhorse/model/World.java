@@ -92,7 +92,8 @@ final class World implements AutoCloseable {
 			Store.Row row = rows.remove(job.id);
 			Violation.expect(job.state, (row != null) ? row.state() : Job.State.REMOVED, state, job);
 			if (row != null) {
-				Violation.expect((job.erased) ? Erasures.NO_CONTENT : job.content, row.content(), "stored payload", job);
+				Violation.expect((job.erased) ? Erasures.NO_CONTENT : job.content, row.content(), "stored payload",
+						job);
 			}
 			if (job.isLive()) {
 				Violation.expect(job.attempts, row.attempts(), "number of attempts", job);

@@ -38,21 +38,23 @@ final class Erasures implements Feature {
 			for (int step = 0; step < 3; step++) {
 				job.progress(work);
 				job.checkpoint("step " + step, UUID.class, () -> job.emit("stored", work));
-				Time.spend(10);
+				Time.spend(20);
 			}
 		}));
 	}
 
 	@Override
 	public List<Move> moves() {
-		return List.of(new Move("enqueue storing", 1, (caller) -> {
-			List<Request> requests = caller.requests(1 + caller.random.nextInt(Round.SLICE));
-			requests.forEach((request) -> request.type = TYPE);
-			caller.enqueue("enqueue storing", requests, Request::toEnqueue);
-		}), new Move(CALL, 1, (caller) -> {
-			Selection selection = Selection.draw(caller);
-			this.selections.put(selection.apply(caller, CALL, BulkAction.erase()), selection);
-		}));
+		return List.of(new Move(CALL, 1, this::erase));
+	}
+
+	// Only one tag of a queue, so that other features keep their dead letters.
+	private void erase(Caller caller) {
+		List<Request> requests = caller.requests(1 + caller.random.nextInt(Round.SLICE));
+		requests.forEach((request) -> request.type = TYPE);
+		caller.enqueue("enqueue storing", requests, Request::toEnqueue);
+		Selection selection = new Selection(requests.get(0).queue, requests.get(0).tag);
+		this.selections.put(selection.apply(caller, CALL, BulkAction.erase()), selection);
 	}
 
 	@Override
@@ -69,11 +71,9 @@ final class Erasures implements Feature {
 			.queryForList("select emitted_by from workhorse.event where payload <> 'null'", UUID.class);
 		for (Change erasure : history.changes((change) -> change.is(Kind.ERASED))) {
 			UUID job = erasure.job();
-			verdict.require(
-					history.changes(job)
-						.stream()
-						.allMatch((change) -> change.at() < erasure.at()
-								|| change.transaction().equals(erasure.transaction())),
+			verdict.require(history.changes(job)
+				.stream()
+				.allMatch((change) -> change.at() < erasure.at() || change.transaction().equals(erasure.transaction())),
 					FINAL, "", job);
 			verdict.require(!emitters.contains(job), NO_EVENT, "", job);
 			if (history.runs(job).stream().anyMatch((run) -> run.start < erasure.at() && erasure.at() < run.end)) {

@@ -68,9 +68,12 @@ final class Removals implements Feature {
 	@Override
 	public void check(History history, Verdict verdict) {
 		for (Change removal : history.changes(Change::isRemoval)) {
-			// An erasure ends a claimed job at once, so the handler of that claim may still begin.
+			// An erasure ends a claimed job at once, so the handler of that claim may
+			// still begin.
 			boolean erasedWhileClaimed = removal.call() != null && removal.call().name.equals(Erasures.CALL)
-					&& history.last(removal.job(), removal.at() - 1, (change) -> true).filter((change) -> change.is(Kind.RUNNING, Kind.ASKED_TO_STOP)).isPresent();
+					&& history.last(removal.job(), removal.at() - 1, (change) -> true)
+						.filter((change) -> change.is(Kind.RUNNING, Kind.ASKED_TO_STOP))
+						.isPresent();
 			long lateRuns = history.runs(removal.job()).stream().filter((run) -> run.start >= removal.at()).count();
 			verdict.require(lateRuns <= ((erasedWhileClaimed) ? 1 : 0), STAYS_REMOVED, "", removal.job());
 		}
