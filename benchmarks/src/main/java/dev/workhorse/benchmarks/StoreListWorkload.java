@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
@@ -51,19 +52,19 @@ final class StoreListWorkload implements Workload {
 		}
 		StoreSurvey<StoreReport> survey = StoreReport.survey(node);
 		StringBuilder table = new StringBuilder(
-				"| the list of %d stores in one database | ms | stores with a new answer | with issues |%n|---|---|---|---|%n"
+				"| the list of %d stores in one database | ms | CPU ms of the server | stores with a new answer | with issues |%n|---|---|---|---|---|%n"
 					.formatted(stores.all().size()));
-		table.append(measure("first call", survey)).append(measure("second call", survey));
+		table.append(measure("first call", survey, database)).append(measure("second call", survey, database));
 		stores.all().subList(0, 5).forEach((store) -> beginOutage(database, store));
-		table.append(measure("%d jobs retry in each of 5 stores".formatted(JOBS), survey));
+		table.append(measure("%d jobs retry in each of 5 stores".formatted(JOBS), survey, database));
 		try (Connection migration = database.pool(1).getConnection(); Statement lock = migration.createStatement()) {
 			lock.execute("begin; lock table store_7.job_run");
-			table.append(measure("and one store hangs", survey)).append(measure("and still hangs", survey));
+			table.append(measure("and one store hangs", survey, database)).append(measure("and still hangs", survey, database));
 			lock.execute("rollback");
 		}
 		stores.all().stream().skip(5).forEach((store) -> beginOutage(database, store));
-		table.append(measure("%d jobs retry in every store".formatted(JOBS), survey))
-			.append(measure("the call after that", survey));
+		table.append(measure("%d jobs retry in every store".formatted(JOBS), survey, database))
+			.append(measure("the call after that", survey, database));
 		node.stop(Duration.ZERO);
 		stores.drop(database.jdbc());
 		return new Section(table.toString(), null);
@@ -74,13 +75,14 @@ final class StoreListWorkload implements Workload {
 		database.jdbc().execute(OUTAGE.replace("workhorse.", store.name() + "."));
 	}
 
-	private static String measure(String situation, StoreSurvey<StoreReport> survey) throws InterruptedException {
+	private static String measure(String situation, StoreSurvey<StoreReport> survey, BenchmarkDatabase database) throws InterruptedException {
+		Supplier<Duration> serverTime = database.serverTimeFromNow();
 		long start = System.nanoTime();
 		Collection<StoreSurvey.Answer<StoreReport>> answers = survey.answers().values();
 		double millis = (System.nanoTime() - start) / 1e6;
 		// as between two updates of the page
 		TimeUnit.SECONDS.sleep(2);
-		return String.format(Locale.ROOT, "| %s | %.0f | %d | %d |%n", situation, millis,
+		return String.format(Locale.ROOT, "| %s | %.0f | %d | %d | %d |%n", situation, millis, serverTime.get().toMillis(),
 				answers.stream().filter((answer) -> !answer.superseded()).count(),
 				answers.stream().filter((answer) -> !answer.value().issues().isEmpty()).count());
 	}

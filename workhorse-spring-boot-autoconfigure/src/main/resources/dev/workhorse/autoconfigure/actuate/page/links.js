@@ -8,10 +8,10 @@ import { JobLink, State } from './parts.js';
 import { Progress } from './progress.js';
 import { link } from './route.js';
 
-/** @typedef {{ id: string, type?: string, state: string, kind: string }} Linked */
+/** @typedef {{ id: string, type?: string, state: string, kind: string, holds: import('./holds.js').Hold[] }} Linked */
 /** @typedef {Record<'total' | 'pending' | 'succeeded' | 'failed' | 'cancelled' | 'removed', number>} Counts */
 /** @typedef {{ progress: Counts, prerequisites: Linked[], dependents: Linked[], dependentsCapped: boolean }} Graph */
-/** @typedef {{ id: string, type: string, state: string, parentId?: string, children: { items: unknown[] }, links: Graph }} Job */
+/** @typedef {{ id: string, type: string, state: string, holds: import('./holds.js').Hold[], parentId?: string, children: { items: unknown[] }, links: Graph }} Job */
 
 /** @type {Record<string, string>} */
 const AS_PREREQUISITE = { after: 'must succeed', 'after-end': 'must end', member: 'member' };
@@ -31,7 +31,7 @@ export const WorkflowLink = ({ job: { id, parentId, children, links } }) => (
   && html`<a class="button" href=${link('workflow', id)}>Show workflow</a>`);
 
 /** @param {{ job: Job }} props */
-export function Links({ job: { id, type, state, links } }) {
+export function Links({ job: { id, type, state, holds, links } }) {
   const { progress, prerequisites, dependents, dependentsCapped } = links;
   const hidden = progress.total - prerequisites.length;
   return prerequisites.length + dependents.length > 0 && html`
@@ -41,7 +41,7 @@ export function Links({ job: { id, type, state, links } }) {
       <div class="graph">
         <${Column} side="before" label="Prerequisites" jobs=${prerequisites} roles=${AS_PREREQUISITE}
           more=${hidden > 0 && `and ${number(hidden)} more`} />
-        <div class="vertex current"><strong>${type}</strong><${State} state=${state} /><small>this job</small></div>
+        <div class="vertex current"><strong>${type}</strong><${State} state=${state} holds=${holds} /><small>this job</small></div>
         <${Column} side="after" label="Dependents" jobs=${dependents} roles=${AS_DEPENDENT} more=${dependentsCapped && 'and more'} />
       </div>
     </section>`;
@@ -67,9 +67,9 @@ function Group({ id, counts: { total, pending, ...ended } }) {
 /** @param {{ side: string, label: string, jobs: Linked[], roles: Record<string, string>, more: string | false }} props */
 const Column = ({ side, label, jobs, roles, more }) => jobs.length > 0 && html`
   <ul class=${side} aria-label=${label}>
-    ${jobs.map(({ id, type, state, kind }) => html`
+    ${jobs.map(({ id, type, state, kind, holds }) => html`
       <li key=${id}><div class="vertex">
-        ${type ? html`<${JobLink} id=${id}>${type}<//>` : 'no longer stored'}<${State} state=${state} />
+        ${type ? html`<${JobLink} id=${id}>${type}<//>` : 'no longer stored'}<${State} state=${state} holds=${holds} />
         <small>${roles[kind]} · ${id.slice(-12)}</small>
       </div></li>`)}
     ${more && html`<li><div class="vertex"><small>${more}</small></div></li>`}

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.job.BulkCount;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
@@ -62,7 +63,7 @@ public final class LinkRoutes {
 		Stream<LinkedJob> prerequisites = (onlyUnsuccessful) ? this.workflows.unsuccessfulPrerequisites(jobId)
 				: this.workflows.prerequisites(jobId);
 		List<LinkedJob> dependents = this.workflows.dependents(jobId).limit(max + 1L).toList();
-		return new LinksDescriptor(progress, describe(prerequisites, max), describe(dependents.stream(), max),
+		return new LinksDescriptor(progress, describe(prerequisites, max, request), describe(dependents.stream(), max, request),
 				dependents.size() > max);
 	}
 
@@ -70,8 +71,10 @@ public final class LinkRoutes {
 		return Outcomes.counted(request, "cancelled", this.workflows.cancelMembers(request.id(), request.audit()));
 	}
 
-	private static List<LinkedJobDescriptor> describe(Stream<LinkedJob> jobs, int max) {
-		return jobs.limit(max).map(LinkedJobDescriptor::of).toList();
+	private List<LinkedJobDescriptor> describe(Stream<LinkedJob> linked, int max, RouteRequest request) {
+		List<LinkedJob> shown = linked.limit(max).toList();
+		Holds holds = Holds.find(this.jobs, shown.stream().map(LinkedJob::jobId).toList(), request.values());
+		return shown.stream().map((job) -> LinkedJobDescriptor.of(job, holds)).toList();
 	}
 
 	/**
@@ -94,13 +97,14 @@ public final class LinkRoutes {
 	 * @param type its type, {@code null} if it is no longer stored
 	 * @param state its state, or {@code removed}
 	 * @param kind how it is linked
+	 * @param holds why it waits
 	 */
-	record LinkedJobDescriptor(UUID id, @Nullable String type, String state, String kind) {
+	record LinkedJobDescriptor(UUID id, @Nullable String type, String state, String kind, List<Holds.Hold> holds) {
 
-		static LinkedJobDescriptor of(LinkedJob job) {
+		static LinkedJobDescriptor of(LinkedJob job, Holds holds) {
 			JobState state = job.state();
 			return new LinkedJobDescriptor(job.jobId(), job.type(), (state != null) ? state.label() : "removed",
-					job.kind().label());
+					job.kind().label(), holds.of(job.jobId()));
 		}
 
 	}
