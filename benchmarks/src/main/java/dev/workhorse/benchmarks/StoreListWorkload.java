@@ -59,7 +59,8 @@ final class StoreListWorkload implements Workload {
 		table.append(measure("%d jobs retry in each of 5 stores".formatted(JOBS), survey, database));
 		try (Connection migration = database.pool(1).getConnection(); Statement lock = migration.createStatement()) {
 			lock.execute("begin; lock table store_7.job_run");
-			table.append(measure("and one store hangs", survey, database)).append(measure("and still hangs", survey, database));
+			table.append(measure("and one store hangs", survey, database))
+				.append(measure("and still hangs", survey, database));
 			lock.execute("rollback");
 		}
 		stores.all().stream().skip(5).forEach((store) -> beginOutage(database, store));
@@ -75,15 +76,16 @@ final class StoreListWorkload implements Workload {
 		database.jdbc().execute(OUTAGE.replace("workhorse.", store.name() + "."));
 	}
 
-	private static String measure(String situation, StoreSurvey<StoreReport> survey, BenchmarkDatabase database) throws InterruptedException {
+	private static String measure(String situation, StoreSurvey<StoreReport> survey, BenchmarkDatabase database)
+			throws InterruptedException {
 		Supplier<Duration> serverTime = database.serverTimeFromNow();
 		long start = System.nanoTime();
 		Collection<StoreSurvey.Answer<StoreReport>> answers = survey.answers().values();
 		double millis = (System.nanoTime() - start) / 1e6;
 		// as between two updates of the page
 		TimeUnit.SECONDS.sleep(2);
-		return String.format(Locale.ROOT, "| %s | %.0f | %d | %d | %d |%n", situation, millis, serverTime.get().toMillis(),
-				answers.stream().filter((answer) -> !answer.superseded()).count(),
+		return String.format(Locale.ROOT, "| %s | %.0f | %d | %d | %d |%n", situation, millis,
+				serverTime.get().toMillis(), answers.stream().filter((answer) -> !answer.superseded()).count(),
 				answers.stream().filter((answer) -> !answer.value().issues().isEmpty()).count());
 	}
 

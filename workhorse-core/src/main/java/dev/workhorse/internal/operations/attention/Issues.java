@@ -69,7 +69,7 @@ public final class Issues {
 		if (signs.lingering()) {
 			issues.addAll(lingering(signs.now().minus(LINGERING_GRACE)));
 		}
-		if (signs.activity()) {
+		if (signs.oldSnapshot()) {
 			this.jobs.vacuumBlocker().map(FoundIssue::vacuum).ifPresent(issues::add);
 		}
 		return ranked(issues);

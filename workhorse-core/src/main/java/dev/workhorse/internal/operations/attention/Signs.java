@@ -19,11 +19,11 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param pauses whether a queue may be paused
  * @param lingering whether a handler may linger
  * @param recurring whether there is a recurring job
- * @param activity whether there are counts by which to date a vacuum blocker
+ * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs
  */
 record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, boolean ready, boolean pauses,
-		boolean lingering, boolean recurring, boolean activity, boolean workflows) {
+		boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
 
 	private static final SqlStatement FIND_SIGNS = SqlStatement.load(Signs.class, "find-signs.sql");
 
@@ -33,7 +33,7 @@ record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, bool
 					(row, index) -> new Signs(SqlValues.instant(row, "at"),
 							SqlValues.instantOrNull(row, "last_failed_at"), row.getBoolean("retrying"),
 							row.getBoolean("ready"), row.getBoolean("pauses"), row.getBoolean("lingering"),
-							row.getBoolean("recurring"), row.getBoolean("activity"), row.getBoolean("workflows")))
+							row.getBoolean("recurring"), row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
 			.get(0);
 	}
 

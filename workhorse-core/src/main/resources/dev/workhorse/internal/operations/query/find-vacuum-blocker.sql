@@ -42,10 +42,5 @@ select
     (select min(minute) + interval '1 minute' from workhorse.activity where age(activity.xmin) <= oldest.age)
   ) as since
 from oldest
-where oldest.age >= (
-  select age(activity.xmin)
-  from workhorse.activity
-  where minute <= (select workhorse.clock()) - interval '6 minutes'
-  order by minute desc
-  limit 1
-)
+where oldest.age >=
+  \ir blocker-age.part.sql

@@ -49,7 +49,7 @@ export const View = ({ data: job }) => html`
     </div>
     <div>
       <${Facts} job=${job} />
-      <${Steps} steps=${job.steps} capped=${job.stepsCapped} />
+      <${Steps} steps=${job.steps} spawned=${job.children.items} capped=${job.stepsCapped} />
     </div>
   </div>`;
 
@@ -165,11 +165,11 @@ const Key = ({ jobId, scope, preview, mode, expiresAt }) => html`
     ? html`until <${Time} at=${expiresAt} />` : 'as long as the job is stored'}</span>${' '}
   <${Release} path=${`jobs/${jobId}`} />`;
 
-function Steps({ steps, capped }) {
+function Steps({ steps, spawned, capped }) {
   const columns = [
     { name: 'step', kind: 'main', cell: ({ name, jobId }) => (jobId ? html`<${JobLink} id=${jobId}>${name}<//>` : name) },
     { name: 'kind', cell: ({ kind }) => kind },
-    { name: 'state', cell: ({ state }) => html`<${State} state=${state} />` },
+    { name: 'state', cell: ({ state, jobId }) => html`<${State} state=${state} holds=${spawned.find(({ id }) => id === jobId)?.holds} />` },
     { name: 'at', kind: 'number', cell: ({ at }) => html`<${Time} at=${at} />` },
   ];
   return steps.length > 0 && html`

@@ -28,7 +28,7 @@ import dev.workhorse.runtime.Workhorse;
 public record StoreReport(List<Issue> issues, Map<String, CountDescriptor> jobs, CountDescriptor retrying) {
 
 	/** Leaves time to send the list within a second. No answer is reused. */
-	private static final StoreSurvey.Timing TIMING = new StoreSurvey.Timing(Duration.ofMillis(800), Duration.ZERO,
+	private static final StoreSurvey.Timing TIMING = new StoreSurvey.Timing(Duration.ofMillis(900), Duration.ZERO,
 			Duration.ZERO);
 
 	public static StoreSurvey<StoreReport> survey(Workhorse workhorse) {

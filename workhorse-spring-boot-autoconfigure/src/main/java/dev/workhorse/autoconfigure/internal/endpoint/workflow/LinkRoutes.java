@@ -63,8 +63,8 @@ public final class LinkRoutes {
 		Stream<LinkedJob> prerequisites = (onlyUnsuccessful) ? this.workflows.unsuccessfulPrerequisites(jobId)
 				: this.workflows.prerequisites(jobId);
 		List<LinkedJob> dependents = this.workflows.dependents(jobId).limit(max + 1L).toList();
-		return new LinksDescriptor(progress, describe(prerequisites, max, request), describe(dependents.stream(), max, request),
-				dependents.size() > max);
+		return new LinksDescriptor(progress, describe(prerequisites, max, request),
+				describe(dependents.stream(), max, request), dependents.size() > max);
 	}
 
 	private ActionDescriptor cancelMembers(RouteRequest request) {
