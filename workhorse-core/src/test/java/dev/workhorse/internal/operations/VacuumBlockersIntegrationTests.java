@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.VacuumBlocker;
@@ -143,8 +144,18 @@ class VacuumBlockersIntegrationTests {
 
 	private static VacuumBlocker awaitBlocker(String kind) {
 		return Polling.await("a " + kind)
-			.until(jobs::vacuumBlocker, (found) -> found.filter((blocker) -> blocker.kind().equals(kind)).isPresent())
+			.until(VacuumBlockersIntegrationTests::reportedBlocker,
+					(found) -> found.filter((blocker) -> blocker.kind().equals(kind)).isPresent())
 			.orElseThrow();
+	}
+
+	// An issue asks for the blocker only after a cheaper check, which must miss none.
+	private static Optional<VacuumBlocker> reportedBlocker() {
+		return jobs.issues()
+			.items()
+			.stream()
+			.flatMap((issue) -> issue.details(VacuumBlocker.class).stream())
+			.findFirst();
 	}
 
 	/** The standby reports its snapshots only once a second. */

@@ -29,4 +29,6 @@ select
     \ir ../query/blocker-age.part.sql
   as old_snapshot,
   -- Each child has a checkpoint.
-  coalesce((select true from workhorse.job_waiter limit 1), (select true from workhorse.checkpoint limit 1)) as workflows
+  coalesce(
+    (select true from workhorse.job_waiter limit 1), (select true from workhorse.checkpoint limit 1)
+  ) as workflows

@@ -18,7 +18,8 @@ grouped as (
   select
     dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
     count(*) as jobs, max(scanned.attempt) as highest_attempt, min(scanned.finished_at) as first_at,
-    max(scanned.finished_at) as latest_at, (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id,
+    max(scanned.finished_at) as latest_at,
+    (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id,
     count(
       case when (select true from workhorse.job_failure limit 1) then coalesce(
         workhorse.failure_state(scanned.job_id),
