@@ -23,6 +23,13 @@ cross join lateral (
       own.holds_key or own.worker is not null or (
         own.concurrency_key is not null
         and own.ctid = (select row_id from workhorse.first_in_order(own.queue, own.concurrency_key))
+        -- first_in_order skips a running holder, which this job waits behind
+        and (
+          select true
+          from workhorse.job_run as holder
+          where holder.holds_key and holder.queue = own.queue and holder.concurrency_key = own.concurrency_key
+          limit 1
+        ) is null
       ) as blocks
     from workhorse.job_run as own
     where own.job_id = line.id

@@ -3,6 +3,7 @@ package dev.workhorse.internal.operations.bulk;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,25 @@ class BulkActionsIntegrationTests extends AbstractRecoveryTests {
 				.allSatisfy((id) -> assertThat(database.runAt(id)).isBetween(runAt, runAt.plusMillis(1)));
 		}
 		stepInOrder(BulkAction.runNow(), order);
+	}
+
+	@Test
+	void removesTheNextJobOfAKeyBeforeTheRunningParentThatHoldsIt() {
+		EnqueueOptions ordered = EnqueueOptions.defaults().concurrencyKey("k");
+		UUID parent = this.node.queue().enqueue("parent", "first", ordered);
+		UUID next = this.node.queue().enqueue("work", "second", ordered);
+		List<UUID> order = new ArrayList<>();
+		handle("parent", (text, job) -> {
+			job.invokeChild("child", "work", text);
+			database.jdbc().update("update workhorse.job_run set holds_key = true where job_id = ?", parent);
+			UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all().among(List.of(parent, next))).id();
+			return order.addAll(database.jdbc()
+				.queryForList("select job_id from workhorse.bulk_action_job where action_id = ? order by turn, place",
+						UUID.class, action));
+		});
+		this.node.start();
+		this.node.run(parent);
+		assertThat(order).containsExactly(next, parent);
 	}
 
 	private void stepInOrder(BulkAction action, List<UUID> order) {
