@@ -51,7 +51,7 @@ final class OnCallController {
 	@PostMapping("/try/approval")
 	ResponseEntity<String> approval() {
 		UUID job = this.refunds.request(GRACE, newOrderId(), new BigDecimal("249.90"), "The chair arrived broken");
-		return show("Answer the request for a refund", "/jobs/" + job);
+		return show("Answer the request for a refund", "/job/" + job);
 	}
 
 	@PostMapping("/try/workflow")
@@ -60,7 +60,7 @@ final class OnCallController {
 		List<String> parcels = List.of(orderId + "/1", orderId + "/2", orderId + "/3");
 		this.faults.jamPrinterAt(parcels.get(1));
 		UUID job = this.shipments.ship(GRACE, orderId, parcels);
-		return show("Run the failed label again", "/jobs/" + job);
+		return show("Run the failed jobs again", "/workflow/" + job);
 	}
 
 	private static String newOrderId() {

@@ -119,7 +119,7 @@ class OnCallIntegrationTests {
 	private void stage(String situation) {
 		assertThat(this.shop.post().uri("/try/" + situation)).hasStatus(HttpStatus.SEE_OTHER)
 			.redirectedUrl()
-			.startsWith("http://localhost/actuator/workhorse#/");
+			.matches("http://localhost/actuator/workhorse#/((job|workflow)/[-0-9a-f]{36})?");
 	}
 
 	private List<JobState> states(String type) {
