@@ -80,8 +80,11 @@ final class ReactivePageConfiguration {
 				response.setStatusCode(HttpStatus.NO_CONTENT);
 				return response.setComplete();
 			}
-			return ((Mono<?>) token).cast(CsrfToken.class)
-				.flatMap((csrf) -> write(response, PageAnswers.csrf(csrf.getHeaderName(), csrf.getToken())));
+			// Spring Security is optional, so no lambda may have a parameter of its types
+			return ((Mono<?>) token).flatMap((Object value) -> {
+				CsrfToken csrf = (CsrfToken) value;
+				return write(response, PageAnswers.csrf(csrf.getHeaderName(), csrf.getToken()));
+			});
 		};
 	}
 
