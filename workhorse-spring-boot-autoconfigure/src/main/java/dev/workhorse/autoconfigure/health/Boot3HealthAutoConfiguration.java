@@ -34,9 +34,9 @@ final class Boot3HealthAutoConfiguration {
 	// later.
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
-	Boot3HealthIndicator workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
+	Boot3HealthIndicator<?> workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
 			ObjectProvider<PropertyWarnings> warnings) {
-		return new Boot3HealthIndicator(() -> new WorkhorseHealth(workhorse.getObject(),
+		return new Boot3HealthIndicator<>(() -> new WorkhorseHealth(workhorse.getObject(),
 				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
 	}
 

@@ -21,8 +21,11 @@ import org.springframework.util.ClassUtils;
 /**
  * Reports {@link WorkhorseHealth} to Spring Boot 3.5. It uses reflection, because this
  * module is compiled against Spring Boot 4, which has moved the health types.
+ *
+ * @param <T> left open, so that Spring calls {@link #getObjectType()} even after
+ * ahead-of-time processing
  */
-final class Boot3HealthIndicator implements FactoryBean<Object> {
+final class Boot3HealthIndicator<T> implements FactoryBean<T> {
 
 	static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
 
@@ -42,9 +45,10 @@ final class Boot3HealthIndicator implements FactoryBean<Object> {
 	}
 
 	@Override
-	public Object getObject() {
+	@SuppressWarnings("unchecked")
+	public T getObject() {
 		Class<?> indicator = load(INDICATOR);
-		return Proxy.newProxyInstance(indicator.getClassLoader(), new Class<?>[] { indicator },
+		return (T) Proxy.newProxyInstance(indicator.getClassLoader(), new Class<?>[] { indicator },
 				new Calls(this.health.get()));
 	}
 

@@ -15,6 +15,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageLibraries;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
+import dev.workhorse.boot3.shop.Shipping.Paid;
 import dev.workhorse.boot3.shop.Shipping.Shipment;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -25,7 +26,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.actuate.health.HealthContributor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -88,6 +92,21 @@ class ApplicationIntegrationTests {
 	}
 
 	@Test
+	void springsTransactionCommitsWhenItsHandlerWaits() {
+		awaitState(this.queue.enqueue("pack", new Shipment("C-1")), JobState.WAITING);
+		assertThat(shipped()).contains("C-1");
+	}
+
+	@Test
+	void applicationEventBecomesAJob() {
+		shop.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
+			shop.publishEvent(new Paid("D-1"));
+			assertThat(shipped()).doesNotContain("D-1");
+		});
+		Polling.await("the listener").untilAsserted(() -> assertThat(shipped()).contains("D-1"));
+	}
+
+	@Test
 	void handlerWithANullableParameterRunsWithoutAPayload() {
 		assertThat(shop.getBean(Workflows.class).await(this.queue.enqueue("greet"), String.class, Polling.TIMEOUT))
 			.isEqualTo("Hello, stranger");
@@ -140,6 +159,16 @@ class ApplicationIntegrationTests {
 		finally {
 			node.post("/relay/worker/true");
 		}
+	}
+
+	@Test
+	void healthIndicatorIsFoundWhenItIsDefinedAsAheadOfTimeProcessingDoes() {
+		Object factory = shop.getBean("&workhorseHealthContributor");
+		RootBeanDefinition definition = new RootBeanDefinition(factory.getClass());
+		definition.setInstanceSupplier(() -> factory);
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		beans.registerBeanDefinition("indicator", definition);
+		assertThat(beans.getBeanNamesForType(HealthContributor.class)).containsExactly("indicator");
 	}
 
 	@Test
