@@ -60,7 +60,7 @@ class SqlFilesIntegrationTests {
 	void fileBeginsWithACommentAndKeepsToLowerCase(SqlFile file) {
 		assertThat(file.text()).startsWith("-- ").endsWith("\n").doesNotContain("\t");
 		String code = file.text().replaceAll("--[^\n]*", "").replaceAll("'[^']*'", "''");
-		assertThat(code).doesNotContainPattern("[A-Z;]");
+		assertThat(code.replace("collate \"C\"", "")).doesNotContainPattern("[A-Z;]");
 		assertThat(file.text().lines()).allSatisfy((line) -> assertThat(line).hasSizeLessThanOrEqualTo(120));
 	}
 
