@@ -236,7 +236,7 @@ final class SteppedWorker {
 
 		/** Whether the node has decided not to begin this attempt. */
 		boolean isReleased() {
-			return this.attempt.hasEnded() && !this.attempt.hasBegun();
+			return this.attempt.stage().hasEnded() && !this.attempt.stage().hasBegun();
 		}
 
 	}

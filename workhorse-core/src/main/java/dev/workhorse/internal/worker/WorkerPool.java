@@ -243,7 +243,7 @@ public final class WorkerPool {
 		this.woken.forEach(this.wakeUps::removeListener);
 		this.dispatchers.values().forEach(QueueDispatcher::stop);
 		this.held.all().forEach(Attempt::release);
-		long running = this.held.all().stream().filter(Attempt::hasBegun).count();
+		long running = this.held.all().stream().filter((each) -> each.stage().hasBegun()).count();
 		if (running > 0) {
 			logger.info("Waiting up to {} for {} running jobs, then releasing them", grace, running);
 		}

@@ -113,7 +113,7 @@ class ClaimedAheadIntegrationTests {
 		HeldAttempts held = Attempts.held();
 		held.request(job, Attempt::release);
 		held.add(List.of(attempt));
-		assertThat(attempt.begin()).isFalse();
+		assertThat(attempt.stage().begin()).isFalse();
 		database.jobs().cancel(job, new Audit("ada", "done"));
 		start("on-the-way", Nodes.LEASE);
 		this.nodes.await(job, JobState.CANCELLED);

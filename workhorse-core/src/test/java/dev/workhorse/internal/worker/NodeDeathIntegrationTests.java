@@ -122,7 +122,7 @@ class NodeDeathIntegrationTests {
 		HandlerDefinition definition = HandlerDefinition.of("work", String.class, (payload, context) -> null);
 		claim(List.of("work"))
 			.forEach((job) -> attempts.put(job.lease().jobId(), Attempts.of(database, job, definition)));
-		attempts.get(told).begin();
+		attempts.get(told).stage().begin();
 		this.leases.renew(attempts.values());
 		attempts.get(stored).checkpoint("step", String.class, () -> "value");
 		die();

@@ -87,7 +87,7 @@ class UnbegunJobsIntegrationTests {
 	@Test
 	void purgeLeavesItIfItBegins() {
 		Attempt attempt = claimAhead();
-		attempt.begin();
+		attempt.stage().begin();
 		database.jobs().purge(this.queue, AUDIT);
 		record(AttemptResult.retried(attempt, "{}", Duration.ZERO, Duration.ZERO));
 		record(AttemptResult.released(claimAhead()));

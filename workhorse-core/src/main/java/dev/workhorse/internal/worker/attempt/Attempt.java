@@ -25,16 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt at a job, from its claim to its end, and the context that its handler gets.
- * Whoever ends it first decides which result is recorded: its handler, its timeout, or
- * the stop of the node.
  */
 public final class Attempt extends StepContext {
-
-	private enum Stage {
-
-		CLAIMED, RELEASED, RUNNING, TIMED_OUT, ABANDONED, COMMITTING, ENDED
-
-	}
 
 	private final ClaimedJob job;
 
@@ -46,7 +38,7 @@ public final class Attempt extends StepContext {
 
 	private final long claimedAt = System.nanoTime();
 
-	private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CLAIMED);
+	private final AttemptStage stage = new AttemptStage();
 
 	/** As JSON text until it is read. Only the handler's thread uses it. */
 	private @Nullable String payload;
@@ -66,8 +58,6 @@ public final class Attempt extends StepContext {
 	private volatile boolean followed;
 
 	private volatile boolean watched;
-
-	private volatile boolean returned;
 
 	private volatile boolean probe;
 
@@ -210,19 +200,15 @@ public final class Attempt extends StepContext {
 		return this.definition;
 	}
 
-	/**
-	 * Begin to run.
-	 * @return whether the handler is to be called
-	 */
-	public boolean begin() {
-		return this.stage.compareAndSet(Stage.CLAIMED, Stage.RUNNING);
+	public AttemptStage stage() {
+		return this.stage;
 	}
 
 	/**
 	 * Give the job back, unless its handler has begun.
 	 */
 	public void release() {
-		if (this.stage.compareAndSet(Stage.CLAIMED, Stage.RELEASED)) {
+		if (this.stage.release()) {
 			this.recorder.accept(AttemptResult.released(this));
 		}
 	}
@@ -232,55 +218,11 @@ public final class Attempt extends StepContext {
 	 * @return whether it had not ended
 	 */
 	public boolean abandon() {
-		boolean left = this.stage.compareAndSet(Stage.RUNNING, Stage.ABANDONED);
+		boolean left = this.stage.abandon();
 		if (left) {
 			this.recorder.accept(AttemptResult.released(this));
 		}
 		return left;
-	}
-
-	/**
-	 * End it, unless it has ended.
-	 * @return whether it was ended by this call
-	 */
-	boolean end() {
-		return this.stage.compareAndSet(Stage.RUNNING, Stage.ENDED);
-	}
-
-	boolean timeOut() {
-		return this.stage.compareAndSet(Stage.RUNNING, Stage.TIMED_OUT);
-	}
-
-	/**
-	 * End it with the commit of its handler's transaction.
-	 */
-	boolean beginCommit() {
-		return this.stage.compareAndSet(Stage.RUNNING, Stage.COMMITTING);
-	}
-
-	/**
-	 * Take that back, as the commit failed.
-	 */
-	void reopen() {
-		this.stage.compareAndSet(Stage.COMMITTING, Stage.RUNNING);
-	}
-
-	/**
-	 * Whether the handler's transaction has recorded how it ended.
-	 */
-	boolean isCommitted() {
-		return this.stage.get() == Stage.COMMITTING;
-	}
-
-	public boolean hasBegun() {
-		return this.stage.get() != Stage.CLAIMED && this.stage.get() != Stage.RELEASED;
-	}
-
-	/**
-	 * Whether a timeout or a stop of the node has ended it, rather than its handler.
-	 */
-	boolean wasCutShort() {
-		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
 	}
 
 	/**
@@ -296,26 +238,6 @@ public final class Attempt extends StepContext {
 			this.notes.rememberLogContext();
 		}
 		this.onHandlerCall.run();
-	}
-
-	void handlerReturned() {
-		this.returned = true;
-	}
-
-	boolean isHandlerRunning() {
-		return hasBegun() && !this.returned;
-	}
-
-	boolean hasTimedOut() {
-		return this.stage.get() == Stage.TIMED_OUT;
-	}
-
-	/**
-	 * Whether it has ended; its result may not be recorded yet.
-	 */
-	public boolean hasEnded() {
-		Stage current = this.stage.get();
-		return current != Stage.CLAIMED && current != Stage.RUNNING;
 	}
 
 	/**
@@ -355,7 +277,7 @@ public final class Attempt extends StepContext {
 	 * @return whether it was not marked before
 	 */
 	boolean loseLease(boolean superseded) {
-		this.stage.compareAndSet(Stage.CLAIMED, Stage.RELEASED);
+		this.stage.release();
 		this.superseded |= superseded;
 		return !this.leaseLost.getAndSet(true);
 	}

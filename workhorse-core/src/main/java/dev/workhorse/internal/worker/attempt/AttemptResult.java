@@ -89,7 +89,7 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * Whether the job was released before its handler began.
 	 */
 	boolean isUnbegun() {
-		return this.outcome == AttemptOutcome.RELEASED && !this.attempt.hasBegun();
+		return this.outcome == AttemptOutcome.RELEASED && !this.attempt.stage().hasBegun();
 	}
 
 	/**

@@ -103,27 +103,27 @@ public final class AttemptRunner {
 	 * @return whether its handler was called; its job may have been given back meanwhile
 	 */
 	public boolean run(Attempt attempt) {
-		if (!attempt.begin()) {
+		if (!attempt.stage().begin()) {
 			return false;
 		}
 		long start = System.nanoTime();
 		AttemptResult result = call(attempt);
-		boolean ended = attempt.end();
-		if (ended || attempt.isCommitted()) {
+		boolean ended = attempt.stage().end();
+		if (ended || attempt.stage().isCommitted()) {
 			this.reports.returned(attempt, result.outcome() == AttemptOutcome.SUCCEEDED, List.of(result));
 		}
 		if (ended) {
 			this.recorder.record(result);
 			return true;
 		}
-		if (attempt.wasCutShort()) {
+		if (attempt.stage().wasCutShort()) {
 			// reports the return
 			this.recorder.wake();
 		}
-		if (attempt.hasTimedOut()) {
+		if (attempt.stage().hasTimedOut()) {
 			returnedLate(attempt, Duration.ofNanos(System.nanoTime() - start));
 		}
-		else if (!attempt.isCommitted()) {
+		else if (!attempt.stage().isCommitted()) {
 			logger.info("The handler returned after {}, when its attempt had already ended; result discarded: {}",
 					result.duration(), attempt);
 		}
@@ -143,7 +143,7 @@ public final class AttemptRunner {
 		}
 		finally {
 			attempt.leaveThread();
-			attempt.handlerReturned();
+			attempt.stage().handlerReturned();
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}
@@ -156,7 +156,7 @@ public final class AttemptRunner {
 	}
 
 	private void timeOut(Attempt attempt, Duration timeout) {
-		if (attempt.timeOut()) {
+		if (attempt.stage().timeOut()) {
 			this.listeners.tell((listener) -> listener.onTimeout(attempt.jobId(), attempt.queue(), attempt.type()));
 			AttemptResult result = RetryDecision
 				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout);

@@ -44,7 +44,7 @@ final class AttemptThread {
 	 */
 	synchronized void interruptForCancellation() {
 		if (this.thread != null && !this.interrupted
-				&& this.batch.stream().allMatch((other) -> other.isCancelled() || other.hasEnded())) {
+				&& this.batch.stream().allMatch((other) -> other.isCancelled() || other.stage().hasEnded())) {
 			this.interrupted = true;
 			this.thread.interrupt();
 		}

@@ -138,7 +138,7 @@ final class BatchCall {
 		boolean hasCulprit = this.items.stream()
 			.anyMatch((item) -> item.hasFailed() && !item.foundTransactionAborted());
 		for (BatchItem item : this.all) {
-			if (item.context().end()) {
+			if (item.context().stage().end()) {
 				boolean rolledBack = this.definition.transactional()
 						&& (!item.hasFailed() || (hasCulprit && item.foundTransactionAborted()));
 				ended.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));

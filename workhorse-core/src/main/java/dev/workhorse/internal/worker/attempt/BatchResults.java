@@ -45,7 +45,7 @@ final class BatchResults {
 	 * database.
 	 */
 	void recordNow(Attempt attempt, String result) {
-		if (attempt.end()) {
+		if (attempt.stage().end()) {
 			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
 		}
 		while (this.recorder.isFull() && !Thread.currentThread().isInterrupted()) {

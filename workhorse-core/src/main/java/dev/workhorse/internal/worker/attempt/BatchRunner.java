@@ -73,7 +73,7 @@ public final class BatchRunner {
 			if (bytes >= budget.bytes()) {
 				attempt.release();
 			}
-			else if (attempt.begin()) {
+			else if (attempt.stage().begin()) {
 				AttemptStarted started = new AttemptStarted(attempt.jobId(), attempt.queue(), attempt.type(),
 						attempt.attempt(), attempt.job().origin().overdue().plus(attempt.sinceClaim()));
 				this.listeners.tell((listener) -> listener.onAttemptStart(started));
@@ -101,8 +101,8 @@ public final class BatchRunner {
 				failure = RetryDecision.after(ex, attempt, Duration.ZERO);
 			}
 		}
-		attempt.handlerReturned();
-		if (attempt.end()) {
+		attempt.stage().handlerReturned();
+		if (attempt.stage().end()) {
 			if (attempt.isProbe()) {
 				this.reports.returned(attempt, false, List.of(failure));
 			}
@@ -127,14 +127,14 @@ public final class BatchRunner {
 		}
 		finally {
 			attempts.forEach(Attempt::leaveThread);
-			attempts.forEach(Attempt::handlerReturned);
+			attempts.forEach((each) -> each.stage().handlerReturned());
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}
 		}
 		List<AttemptResult> results = call.end();
-		if (attempts.stream().noneMatch(Attempt::wasCutShort)) {
-			boolean succeeded = attempts.stream().anyMatch(Attempt::isCommitted)
+		if (attempts.stream().noneMatch((each) -> each.stage().wasCutShort())) {
+			boolean succeeded = attempts.stream().anyMatch((each) -> each.stage().isCommitted())
 					|| results.stream().anyMatch((result) -> result.outcome() == AttemptOutcome.SUCCEEDED);
 			this.reports.returned(first, succeeded, results);
 		}
@@ -144,7 +144,7 @@ public final class BatchRunner {
 		if (timeout != null) {
 			Duration late = call.duration().minus(timeout);
 			attempts.stream()
-				.filter(Attempt::hasTimedOut)
+				.filter((each) -> each.stage().hasTimedOut())
 				.findFirst()
 				.ifPresent((attempt) -> this.listeners
 					.tell((listener) -> listener.onLateReturn(attempt.jobId(), attempt.queue(), attempt.type(), late)));
@@ -156,7 +156,7 @@ public final class BatchRunner {
 		// rest.
 		List<Attempt> timedOut = new ArrayList<>();
 		for (Attempt attempt : attempts) {
-			if (attempt.timeOut()) {
+			if (attempt.stage().timeOut()) {
 				timedOut.add(attempt);
 			}
 		}

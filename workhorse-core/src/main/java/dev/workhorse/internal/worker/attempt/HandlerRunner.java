@@ -59,7 +59,7 @@ public final class HandlerRunner {
 		}
 		catch (Throwable ex) {
 			// an ended one was interrupted because its time or the grace period is over
-			return (attempt.hasEnded()) ? AttemptResult.failed(attempt, AttemptError.json(ex), since(start))
+			return (attempt.stage().hasEnded()) ? AttemptResult.failed(attempt, AttemptError.json(ex), since(start))
 					: RetryDecision.after(ex, attempt, since(start));
 		}
 	}

@@ -99,7 +99,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 */
 	void recorded(AttemptResult result) {
 		Attempt attempt = result.attempt();
-		if (attempt.wasCutShort()) {
+		if (attempt.stage().wasCutShort()) {
 			this.lingering.add(attempt);
 		}
 		this.attempts.remove(attempt.lease());

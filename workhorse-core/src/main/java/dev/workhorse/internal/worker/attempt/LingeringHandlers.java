@@ -51,7 +51,9 @@ final class LingeringHandlers {
 		List<Lease> toEnd = List.copyOf(this.blocked);
 		database.transactions().end(toEnd);
 		toEnd.forEach(this.blocked::remove);
-		List<Attempt> returned = this.counted.stream().filter((attempt) -> !attempt.isHandlerRunning()).toList();
+		List<Attempt> returned = this.counted.stream()
+			.filter((attempt) -> !attempt.stage().isHandlerRunning())
+			.toList();
 		List<Lease> removed = database.removeLingering(returned);
 		returned.forEach(this.counted::remove);
 		return returned.stream().filter((attempt) -> removed.contains(attempt.lease())).toList();

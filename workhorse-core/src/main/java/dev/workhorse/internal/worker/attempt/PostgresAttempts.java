@@ -129,7 +129,7 @@ public final class PostgresAttempts {
 	private static boolean isPlain(AttemptResult result) {
 		Attempt attempt = result.attempt();
 		return result.outcome() != AttemptOutcome.SUSPENDED && result.postponement() == null && !result.isUnbegun()
-				&& !attempt.wasCutShort() && attempt.job().origin().parentId() == null
+				&& !attempt.stage().wasCutShort() && attempt.job().origin().parentId() == null
 				&& attempt.unstoredProgress().get() == null;
 	}
 
@@ -139,14 +139,14 @@ public final class PostgresAttempts {
 	 */
 	private List<AttemptResult> noteLingering(List<AttemptResult> batch) {
 		List<AttemptResult> lingering = batch.stream()
-			.filter((result) -> result.attempt().wasCutShort() && result.attempt().isHandlerRunning())
+			.filter((result) -> result.attempt().stage().wasCutShort() && result.attempt().stage().isHandlerRunning())
 			.toList();
 		if (lingering.isEmpty()) {
 			return batch;
 		}
 		MapSqlParameterSource values = Lease.values(leases(lingering))
 			.addValue("causes",
-					text(lingering, (result) -> (result.attempt().hasTimedOut()) ? "timed-out" : "stopped"));
+					text(lingering, (result) -> (result.attempt().stage().hasTimedOut()) ? "timed-out" : "stopped"));
 		Set<Lease> skipped = new HashSet<>(leases(lingering));
 		this.jdbc.query(NOTE_LINGERING, values, Lease::of).forEach(skipped::remove);
 		return batch.stream().filter((result) -> !skipped.contains(result.attempt().lease())).toList();

@@ -36,7 +36,7 @@ public final class ProgressWriter extends Loop {
 	protected Duration round() {
 		List<Attempt> running = this.attempts.all()
 			.stream()
-			.filter((attempt) -> !attempt.hasEnded() && attempt.unstoredProgress().get() != null)
+			.filter((attempt) -> !attempt.stage().hasEnded() && attempt.unstoredProgress().get() != null)
 			.toList();
 		if (!running.isEmpty()) {
 			// the connection comes first: a handler that waits for its turn may hold the

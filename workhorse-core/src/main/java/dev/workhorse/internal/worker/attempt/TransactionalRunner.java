@@ -51,7 +51,7 @@ public final class TransactionalRunner {
 				return handler.call();
 			});
 			// whoever ends the attempt first decides
-			if (!attempt.beginCommit()) {
+			if (!attempt.stage().beginCommit()) {
 				throw new IllegalStateException("The attempt had ended before its handler returned");
 			}
 			AttemptResult recorded = this.attempts.recordWithin(List.of(result)).get(0);
@@ -62,7 +62,7 @@ public final class TransactionalRunner {
 		catch (Throwable ex) {
 			rollBack(status, ex);
 			// may be committed all the same, which the recorder finds out
-			attempt.reopen();
+			attempt.stage().reopen();
 			if (ex instanceof AttemptsRollback rollback) {
 				return releaseUnlessLost(attempt, rollback);
 			}
@@ -89,7 +89,7 @@ public final class TransactionalRunner {
 				return handler.call();
 			});
 			for (Attempt attempt : batch) {
-				if (!attempt.beginCommit()) {
+				if (!attempt.stage().beginCommit()) {
 					throw new AttemptsRollback(List.of());
 				}
 			}
@@ -99,7 +99,7 @@ public final class TransactionalRunner {
 		}
 		catch (Throwable ex) {
 			rollBack(status, ex);
-			batch.forEach(Attempt::reopen);
+			batch.forEach((each) -> each.stage().reopen());
 			throw ex;
 		}
 	}

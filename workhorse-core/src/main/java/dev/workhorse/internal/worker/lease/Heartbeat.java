@@ -113,7 +113,7 @@ public final class Heartbeat extends Loop {
 		this.attempts.endings(left.values()).forEach((lease, ending) -> {
 			Attempt attempt = left.get(lease);
 			// the recorder finds out about those that have ended meanwhile
-			if (attempt == null || attempt.hasEnded()) {
+			if (attempt == null || attempt.stage().hasEnded()) {
 				return;
 			}
 			if (ending.equals(PostgresAttempts.ERASED)) {

@@ -108,7 +108,7 @@ public final class PostgresLeases {
 	 */
 	public Map<Lease, Renewal> renew(Collection<Attempt> attempts) {
 		MapSqlParameterSource values = Lease.values(attempts.stream().map(Attempt::lease).toList())
-			.addValue("begun", SqlArrays.bool(attempts.stream().map(Attempt::hasBegun).toList()))
+			.addValue("begun", SqlArrays.bool(attempts.stream().map((each) -> each.stage().hasBegun()).toList()))
 			.addValue("lease_ms", this.leaseMillis);
 		Map<Lease, Renewal> renewed = new HashMap<>();
 		this.jdbc.forEachRow(RENEW_LEASES, values, (row) -> renewed.put(Lease.of(row, 0),

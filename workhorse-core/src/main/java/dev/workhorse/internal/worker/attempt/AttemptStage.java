@@ -1,0 +1,100 @@
+package dev.workhorse.internal.worker.attempt;
+
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * How far an attempt has come. Whoever ends it first decides which result is recorded:
+ * its handler, its timeout, or the stop of the node. Each change returns whether this
+ * call made it.
+ */
+public final class AttemptStage {
+
+	private enum Stage {
+
+		CLAIMED, RELEASED, RUNNING, TIMED_OUT, ABANDONED, COMMITTING, ENDED
+
+	}
+
+	private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.CLAIMED);
+
+	private volatile boolean returned;
+
+	/**
+	 * Begin to run.
+	 * @return whether the handler is to be called
+	 */
+	public boolean begin() {
+		return this.stage.compareAndSet(Stage.CLAIMED, Stage.RUNNING);
+	}
+
+	boolean release() {
+		return this.stage.compareAndSet(Stage.CLAIMED, Stage.RELEASED);
+	}
+
+	boolean abandon() {
+		return this.stage.compareAndSet(Stage.RUNNING, Stage.ABANDONED);
+	}
+
+	boolean end() {
+		return this.stage.compareAndSet(Stage.RUNNING, Stage.ENDED);
+	}
+
+	boolean timeOut() {
+		return this.stage.compareAndSet(Stage.RUNNING, Stage.TIMED_OUT);
+	}
+
+	/**
+	 * End the attempt with the commit of its handler's transaction.
+	 */
+	boolean beginCommit() {
+		return this.stage.compareAndSet(Stage.RUNNING, Stage.COMMITTING);
+	}
+
+	/**
+	 * Take that back, because the commit failed.
+	 */
+	void reopen() {
+		this.stage.compareAndSet(Stage.COMMITTING, Stage.RUNNING);
+	}
+
+	void handlerReturned() {
+		this.returned = true;
+	}
+
+	public boolean hasBegun() {
+		Stage current = this.stage.get();
+		return current != Stage.CLAIMED && current != Stage.RELEASED;
+	}
+
+	boolean isHandlerRunning() {
+		return hasBegun() && !this.returned;
+	}
+
+	/**
+	 * Whether the attempt has ended. Its result may not be recorded yet.
+	 */
+	public boolean hasEnded() {
+		Stage current = this.stage.get();
+		return current != Stage.CLAIMED && current != Stage.RUNNING;
+	}
+
+	/**
+	 * Whether the handler's transaction has recorded how the attempt ended.
+	 */
+	boolean isCommitted() {
+		return this.stage.get() == Stage.COMMITTING;
+	}
+
+	boolean hasTimedOut() {
+		return this.stage.get() == Stage.TIMED_OUT;
+	}
+
+	/**
+	 * Whether a timeout or a stop of the node has ended the attempt, rather than its
+	 * handler.
+	 */
+	boolean wasCutShort() {
+		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
+	}
+
+}
