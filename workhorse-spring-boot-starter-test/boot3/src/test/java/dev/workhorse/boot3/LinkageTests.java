@@ -59,7 +59,7 @@ class LinkageTests {
 
 	@Test
 	void everyMethodAndFieldExists() {
-		assertThat(accesses().filter((access) -> isLibrary(access.getTargetOwner()))
+		assertThat(accesses().filter((access) -> hasLibraryMembers(access.getTargetOwner()))
 			.filter((access) -> access.getTarget().resolveMember().isEmpty())
 			.map(JavaAccess::getDescription)).isEmpty();
 	}
@@ -75,7 +75,7 @@ class LinkageTests {
 	void everyAbstractMethodIsImplemented() {
 		assertThat(classes.stream()
 			.filter((type) -> !type.getModifiers().contains(JavaModifier.ABSTRACT) && !type.isInterface())
-			.filter((type) -> type.getAllClassesSelfIsAssignableTo().stream().anyMatch(LinkageTests::isLibrary))
+			.filter(LinkageTests::hasLibraryMembers)
 			.flatMap((type) -> Stream.of(type.reflect().getMethods())
 				.filter((method) -> Modifier.isAbstract(method.getModifiers()))
 				.map((method) -> type.getName() + " lacks " + method)))
@@ -102,6 +102,11 @@ class LinkageTests {
 	private static boolean exists(JavaClass type) {
 		return !isLibrary(type)
 				|| LinkageTests.class.getResource("/" + type.getName().replace('.', '/') + ".class") != null;
+	}
+
+	// A call of an inherited method names our class as its owner.
+	private static boolean hasLibraryMembers(JavaClass type) {
+		return type.getAllClassesSelfIsAssignableTo().stream().anyMatch(LinkageTests::isLibrary);
 	}
 
 	private static boolean isLibrary(JavaClass type) {

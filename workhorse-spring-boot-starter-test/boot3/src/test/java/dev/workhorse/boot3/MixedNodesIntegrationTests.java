@@ -55,8 +55,11 @@ class MixedNodesIntegrationTests {
 		for (String library : Files.readString(Path.of("../boot4/target/class-path.txt")).split(File.pathSeparator)) {
 			launch.classPath(Path.of(library));
 		}
-		jvm = launch.jvmArgs("-Xms256m", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")
-			.args("--spring.datasource.url=" + shop.database().jdbcUrl(), "--spring.main.lazy-initialization=true")
+		jvm = launch
+			.jvmArgs("-Xms256m", "-Dspring.backgroundpreinitializer.ignore=true", "-XX:+UnlockDiagnosticVMOptions",
+					"-XX:-BytecodeVerificationRemote")
+			.args("--spring.datasource.url=" + shop.database().jdbcUrl(), "--spring.main.lazy-initialization=true",
+					"--management.metrics.enable.all=false", "--workhorse.metrics.interval=0")
 			.start();
 		boot4 = new Node(jvm.awaitLine(Shop.PORT + "=", Duration.ofMinutes(3)).split("=", -1)[1]);
 	}

@@ -49,7 +49,8 @@ class TestStarterIntegrationTests {
 	}
 
 	@Nested
-	@SpringBootTest(properties = "management.health.workhorse.enabled=false")
+	@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
+			properties = "management.health.workhorse.enabled=false")
 	@ContextConfiguration(classes = Shop.class, initializers = Database.class)
 	@DirtiesContext
 	class WholeApplication {
