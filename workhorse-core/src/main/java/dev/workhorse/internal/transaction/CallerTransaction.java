@@ -165,10 +165,11 @@ public final class CallerTransaction {
 
 	/**
 	 * Run a query that selects many jobs or follows their links,
-	 * {@linkplain Settings#NO_JIT without JIT}.
+	 * {@linkplain Settings#FOR_MANY_JOBS through indexes and without JIT}.
 	 */
 	public <T> List<T> queryMany(SqlStatement statement, SqlParameterSource values, RowMapper<T> row) {
-		return execute((session) -> session.with(Settings.NO_JIT, () -> session.jdbc().query(statement, values, row)));
+		return execute(
+				(session) -> session.with(Settings.FOR_MANY_JOBS, () -> session.jdbc().query(statement, values, row)));
 	}
 
 	/**
@@ -182,10 +183,11 @@ public final class CallerTransaction {
 
 	/**
 	 * As {@link #write(String, Function)}, for a call that selects many jobs or follows
-	 * their links. It runs {@linkplain Settings#NO_JIT without JIT}.
+	 * their links. It runs {@linkplain Settings#FOR_MANY_JOBS through indexes and without
+	 * JIT}.
 	 */
 	public <T> T writeMany(String operation, Function<Session, T> call) {
-		return write(operation, (session) -> session.with(Settings.NO_JIT, () -> call.apply(session)));
+		return write(operation, (session) -> session.with(Settings.FOR_MANY_JOBS, () -> call.apply(session)));
 	}
 
 	/**

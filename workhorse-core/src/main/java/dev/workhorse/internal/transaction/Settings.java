@@ -20,9 +20,10 @@ public record Settings(Map<String, String> values) {
 	/**
 	 * Keeps PostgreSQL from compiling statements to machine code. It does so by their
 	 * estimated cost, which is huge for a recursive query, and then takes seconds for a
-	 * handful of rows.
+	 * handful of rows. Also keeps it from scanning a table for each job, which looks
+	 * cheap if nearly all links or children belong to one job.
 	 */
-	public static final Settings NO_JIT = new Settings(Map.of("jit", "off"));
+	public static final Settings FOR_MANY_JOBS = new Settings(Map.of("jit", "off", "enable_seqscan", "off"));
 
 	/**
 	 * Plans statements as on the worker's connections, where planning would cost more

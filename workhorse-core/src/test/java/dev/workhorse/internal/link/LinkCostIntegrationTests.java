@@ -15,6 +15,8 @@ import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -68,6 +70,22 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		OpenWorkflows open = new OpenWorkflows(new CallerTransaction(database.dataSource(), "workhorse"),
 				(ids) -> Map.of());
 		assertThat(rowsReadBy(() -> assertThat(open.list(10).items()).hasSize(1))).isLessThan(200);
+	}
+
+	// With the statistics of one large group, a job's links look like the whole table.
+	@Test
+	void searchAndActionReadEachLinkOfAnAnalyzedGroupAFewTimes() {
+		int size = TestSize.of(500, 100_000);
+		UUID group = this.workflows
+			.enqueueGroup(request("done", NOW), Collections.nCopies(size, request("member", NOW)))
+			.jobId();
+		database.jdbc().execute("analyze workhorse.job_link");
+		JobSearch workflow = JobSearch.all().inWorkflowOf(group);
+		assertThat(List.of(rowsReadBy(() -> this.jobs.search(workflow, null, 10)),
+				rowsReadBy(() -> this.jobs.prepareBulk(BulkAction.cancel(), workflow)),
+				rowsReadBy(() -> this.jobs.prepareBulk(BulkAction.purge(), JobSearch.all().membersOf(group))),
+				rowsReadBy(() -> this.workflows.graph(group))))
+			.allSatisfy((rows) -> assertThat(rows).isBetween((long) size, 50L * size));
 	}
 
 	@Test

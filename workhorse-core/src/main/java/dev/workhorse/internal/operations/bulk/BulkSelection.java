@@ -152,8 +152,8 @@ final class BulkSelection {
 				.filter((id) -> !related.contains(id))
 				.toList();
 			related.addAll(uncounted);
-			related.addAll(this.transaction.execute(
-					(session) -> session.with(Settings.NO_JIT, () -> operation.relatives(session.jdbc(), uncounted))));
+			related.addAll(this.transaction.execute((session) -> session.with(Settings.FOR_MANY_JOBS,
+					() -> operation.relatives(session.jdbc(), uncounted))));
 		});
 		return single.get() + related.size();
 	}
