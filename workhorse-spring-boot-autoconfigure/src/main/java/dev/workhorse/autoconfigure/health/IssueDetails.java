@@ -5,12 +5,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.AllIssues.InStore;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.VacuumBlocker;
 import dev.workhorse.recurring.RecurringJob;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns issues into health details: the worst of all kinds, and a list for each of four.
@@ -23,17 +25,21 @@ final class IssueDetails {
 
 	private final List<InStore> issues;
 
-	IssueDetails(List<InStore> issues) {
-		this.issues = issues;
+	private final AllIssues.@Nullable Found found;
+
+	IssueDetails(AllIssues.@Nullable Found found) {
+		this.found = found;
+		this.issues = (found != null) ? found.issues() : List.of();
 	}
 
 	void addTo(BiConsumer<String, Object> details) {
+		details.accept("issuesAsOf", (this.found != null) ? this.found.asOf().toString() : "not read yet");
+		if (this.found != null && this.found.missingStores() > 0) {
+			details.accept("storesMissingFromIssues", this.found.missingStores());
+		}
 		details.accept("issueCount", this.issues.size());
 		details.accept("issues",
-				this.issues.stream()
-					.limit(MAX_ISSUES)
-					.map((found) -> withStore(found, describe(found.issue())))
-					.toList());
+				this.issues.stream().limit(MAX_ISSUES).map((each) -> withStore(each, describe(each.issue()))).toList());
 		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandled).toList());
 		details.accept("pausedQueues", texts(QueuePause.class, IssueDetails::describe).toList());
 		details.accept("recurringJobs",
@@ -48,8 +54,7 @@ final class IssueDetails {
 
 	private <T> Stream<String> texts(Class<T> type, Function<T, String> describe) {
 		return this.issues.stream()
-			.flatMap((
-					found) -> found.issue().details(type).map(describe).map((text) -> withStore(found, text)).stream());
+			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> withStore(each, text)).stream());
 	}
 
 	private static String withStore(InStore found, String text) {

@@ -1,19 +1,19 @@
 package dev.workhorse.autoconfigure.health;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A list that the database gave half a minute ago at the most: health is asked for more
- * often than that, and must not cost a search each time. Only one caller asks; the others
- * get the answer from before.
+ * The latest answer of the database, which is asked again after half a minute. Health is
+ * checked more often than that, and must not cost a search each time. Only one caller
+ * asks; the others get the answer from before.
  *
- * @param <T> what is listed
+ * @param <T> the type of the answer
  */
 final class RecentAnswer<T> {
 
@@ -24,19 +24,22 @@ final class RecentAnswer<T> {
 
 	private static final Logger logger = LoggerFactory.getLogger(RecentAnswer.class);
 
-	private final Supplier<List<T>> question;
+	private final Supplier<T> question;
 
 	private final AtomicBoolean asking = new AtomicBoolean();
 
-	private volatile List<T> answer = List.of();
+	private volatile @Nullable T answer;
 
 	private volatile long next = System.nanoTime();
 
-	RecentAnswer(Supplier<List<T>> question) {
+	RecentAnswer(Supplier<T> question) {
 		this.question = question;
 	}
 
-	List<T> get() {
+	/**
+	 * Return the answer, or {@code null} until the first has come.
+	 */
+	@Nullable T get() {
 		if (System.nanoTime() - this.next >= 0 && this.asking.compareAndSet(false, true)) {
 			this.next = System.nanoTime() + FRESH.toNanos();
 			Thread asking = new Thread(this::ask, "workhorse-health");

@@ -22,7 +22,7 @@ final class WorkhorseHealth {
 
 	private final Workhorse workhorse;
 
-	private final RecentAnswer<AllIssues.InStore> issues;
+	private final RecentAnswer<AllIssues.Found> issues;
 
 	private final List<String> propertyWarnings;
 

@@ -1,9 +1,12 @@
 package dev.workhorse.autoconfigure.internal;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
+import dev.workhorse.autoconfigure.internal.StoreSurvey.Answer;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -36,18 +39,31 @@ public final class AllIssues {
 
 	/**
 	 * Read the issues.
-	 * @return the issues, worst first
+	 * @return the issues, and how old and complete they are
 	 */
-	public List<InStore> find() {
+	public Found find() {
+		Instant now = Instant.now();
 		if (!this.workhorse.hasStores()) {
-			return ofCurrentStore().stream().map((issue) -> new InStore(null, issue)).toList();
+			return new Found(ofCurrentStore().stream().map((issue) -> new InStore(null, issue)).toList(), now, 0);
 		}
-		return this.survey.answers()
-			.entrySet()
+		Map<String, Answer<List<Issue>>> answers = this.survey.answers();
+		List<InStore> issues = answers.entrySet()
 			.stream()
 			.flatMap((store) -> store.getValue().value().stream().map((issue) -> new InStore(store.getKey(), issue)))
 			.sorted(Comparator.comparing(InStore::issue, Issue.WORST_FIRST))
 			.toList();
+		return new Found(issues, answers.values().stream().map(Answer::at).min(Comparator.naturalOrder()).orElse(now),
+				this.workhorse.stores().stream().filter((store) -> !answers.containsKey(store.name())).count());
+	}
+
+	/**
+	 * The issues of the stores that have answered.
+	 *
+	 * @param issues the issues, worst first
+	 * @param asOf the time of the oldest answer
+	 * @param missingStores how many stores have not answered
+	 */
+	public record Found(List<InStore> issues, Instant asOf, long missingStores) {
 	}
 
 	/**

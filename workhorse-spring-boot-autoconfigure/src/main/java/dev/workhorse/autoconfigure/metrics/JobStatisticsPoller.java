@@ -135,7 +135,7 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	private void refreshIssues() {
 		long start = System.nanoTime();
 		if (start - this.issuesRestUntil >= 0) {
-			this.issues = this.allIssues.find();
+			this.issues = this.allIssues.find().issues();
 			this.issuesRestUntil = start + Math.min(MAX_REST.toNanos(), REST_FACTOR * (System.nanoTime() - start));
 		}
 	}

@@ -1,5 +1,7 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,9 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.autoconfigure.health.HealthDetails;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
@@ -60,6 +65,8 @@ class TenantPageIntegrationTests {
 		assertThat(browser.text()).contains("2 of 3 stores need attention")
 			.containsSubsequence("zenith", "acme", "globex", "No issues");
 		page.inspect("stores");
+		assertThat(browser.text()).contains("reports is paused by an operator");
+		assertSlowStoreIsNoIssue(browser);
 		browser.click("3 × invoice.send failed");
 		Polling.await("the overview").until(() -> texts(browser, ".concerns strong"), ofAcme::equals);
 		browser.click("Stores");
@@ -80,6 +87,18 @@ class TenantPageIntegrationTests {
 			.until(() -> this.workhorse.inStore("zenith", this.workhorse.jobs()::countFinished)
 				.getOrDefault(JobState.SUCCEEDED, 0L) == 10);
 		browser.awaitText("Everything is on time");
+	}
+
+	private void assertSlowStoreIsNoIssue(Browser browser) throws Exception {
+		try (Connection migration = page.bean(DataSource.class).getConnection();
+				Statement lock = migration.createStatement()) {
+			// Only the reports read this table while the store is idle.
+			lock.execute("begin; lock table globex.checkpoint");
+			assertThat(browser.awaitText("Slow to answer")).contains("2 of 3 stores need attention; ");
+			assertThat(HealthDetails.of(this.workhorse)).containsEntry("issuesAsOf", "not read yet");
+			assertThat(new AllIssues(this.workhorse).find().missingStores()).isPositive();
+			lock.execute("rollback");
+		}
 	}
 
 	private void assertHealthAndMetersAgree(List<String> summaries) {

@@ -7,11 +7,12 @@ import { errorLabel } from './error.js';
 import { count, many } from './format.js';
 import { Table, Time } from './parts.js';
 import { withRetrying } from './retrying.js';
+import { link } from './route.js';
 import { store, storeQuery } from './store.js';
 
 /**
  * @typedef {import('./retrying.js').Counts} Counts
- * @typedef {{ name: string, jobs?: Counts, retrying?: { count: number }, problem?: string, total?: boolean,
+ * @typedef {{ name: string, jobs?: Counts, retrying?: { count: number }, problem?: string, slow?: boolean, total?: boolean,
  *   issues?: import('./concerns.js').Issue[], issueCount?: number, lastAnsweredAt?: string }} Row
  */
 
@@ -20,9 +21,9 @@ export const title = () => 'Stores';
 export const load = () => get('stores');
 
 /** @param {Row} row */
-function Issues({ name, problem, issues = [], issueCount = 0, lastAnsweredAt, total }) {
+function Issues({ name, problem, slow, issues = [], issueCount = 0, lastAnsweredAt, total }) {
   if (problem) {
-    return html`<span class="state failed">unavailable</span> ${problem}`;
+    return slow ? html`<span class="details">No answer yet</span>` : html`<span class="state failed">unavailable</span> ${problem}`;
   }
   if (issueCount === 0 && !lastAnsweredAt) {
     return !total && html`<span class="details">No issues</span>`;
@@ -32,7 +33,8 @@ function Issues({ name, problem, issues = [], issueCount = 0, lastAnsweredAt, to
       ${lastAnsweredAt && html`<li class="warn">Slow to answer. This row is from <${Time} at=${lastAnsweredAt} />.</li>`}
       ${issues.map((issue) => html`
         <li class=${level(issue)}>
-          <a href=${storeQuery(name)}>${issue.summary}</a>
+          <a href=${storeQuery(name) + (issue.kind === 'stuck-workflows' ? link('workflows') : '')}>${issue.summary}</a>
+          ${issue.kind === 'paused' && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
           ${issue.details?.errorType && html` <span class="details">${errorLabel(issue.details)}</span>`}
         </li>`)}
       ${issueCount > issues.length && html`<li><a href=${storeQuery(name)}>and ${issueCount - issues.length} more</a></li>`}
@@ -52,11 +54,13 @@ const columns = [
 
 /** @param {Row[]} items */
 function verdict(items) {
-  const troubled = items.filter(({ problem, issueCount, lastAnsweredAt }) => problem || issueCount || lastAnsweredAt).length;
+  const troubled = items.filter(({ problem, slow, issueCount }) => (problem && !slow) || issueCount).length;
+  const late = items.filter(({ slow }) => slow).length;
+  const caveat = late ? `; ${late} ${late === 1 ? 'is' : 'are'} slow to answer` : '';
   if (troubled) {
-    return `${troubled} of ${many(items.length, 'store')} ${troubled === 1 ? 'needs' : 'need'} attention`;
+    return `${troubled} of ${many(items.length, 'store')} ${troubled === 1 ? 'needs' : 'need'} attention${caveat}`;
   }
-  return items.length ? 'No store needs attention' : 'Stores';
+  return items.length ? `No store ${late ? 'has reported an issue' : 'needs attention'}${caveat}` : 'Stores';
 }
 
 /** @param {{ data: { items: Row[], totals: Counts, retrying: { count: number }, worstFirst: string[] } }} properties */

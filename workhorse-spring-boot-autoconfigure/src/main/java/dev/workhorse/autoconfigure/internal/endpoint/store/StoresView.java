@@ -27,9 +27,10 @@ final class StoresView {
 	private static final int ISSUES_SHOWN = 3;
 
 	/** Stores without an answer, then by their worst issue, then the slow ones. */
-	private static final Comparator<Row> WORST_FIRST = Comparator.comparing((Row row) -> row.answer() != null)
+	private static final Comparator<Row> WORST_FIRST = Comparator
+		.comparing((Row row) -> row.answer() != null || row.isSlow())
 		.thenComparing(Row::worstIssue, Comparator.nullsLast(Issue.WORST_FIRST))
-		.thenComparing((row) -> row.answer() == null || !row.answer().superseded());
+		.thenComparing((row) -> !row.isSlow());
 
 	private final Workhorse workhorse;
 
@@ -58,15 +59,24 @@ final class StoresView {
 
 	private record Row(StoreStatus store, @Nullable Answer<StoreReport> answer) {
 
+		/**
+		 * Whether the store has missed the deadline, which says nothing about its jobs.
+		 */
+		boolean isSlow() {
+			return (this.answer != null) ? this.answer.superseded()
+					: this.store.problem() == null && !this.store.isStarting();
+		}
+
 		@Nullable Issue worstIssue() {
 			return (this.answer != null) ? this.answer.value().issues().stream().findFirst().orElse(null) : null;
 		}
 
 		Map<String, Object> describe(Values values) {
 			Map<String, Object> members = new LinkedHashMap<>(Map.of("name", this.store.name()));
+			members.put("slow", isSlow());
 			if (this.answer == null) {
 				members.put("problem", Objects.requireNonNullElse(this.store.problem(),
-						(this.store.isStarting()) ? "starting" : "has not answered"));
+						(this.store.isStarting()) ? "starting" : "not counted yet"));
 				return members;
 			}
 			StoreReport report = this.answer.value();
