@@ -121,7 +121,8 @@ public interface JobContext {
 	 * @return the value
 	 * @throws CheckpointReadException if the stored value does not fit the type
 	 * @throws StepMismatchException if a step of another kind has the name
-	 * @throws LeaseLostException if the attempt has lost its lease
+	 * @throws LeaseLostException if the attempt has lost its lease; the work does not
+	 * begin if the node already knows that
 	 */
 	<T extends @Nullable Object> T checkpoint(String name, Class<T> type, Callable<? extends T> work);
 

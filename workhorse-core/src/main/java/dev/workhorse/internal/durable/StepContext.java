@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
@@ -49,6 +50,9 @@ public abstract class StepContext implements JobContext {
 	private final RepeatedWaits repeatedWaits;
 
 	private boolean working;
+
+	/** Whether the database has refused a write, because the lease is lost. */
+	private boolean refused;
 
 	private @Nullable Suspension suspension;
 
@@ -101,6 +105,11 @@ public abstract class StepContext implements JobContext {
 	protected abstract boolean isTransactional();
 
 	/**
+	 * Whether the node has learned or decided that this attempt no longer has its job.
+	 */
+	protected abstract boolean isOver();
+
+	/**
 	 * Divide the memory for step values among the attempts of a batch.
 	 */
 	protected final void shareMemoryWith(int attempts) {
@@ -130,12 +139,18 @@ public abstract class StepContext implements JobContext {
 		if (known != null) {
 			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
+		if (this.refused || isOver()) {
+			throw new LeaseLostException(what);
+		}
 		// before the work, which would otherwise run again at every attempt
 		this.durable.requireWritable();
 		T value = run(work);
 		KotlinFailures.refuse(what, value);
 		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
-		this.durable.storeCheckpoint(this.lease, checkpoint, type);
+		underLease(() -> {
+			this.durable.storeCheckpoint(this.lease, checkpoint, type);
+			return checkpoint;
+		});
 		this.record.add(checkpoint);
 		return value;
 	}
@@ -209,6 +224,7 @@ public abstract class StepContext implements JobContext {
 		UUID child = this.durable.children()
 			.start(new Child(this.lease.jobId(), this.lease.fence(), this.depth + 1, name, type, payload, options));
 		if (child == null) {
+			this.refused = true;
 			throw new LeaseLostException("child '%s'".formatted(name));
 		}
 		this.record.add(Step.child(name, child));
@@ -279,7 +295,7 @@ public abstract class StepContext implements JobContext {
 		AwaitedEvent event = this.durable.awaited(match, type);
 		// before the decision, whose lock would count as a write
 		boolean hasWorkToLose = hasWorkToLose();
-		Step decided = this.durable.events().decide(this.lease, name, seq, event, type);
+		Step decided = underLease(() -> this.durable.events().decide(this.lease, name, seq, event, type));
 		if (decided == null) {
 			WaitTime remaining = (known != null) ? new WaitTime(null, known.until()) : time;
 			throw suspend(WaitRequest.of(StepKind.EVENT, name, seq, remaining, event), hasWorkToLose);
@@ -299,7 +315,17 @@ public abstract class StepContext implements JobContext {
 
 	@Override
 	public UUID emit(String event, @Nullable Object payload, EmitOptions options) {
-		return this.durable.emit(this.lease, event, payload, options);
+		return underLease(() -> this.durable.emit(this.lease, event, payload, options));
+	}
+
+	private <T extends @Nullable Object> T underLease(Supplier<T> write) {
+		try {
+			return write.get();
+		}
+		catch (LeaseLostException ex) {
+			this.refused = true;
+			throw ex;
+		}
 	}
 
 	private boolean hasWorkToLose() {

@@ -145,6 +145,13 @@ public final class WakeUps {
 		}
 
 		/**
+		 * A claimed job was erased, which has ended its attempt.
+		 * @param jobId the job
+		 */
+		default void onErased(UUID jobId) {
+		}
+
+		/**
 		 * An operator has paused, purged or cancelled jobs that may be claimed ahead.
 		 */
 		default void onRecall() {

@@ -27,7 +27,7 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 	}
 
 	private void announce(List<UUID> claimed) {
-		claimed.forEach((jobId) -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, false)));
+		claimed.forEach((jobId) -> this.wakeUps.tell((listener) -> listener.onErased(jobId)));
 		this.wakeUps.tell(WakeUps.Listener::onLinks);
 		this.wakeUps.scheduled(Duration.ZERO);
 	}

@@ -288,6 +288,11 @@ public final class Attempt extends StepContext {
 	}
 
 	@Override
+	protected boolean isOver() {
+		return isLeaseLost() || this.stage.wasCutShort();
+	}
+
+	@Override
 	public boolean isSuperseded() {
 		return this.superseded;
 	}

@@ -164,6 +164,11 @@ public final class HeldAttempts implements WakeUps.Listener {
 	}
 
 	@Override
+	public void onErased(UUID jobId) {
+		request(jobId, this::erased);
+	}
+
+	@Override
 	public void onSuperseded(UUID jobId) {
 		request(jobId, (attempt) -> lost(attempt, true));
 	}

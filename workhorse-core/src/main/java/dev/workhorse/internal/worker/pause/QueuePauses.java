@@ -108,6 +108,7 @@ public final class QueuePauses {
 	 */
 	public void pause(String queue, Duration delay, String type, UUID jobId) {
 		MapSqlParameterSource values = values(queue).addValue("delay_ms", delay.toMillis())
+			.addValue("job_id", jobId)
 			.addValue("by", type)
 			.addValue("reason", "requested by job " + jobId);
 		if (update(EXTEND_PAUSE, values)) {

@@ -1,9 +1,10 @@
--- Pauses a queue for a handler, unless a pause lasts longer anyway. An open breaker stays open.
+-- Pauses a queue for a handler, unless a pause lasts longer anyway or its job was erased. An open breaker stays open.
 -- Locks: the queue's row in queue_control, and waits for it.
--- Index: queue_control_pk.
+-- Indexes: queue_control_pk, job_pk.
 insert into workhorse.queue_control (queue, paused_at, paused_by, reason, source, until)
 select :queue, moment.at, :by, :reason, 'handler', moment.at + cast(:delay_ms as bigint) * interval '1 millisecond'
 from (select workhorse.clock() as at) as moment
+where (select job.options -> 'erased' from workhorse.job where job.id = :job_id) is null
 on conflict (queue) do update
 set paused_by = excluded.paused_by,
     reason = excluded.reason,
