@@ -28,7 +28,7 @@ final class Erasures {
 
 	private static boolean takes(Job job, Job other) {
 		return other.parent == job || other.origin == job.origin || other.failureOf == job || job.failureOf == other
-				|| (job.isBehind() && job.after == other);
+				|| job.members.contains(other) || (job.isBehind() && job.after == other);
 	}
 
 	record Erase(String job) implements Step.Call {

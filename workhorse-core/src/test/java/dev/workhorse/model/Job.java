@@ -98,6 +98,9 @@ final class Job {
 
 	List<Job> prerequisites = List.of();
 
+	/** The members that its group created. */
+	List<Job> members = List.of();
+
 	boolean needsSuccess;
 
 	/** Whether its links have yet to release it. */

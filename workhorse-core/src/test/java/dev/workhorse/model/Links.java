@@ -176,7 +176,9 @@ final class Links {
 				world.keys.apply(this.members.get(i), Decision.CREATE, ids.get(i));
 				world.now++;
 			}
-			hold(world, this.callback, id, ids.stream().map(world.jobs::get).toList());
+			List<Job> created = ids.stream().map(world.jobs::get).toList();
+			hold(world, this.callback, id, created);
+			world.jobs.get(id).members = created;
 			world.reached("group accepted");
 		}
 

@@ -5,10 +5,13 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.Session;
 
 import org.springframework.dao.DataAccessException;
@@ -21,6 +24,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 final class FamilyLocks {
 
 	private static final SqlStatement FIND_FAMILY = SqlStatement.load(FamilyLocks.class, "find-family.sql");
+
+	private static final SqlStatement FIND_QUOTING_ANCESTORS = SqlStatement.load(FamilyLocks.class,
+			"find-quoting-ancestors.sql");
 
 	private static final SqlStatement TRY_LOCK_JOB_DATA = SqlStatement.load(FamilyLocks.class, "try-lock-job-data.sql");
 
@@ -43,15 +49,14 @@ final class FamilyLocks {
 
 	/**
 	 * Lock until the session's transaction ends.
-	 * @return the given jobs and their relatives
 	 */
-	List<UUID> lock(List<UUID> jobIds) {
+	Family lock(List<UUID> jobIds) {
 		return this.session.allOrNothing(() -> {
-			List<UUID> family = findFamily(jobIds);
+			Family family = findFamily(jobIds);
 			while (true) {
-				if (this.jobs.tryLockAllOrAwait(family) && tryLockDataOrAwait(family)) {
+				if (this.jobs.tryLockAllOrAwait(family.withAncestors()) && tryLockDataOrAwait(family.ids())) {
 					// Relatives may have been added before the locks; now none can be.
-					List<UUID> current = findFamily(jobIds);
+					Family current = findFamily(jobIds);
 					if (current.equals(family)) {
 						return family;
 					}
@@ -87,8 +92,12 @@ final class FamilyLocks {
 		return this.session.jdbc().query(statement, values, (row, index) -> true).size();
 	}
 
-	private List<UUID> findFamily(List<UUID> jobIds) {
-		return this.session.jdbc().query(FIND_FAMILY, values(jobIds), (row, index) -> row.getObject("id", UUID.class));
+	private Family findFamily(List<UUID> jobIds) {
+		List<UUID> ids = this.session.jdbc()
+			.query(FIND_FAMILY, values(jobIds), (row, index) -> row.getObject("id", UUID.class));
+		return new Family(ids, this.session.jdbc()
+			.query(FIND_QUOTING_ANCESTORS, values(ids), (row, index) -> new Ancestor(row.getObject("id", UUID.class),
+					Set.copyOf(SqlValues.texts(row, "child_names")))));
 	}
 
 	private static MapSqlParameterSource values(List<UUID> jobIds) {
@@ -99,6 +108,29 @@ final class FamilyLocks {
 		return new MapSqlParameterSource("id", row.getObject("job_id", UUID.class))
 			.addValue("event_id", row.getObject("event_id", UUID.class), Types.OTHER)
 			.addValue("wait_name", row.getString("wait_name"), Types.VARCHAR);
+	}
+
+	/**
+	 * The jobs that an erasure changes.
+	 *
+	 * @param ids the selected jobs and their relatives
+	 * @param ancestors the other jobs whose errors repeat a message of theirs
+	 */
+	record Family(List<UUID> ids, List<Ancestor> ancestors) {
+
+		List<UUID> withAncestors() {
+			return Stream.concat(this.ids.stream(), this.ancestors.stream().map(Ancestor::id)).toList();
+		}
+
+	}
+
+	/**
+	 * A job that failed at children.
+	 *
+	 * @param id the job
+	 * @param childNames the children whose messages must go
+	 */
+	record Ancestor(UUID id, Set<String> childNames) {
 	}
 
 }

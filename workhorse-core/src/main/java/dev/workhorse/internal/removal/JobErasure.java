@@ -23,6 +23,9 @@ public final class JobErasure {
 
 	private static final SqlStatement ERASE_JOBS = SqlStatement.load(JobErasure.class, "erase-jobs.sql");
 
+	private static final SqlStatement ERASE_QUOTED_ERRORS = SqlStatement.load(JobErasure.class,
+			"erase-quoted-errors.sql");
+
 	private final Session session;
 
 	public JobErasure(Session session) {
@@ -53,8 +56,13 @@ public final class JobErasure {
 	 */
 	public Erased erase(List<UUID> jobIds, Audit audit) {
 		requirePossible();
-		MapSqlParameterSource values = AuditValues.of(audit)
-			.addValue("ids", SqlArrays.uuid(new FamilyLocks(this.session).lock(jobIds)));
+		FamilyLocks.Family family = new FamilyLocks(this.session).lock(jobIds);
+		for (FamilyLocks.Ancestor ancestor : family.ancestors()) {
+			this.session.jdbc()
+				.update(ERASE_QUOTED_ERRORS, new MapSqlParameterSource("id", ancestor.id()).addValue("child_names",
+						SqlArrays.text(List.copyOf(ancestor.childNames()))));
+		}
+		MapSqlParameterSource values = AuditValues.of(audit).addValue("ids", SqlArrays.uuid(family.ids()));
 		List<UUID> claimed = this.session.jdbc()
 			.query(END_ERASED_JOBS, values, (row, index) -> row.getObject("job_id", UUID.class));
 		return new Erased(this.session.jdbc().queryOne(ERASE_JOBS, values, (row, index) -> row.getInt(1)), claimed);

@@ -10,6 +10,8 @@ family (id) as (
     union all
     select checkpoint.child_id from workhorse.checkpoint where checkpoint.job_id = given.id
     union all
+    select job_link.job_id from workhorse.job_link where job_link.waiter_id = given.id and job_link.own
+    union all
     -- Redrives and failure jobs have the payload of their dead letter, so these relations count in both directions.
     select cast(details ->> 'as' as uuid) from workhorse.job_event where job_id = given.id and kind = 'redriven'
     union all

@@ -1,0 +1,24 @@
+-- Lists the other jobs whose stored errors repeat the message of one of the given jobs: the parents that failed at
+-- them, and their parents in turn. Each comes with the name of that child.
+-- Locks: none.
+-- Indexes: job_pk, job_event_pk, job_outcome_pk.
+with recursive quoting (id, child_name) as (
+  select given.id, cast(null as text) from unnest(cast(:ids as uuid[])) as given (id)
+  union
+  select child.parent_id, cast(child.child_name as text)
+  from quoting
+  cross join lateral (select parent_id, child_name from workhorse.job where id = quoting.id limit 1) as child
+  where child.parent_id is not null
+    and (child.parent_id in (select unnest(cast(:ids as uuid[])))) is not true
+    and (
+      select true
+      from (
+        select details from workhorse.job_event where job_id = child.parent_id
+        union all
+        select error from workhorse.job_outcome where job_id = child.parent_id
+      ) as stored (error)
+      where child.child_name in (select workhorse.fatal_children(stored.error))
+      limit 1
+    )
+)
+select id, array_agg(child_name) as child_names from quoting where child_name is not null group by id order by id
