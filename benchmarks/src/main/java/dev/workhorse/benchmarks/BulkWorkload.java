@@ -20,6 +20,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +198,8 @@ final class BulkWorkload implements Workload {
 		}
 
 		private void apply(Workhorse node, BulkAction action) {
-			BulkProgress done = node.jobs().completeBulk(node.jobs().prepareBulk(action, JobSearch.all()).id(), AUDIT);
+			JobSearch all = JobSearch.of(JobFilter.all().ofType("work"));
+			BulkProgress done = node.jobs().completeBulk(node.jobs().prepareBulk(action, all).id(), AUDIT);
 			if (done.applied() != this.size) {
 				throw new IllegalStateException("%s reached %d of %d jobs (%s)".formatted(action.kind().label(),
 						done.applied(), this.size, this.shape.label()));

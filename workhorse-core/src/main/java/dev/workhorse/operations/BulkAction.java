@@ -85,9 +85,14 @@ public final class BulkAction {
 	}
 
 	/**
-	 * Erase the data of jobs in any state, and of their children, redrives, failure jobs
-	 * and events. Live jobs are cancelled. A job keeps its id, type, state and times, and
-	 * a request under a key that it holds stores nothing. This cannot be undone.
+	 * Erase the data of jobs in any state, and of their children, own members, redrives,
+	 * failure jobs and events. Live jobs are cancelled. A job keeps its id, type, state
+	 * and times, and a request under a key that it holds stores nothing. This cannot be
+	 * undone.
+	 * <p>
+	 * The search needs a criterion. Its text must be a whole id, key, tag or value, or
+	 * whole words of one, ignoring case. Characters such as {@code . - + : @ _} within a
+	 * word do not end it.
 	 * @return the action
 	 * @see Jobs#erase
 	 */

@@ -70,6 +70,25 @@ public interface BulkProgress {
 	}
 
 	/**
+	 * Count the jobs that {@link Jobs#search} lists for the text of an erasure, and that
+	 * keep their data, such as those of {@code customer:77-2} for {@code customer:77}.
+	 * @return the count from {@link Jobs#erase} or from preparing an erasure, and
+	 * otherwise 0
+	 */
+	default long lookalikes() {
+		return 0;
+	}
+
+	/**
+	 * Return a few of the jobs that an erasure has selected, to check before you proceed.
+	 * @return up to three ids from {@link Jobs#erase} or from preparing an erasure, and
+	 * otherwise none
+	 */
+	default List<UUID> examples() {
+		return List.of();
+	}
+
+	/**
 	 * Whether all selected jobs have been handled.
 	 * @return true if nothing is left to do
 	 */

@@ -33,9 +33,9 @@ public final class Consequence {
 	/**
 	 * Return what happens to the jobs. Children and dependents are {@code cancelled},
 	 * dependents become {@code failed}, callbacks and {@code afterEnd} dependents are
-	 * {@code started}, waiting parents are {@code resumed}, and failed relatives are
-	 * {@code retried}. A dependent ends only once all of its prerequisites have. Later
-	 * releases may add other kinds.
+	 * {@code started}, waiting parents are {@code resumed}, failed relatives are
+	 * {@code retried}, and the relatives of erased jobs are {@code erased}. A dependent
+	 * ends only once all of its prerequisites have. Later releases may add other kinds.
 	 * @return what happens to the jobs
 	 */
 	public String kind() {
@@ -64,6 +64,11 @@ public final class Consequence {
 	 */
 	public UUID jobId() {
 		return this.jobId;
+	}
+
+	@Override
+	public String toString() {
+		return this.jobs + " " + this.kind + " " + this.types;
 	}
 
 }

@@ -29,6 +29,8 @@ public final class JobSearch {
 
 	private @Nullable UUID workflowJobId;
 
+	private @Nullable String recurringJob;
+
 	private @Nullable Set<UUID> ids;
 
 	private @Nullable String text;
@@ -119,6 +121,17 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Select the occurrences of a recurring job, even if it has been removed.
+	 * @param name the name of the recurring job
+	 * @return the new search
+	 */
+	public JobSearch occurrencesOf(String name) {
+		JobSearch copy = copy();
+		copy.recurringJob = Bounds.name("recurringJob", name);
+		return copy;
+	}
+
+	/**
 	 * Select among the given jobs.
 	 * @param ids at most 1,000 job ids
 	 * @return the new search
@@ -137,7 +150,7 @@ public final class JobSearch {
 	 * events that they emitted. The text is a job id or its last 12 characters, an event
 	 * id, a key that the job still holds (without an owner) or its digest, or whole words
 	 * of a tag or a concurrency key, ignoring case and the kind of white space. The text
-	 * is not sent to the database.
+	 * is not sent to the database. An {@linkplain BulkAction#erase erasure} is stricter.
 	 * @param text 1 to 512 UTF-8 bytes
 	 * @return the new search
 	 */
@@ -228,6 +241,14 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Return the recurring job whose occurrences are selected.
+	 * @return its name, or {@code null} for any job
+	 */
+	public @Nullable String recurringJob() {
+		return this.recurringJob;
+	}
+
+	/**
 	 * The jobs to select among.
 	 * @return their ids, or {@code null} for all
 	 */
@@ -266,6 +287,7 @@ public final class JobSearch {
 		copy.parentId = this.parentId;
 		copy.groupId = this.groupId;
 		copy.workflowJobId = this.workflowJobId;
+		copy.recurringJob = this.recurringJob;
 		copy.ids = this.ids;
 		copy.text = this.text;
 		copy.searchableValues = this.searchableValues;

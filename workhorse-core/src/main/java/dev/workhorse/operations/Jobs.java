@@ -171,8 +171,9 @@ public interface Jobs {
 	 * @param audit the actor and the reason, which stay with each job and so must not
 	 * contain the data
 	 * @return the finished action, with the recurring jobs that match
-	 * @throws dev.workhorse.InvalidRequestException if a node of an earlier release is
-	 * live, or the caller's transaction is stricter than read committed
+	 * @throws dev.workhorse.InvalidRequestException if the search has no criterion, a
+	 * node of an earlier release is live, or the caller's transaction is stricter than
+	 * read committed
 	 */
 	default BulkProgress erase(JobSearch search, Audit audit) {
 		throw notImplemented("erase");

@@ -38,7 +38,8 @@ public interface SearchHit extends JobSummary {
 
 	/**
 	 * The last error of a failed or retrying job.
-	 * @return the class name, or {@code null} for none
+	 * @return the class name, {@code erased} for an erased job in any state, or
+	 * {@code null} for none
 	 */
 	@Nullable String errorType();
 

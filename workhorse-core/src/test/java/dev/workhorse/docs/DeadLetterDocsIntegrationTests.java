@@ -107,8 +107,12 @@ class DeadLetterDocsIntegrationTests {
 		JobSearch customer = JobSearch.of(JobFilter.all().tagged("customer:7"));
 		Audit audit = new Audit("ada", "Privacy request 17");
 
-		BulkProgress erased = this.jobs.erase(customer, audit);
-		erased.recurringJobs().items().forEach((name) -> recurringJobs.remove(name, audit));
+		// Remove the recurring jobs first, or they could store the data again.
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), customer);
+		count.recurringJobs().items().forEach((name) -> recurringJobs.remove(name, audit));
+		this.jobs.discardBulk(count.id());
+
+		this.jobs.erase(customer, audit);
 		// end::erase[]
 		assertThat(this.jobs.find(mail).orElseThrow().erasure()).isNotNull();
 		assertThat(recurringJobs.find("report-7")).isEmpty();

@@ -32,9 +32,9 @@ final class JobMatcher {
 
 	private final Map<KeyContext, List<byte[]>> hashes = new HashMap<>();
 
-	JobMatcher(KeyHasher hasher, String text, JobSearch search) {
+	JobMatcher(KeyHasher hasher, String text, WordBounds bounds, JobSearch search) {
 		this.hasher = hasher;
-		this.text = new SearchText(text);
+		this.text = new SearchText(text, bounds);
 		this.search = search;
 		// The first hash may load the key secret, which needs a connection of its own.
 		hasher.digest(KeySpace.ENQUEUE, EnqueueKey.of(text));

@@ -87,6 +87,14 @@ public final class JobScanner {
 		while (after != null);
 	}
 
+	/**
+	 * Narrow the matches of a step to those that have exactly the text themselves.
+	 */
+	public List<UUID> exactMatches(JobSearch search, List<UUID> found) {
+		String text = search.text();
+		return (text != null) ? matcher(search, text, WordBounds.EXACT).ownMatches(found) : found;
+	}
+
 	// Reads all ids at once, because each step would follow all links again.
 	private void forEachLinkedStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
 		MapSqlParameterSource values = values(search, Objects.requireNonNull(narrowest(search)), null)
@@ -127,8 +135,12 @@ public final class JobScanner {
 	}
 
 	private TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
-		JobMatcher matcher = new JobMatcher(this.hasher, text, search);
-		return new TextMatcher(this.transaction, matcher, search.searchableValues() != null).match(ids);
+		return matcher(search, text, WordBounds.LOOSE).match(ids);
+	}
+
+	private TextMatcher matcher(JobSearch search, String text, WordBounds bounds) {
+		JobMatcher matcher = new JobMatcher(this.hasher, text, bounds, search);
+		return new TextMatcher(this.transaction, matcher, search.searchableValues() != null);
 	}
 
 	private Scan candidates(JobSearch search, Source source, @Nullable UUID after) {
@@ -172,6 +184,7 @@ public final class JobScanner {
 			.addValue("parent_id", search.parentId(), Types.OTHER)
 			.addValue("group_id", search.groupId(), Types.OTHER)
 			.addValue("workflow_id", search.workflowJobId(), Types.OTHER)
+			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
 			.addValue("max_walked", LinkQueries.MAX_WALKED)
 			.addValue("retrying", search.isRetrying())
 			.addValue("error", search.error(), Types.VARCHAR)

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the recurring jobs that have the tag and the text of a search.
+ * Finds the recurring jobs that have the tag and exactly the text of a search.
  */
 public final class ScheduleScanner {
 
@@ -39,7 +39,7 @@ public final class ScheduleScanner {
 		if (search.text() == null && search.filter().tag() == null) {
 			return List.of();
 		}
-		SearchText text = (search.text() != null) ? new SearchText(search.text()) : null;
+		SearchText text = (search.text() != null) ? new SearchText(search.text(), WordBounds.EXACT) : null;
 		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", PAGE_SIZE)
 			.addValue("max_bytes", HeapShare.STATEMENT)
 			.addValue("with_payloads", text != null && search.searchableValues() != null)

@@ -20,9 +20,9 @@ import dev.workhorse.EnqueueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a text as whole words: {@code 4711} is in {@code order-4711}, but not in
- * {@code 14711}. It ignores case, and the differences that a reader cannot see. Only Java
- * compares, so the locale of the database does not matter.
+ * Finds a text as {@linkplain WordBounds whole words}. It ignores case, and the
+ * differences that a reader cannot see. Only Java compares, so the locale of the database
+ * does not matter.
  */
 final class SearchText {
 
@@ -42,7 +42,10 @@ final class SearchText {
 
 	private final List<EnqueueKey> keys;
 
-	SearchText(String text) {
+	private final WordBounds bounds;
+
+	SearchText(String text, WordBounds bounds) {
+		this.bounds = bounds;
 		this.words = fold(text, true).strip();
 		this.keys = Stream.of(text, fold(text, false).strip())
 			.distinct()
@@ -90,7 +93,8 @@ final class SearchText {
 
 	boolean isId(UUID id) {
 		String text = id.toString();
-		return text.equals(this.words) || (this.words.length() == SHORT_FORM && text.endsWith(this.words));
+		return text.equals(this.words)
+				|| (mayBeShortened() && this.words.length() == SHORT_FORM && text.endsWith(this.words));
 	}
 
 	boolean isEventId(@Nullable String id) {
@@ -98,7 +102,15 @@ final class SearchText {
 	}
 
 	boolean isDigestOf(byte[] keyHash) {
-		return this.words.length() >= SHORT_FORM && HexFormat.of().formatHex(keyHash).startsWith(this.words);
+		if (this.words.length() < SHORT_FORM) {
+			return false;
+		}
+		String digest = HexFormat.of().formatHex(keyHash);
+		return (mayBeShortened()) ? digest.startsWith(this.words) : digest.equals(this.words);
+	}
+
+	private boolean mayBeShortened() {
+		return this.bounds == WordBounds.LOOSE;
 	}
 
 	boolean isIn(String value) {
@@ -107,16 +119,11 @@ final class SearchText {
 		}
 		String text = fold(value, true);
 		for (int start = text.indexOf(this.words); start >= 0; start = text.indexOf(this.words, start + 1)) {
-			if (!splitsWord(text, start) && !splitsWord(text, start + this.words.length())) {
+			if (this.bounds.enclose(text, start, start + this.words.length())) {
 				return true;
 			}
 		}
 		return false;
-	}
-
-	private static boolean splitsWord(String text, int index) {
-		return index > 0 && index < text.length() && Character.isLetterOrDigit(text.codePointBefore(index))
-				&& Character.isLetterOrDigit(text.codePointAt(index));
 	}
 
 	/**

@@ -78,6 +78,17 @@ final class TextMatcher {
 		return new Matches(matches, examined);
 	}
 
+	/**
+	 * Return the jobs that have the text themselves, whatever it takes to read them.
+	 */
+	List<UUID> ownMatches(List<UUID> ids) {
+		Set<UUID> wanted = new LinkedHashSet<>(ids);
+		while (!this.read.keySet().containsAll(wanted)) {
+			read(wanted);
+		}
+		return ids.stream().filter((id) -> ownMatch(id).isPresent()).toList();
+	}
+
 	private Map<UUID, Link> links(List<UUID> ids) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_levels",
 				MAX_LEVELS);

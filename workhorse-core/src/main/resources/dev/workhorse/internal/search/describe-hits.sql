@@ -10,7 +10,10 @@ select
     when pg_column_size(job.payload) > :max_bytes then null
     when octet_length(cast(job.payload as text)) <= :max_bytes then job.payload
   end as payload,
-  (select current.error ->> 'type' from workhorse.current_error(job.id) as current limit 1) as error_type
+  case
+    when job.options -> 'erased' is not null then 'erased'
+    else (select current.error ->> 'type' from workhorse.current_error(job.id) as current limit 1)
+  end as error_type
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
 left join lateral (select * from workhorse.job_run where job_run.job_id = job.id limit 1) as run on true

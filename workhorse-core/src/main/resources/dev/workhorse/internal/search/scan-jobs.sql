@@ -73,6 +73,7 @@ passing as materialized (
       and (cast(:type as text) is null or job.type = :type)
       and (cast(:tag as text) is null or :tag = any (job.tags))
       and (cast(:parent_id as uuid) is null or job.parent_id = :parent_id)
+      and (cast(:schedule as text) is null or job.occurrence ->> 'name' = :schedule)
     limit 1
   ) as job
   where (

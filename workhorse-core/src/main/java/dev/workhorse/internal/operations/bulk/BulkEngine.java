@@ -74,14 +74,16 @@ public final class BulkEngine {
 
 	public BulkProgress prepare(BulkAction action, JobSearch search) {
 		if (action.kind() == BulkAction.Kind.ERASE) {
-			return new ErasureSelection(this.transaction, this.selection).prepare(search, found(action, search));
+			return new ErasureSelection(this.transaction, this.scanner, this.selection).prepare(search,
+					found(action, search));
 		}
 		return prepare(action, found(action, search));
 	}
 
 	public BulkProgress erase(JobSearch search, Audit audit) {
 		BulkProgress count = prepare(BulkAction.erase(), search);
-		return ErasureSelection.Count.of(complete(count.id(), audit), count.recurringJobs());
+		return ErasureSelection.Count.of(complete(count.id(), audit), count.recurringJobs(), count.lookalikes(),
+				count.examples());
 	}
 
 	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {

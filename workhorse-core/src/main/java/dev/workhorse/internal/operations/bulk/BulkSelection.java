@@ -57,7 +57,7 @@ final class BulkSelection {
 	private static final SqlStatement DISCARD_BULK_ACTION = SqlStatement.load(BulkSelection.class,
 			"discard-bulk-action.sql");
 
-	private static final int MAX_TYPES = 5;
+	static final int MAX_TYPES = 5;
 
 	/** The consequences that {@code relatives} does not count. */
 	private static final Set<String> CONTINUING = Set.of("started", "resumed");
@@ -80,12 +80,16 @@ final class BulkSelection {
 		if (runAt != null && !runAt.isAfter(this.transaction.execute((session) -> session.jdbc().now()))) {
 			throw new InvalidRequestException("runAt", "in the future", runAt.toString());
 		}
-		PreparedAction action = PreparedAction.of(request);
-		MapSqlParameterSource values = values(action);
-		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values));
+		PreparedAction action = create(request, name);
 		jobs.forEachPage((ids) -> add(action, ids, name));
 		return this.transaction.writeMany(name,
-				(session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values, PreparedAction::read));
+				(session) -> session.jdbc().queryOne(ORDER_BY_LINKS, values(action), PreparedAction::read));
+	}
+
+	PreparedAction create(BulkAction request, String name) {
+		PreparedAction action = PreparedAction.of(request);
+		this.transaction.write(name, (session) -> session.jdbc().update(CREATE_BULK_ACTION, values(action)));
+		return action;
 	}
 
 	void add(PreparedAction action, List<UUID> jobIds, String name) {

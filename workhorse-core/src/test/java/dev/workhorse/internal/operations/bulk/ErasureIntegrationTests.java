@@ -21,6 +21,7 @@ import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
+import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -218,18 +219,18 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 	@Test
 	void namesRecurringJobsThatMatchBeforeTheyHaveRun() {
 		this.node.recurringJobs().put("by-payload", "work", Map.of("to", "ada"), Recurrence.every(HOUR));
+		this.node.recurringJobs().put("report ada", "work", "", Recurrence.every(HOUR));
 		this.node.recurringJobs().put("report-ada", "work", "", Recurrence.every(HOUR));
-		this.node.recurringJobs().put("report-adam", "work", "", Recurrence.every(HOUR));
 		JobSearch search = JobSearch.all().matching("ada");
-		assertThat(this.jobs.erase(search, GRACE).recurringJobs().items()).containsExactly("report-ada");
+		assertThat(this.jobs.erase(search, GRACE).recurringJobs().items()).containsExactly("report ada");
 		assertThat(this.jobs.erase(search.inPayloads(), GRACE).recurringJobs().items()).containsExactly("by-payload",
-				"report-ada");
+				"report ada");
 	}
 
 	@Test
 	void needsAFinishedRolloutAtEveryStep() {
 		UUID job = this.node.queue().enqueue("work", "ada");
-		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all());
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all().among(List.of(job)));
 		database.jdbc().update("""
 				insert into workhorse.worker (
 				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until

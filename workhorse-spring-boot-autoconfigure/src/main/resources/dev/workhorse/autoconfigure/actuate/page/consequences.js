@@ -10,6 +10,7 @@ const MAX_TYPES = 5;
 
 /** @type {Record<string, (jobs: string, types: unknown) => unknown>} */
 const SENTENCES = {
+  erased: (jobs, types) => html`This also <strong>erases ${jobs}</strong>, such as children, members and restarts: ${types}.`,
   cancelled: (jobs, types) => html`This also <strong>cancels ${jobs}</strong>: ${types}.`,
   failed: (jobs, types) => html`This also <strong>fails ${jobs}</strong> for lack of a prerequisite: ${types}.`,
   started: (jobs, types) => html`This <strong>starts ${jobs}</strong> with nothing left to wait for: ${types}.`,

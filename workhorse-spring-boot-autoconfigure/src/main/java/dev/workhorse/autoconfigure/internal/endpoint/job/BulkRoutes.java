@@ -56,6 +56,8 @@ public final class BulkRoutes {
 		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request));
 		return new Extended(BulkCount.of(count)).with("recurringJobs", count.recurringJobs().items())
 			.with("recurringJobsCapped", count.recurringJobs().capped())
+			.with("lookalikes", count.lookalikes())
+			.with("examples", count.examples())
 			.with("payloadsSearched", request.values().areShown());
 	}
 

@@ -33,6 +33,8 @@ final class JobCriteria {
 
 	private static final Parameter<UUID> WORKFLOW = Parameter.of("workflow", UUID.class).asFilter();
 
+	private static final Parameter<String> RECURRING_JOB = Parameter.text("recurringJob").asFilter();
+
 	private static final Parameter<List<UUID>> IDS = Parameter.parsed("ids", JobCriteria::ids)
 		.shaped(Parameter.Shape.LIST)
 		.asFilter();
@@ -44,7 +46,7 @@ final class JobCriteria {
 
 	static final List<Parameter<?>> SEARCH = Stream
 		.<Parameter<?>>concat(FILTER.stream(),
-				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, IDS, RETRYING))
+				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING))
 		.toList();
 
 	private JobCriteria() {
@@ -65,6 +67,7 @@ final class JobCriteria {
 		search = with(search, request.get(PARENT), JobSearch::childrenOf);
 		search = with(search, request.get(GROUP), JobSearch::membersOf);
 		search = with(search, request.get(WORKFLOW), JobSearch::inWorkflowOf);
+		search = with(search, request.get(RECURRING_JOB), JobSearch::occurrencesOf);
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
 		Values values = request.values();
