@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.actuate;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -17,10 +18,12 @@ import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
@@ -133,6 +136,8 @@ class JobListPageIntegrationTests {
 		this.queue.enqueue("letter", hers, EnqueueOptions.defaults().queue("letters"));
 		UUID other = this.queue.enqueue("letter", Map.of("to", "bob@example.org"),
 				EnqueueOptions.defaults().queue("letters"));
+		UUID similar = this.queue.enqueue("letter", Map.of("to", "jo.mia@example.org"),
+				EnqueueOptions.defaults().queue("letters"));
 		RecurringJobs recurringJobs = page.bean(RecurringJobs.class);
 		recurringJobs.put("digest-7", "letter", hers, Recurrence.cron("0 0 0 29 2 *"));
 		recurringJobs.put("digest-8", "letter", "", Recurrence.cron("0 0 0 29 2 *"));
@@ -142,22 +147,32 @@ class JobListPageIntegrationTests {
 		browser.awaitText("State");
 		browser.fill("Search", "mia@example.org");
 		browser.click("Search");
-		browser.awaitText("2 jobs found.");
+		browser.awaitText("3 jobs found.");
 		browser.click("Erase data…");
-		assertThat(browser.awaitText("Erase 2 jobs?")).contains("Remove digest-7").doesNotContain("digest-8");
+		assertThat(browser.awaitText("Selected:")).contains("Erase 2 jobs?", "leaves out 1 job", "Remove digest-7")
+			.doesNotContain("digest-8");
+		assertThat(browser.run("document.querySelector('.erase-examples').textContent").asText())
+			.contains("mia@example.org")
+			.doesNotContain("jo.mia");
 		browser.fill("Reason", "Mia@example.org asked");
 		assertThat(browser.run("document.querySelector('dialog [name=reason]').validationMessage").asText())
 			.contains("The reason is kept");
 		browser.run("document.querySelector('dialog [type=checkbox]').click()");
 		page.inspect("erase");
+		recurringJobs.runNow("digest-7", new Audit("ada", "while the dialog is open"));
+		UUID unshown = this.queue.enqueue("letter", hers, EnqueueOptions.defaults().queue("letters"));
+		JobSearch search = JobSearch.all().matching("mia@example.org").inPayloads();
+		Polling.await("the occurrence").until(() -> this.jobs.search(search, null, 10).hits().size() == 5);
 		page.confirm("Erase 2 jobs");
-		browser.awaitText("2 jobs erased.");
+		assertThat(browser.awaitText("still finds 1 job")).contains("2 jobs erased.",
+				"Removed 1 recurring job: digest-7", "Also erased 1 occurrence");
+		page.inspect("erased");
 		browser.click("Close");
 
 		assertThat(recurringJobs.find("digest-7")).isEmpty();
 		assertThat(this.queue.enqueue("letter", hers, webhook)).isEqualTo(letter);
-		assertThat(this.jobs.search(JobSearch.all().matching("mia@example.org").inPayloads(), null, 10).hits())
-			.isEmpty();
+		assertThat(this.jobs.search(search, null, 10).hits()).extracting(SearchHit::id)
+			.containsExactly(unshown, similar);
 		assertThat(this.jobs.find(other).orElseThrow().payload()).contains("bob");
 		assertThat(page.open("job/" + letter).awaitText("Its data was erased")).contains("by ada: ticket 4711")
 			.doesNotContain("Payload", "Erase data…");
@@ -167,6 +182,34 @@ class JobListPageIntegrationTests {
 		browser.click("Remove…");
 		page.confirm("Remove");
 		browser.awaitText("digest-8 was removed.");
+	}
+
+	@Test
+	void offersToEraseACustomerWhoHasOnlyARecurringJob() throws Exception {
+		RecurringJobs recurringJobs = page.bean(RecurringJobs.class);
+		recurringJobs.put("digest-9", "letter", "", Recurrence.cron("0 0 0 29 2 *").tags("customer:nora"));
+
+		Browser browser = page.open("jobs?tag=customer:nora");
+		browser.awaitText("No jobs found.");
+		browser.click("Erase data…");
+		browser.awaitText("Remove digest-9");
+		browser.run("document.querySelector('dialog [type=checkbox]').click()");
+		page.confirm("Remove recurring jobs");
+
+		assertThat(browser.awaitText("finds no more jobs to erase")).contains("Removed 1 recurring job: digest-9");
+		assertThat(recurringJobs.find("digest-9")).isEmpty();
+	}
+
+	@Test
+	void offersOnlyActionsThatFitALongList() throws Exception {
+		this.queue.enqueueAll(Collections.nCopies(51,
+				new EnqueueRequest("letter", "", EnqueueOptions.defaults().queue("drafts").tags("customer:zel"))));
+
+		assertThat(page.open("jobs?tag=customer:zel").awaitText("50 jobs on this page."))
+			.containsOnlyOnce("Erase data…")
+			.doesNotContain("Cancel members…");
+		assertThat(page.open("jobs").awaitText("All jobs:")).doesNotContain("Erase data…");
+		this.jobs.purge("drafts", new Audit("ada", "tidying up"));
 	}
 
 	@Test

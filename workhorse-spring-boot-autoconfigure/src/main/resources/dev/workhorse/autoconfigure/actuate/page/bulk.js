@@ -4,7 +4,7 @@ import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js'
 import { post } from './api.js';
 import { Consequences } from './consequences.js';
 import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
-import { ErasureDetails, removeSelectedSchedules } from './erase.js';
+import { ErasureDetails, ErasureResult, Lookalikes, finishErasure, removeSelectedSchedules } from './erase.js';
 import { many, time } from './format.js';
 import { TimeField } from './parts.js';
 import { Progress } from './progress.js';
@@ -62,7 +62,7 @@ const ACTIONS = {
 const CRITERIA = { q: 'search', errorType: 'error', group: 'members of', workflow: 'workflow of' };
 
 /** @type {Record<string, string>} */
-const FLAGS = { ids: 'selected rows', retrying: 'being retried' };
+const FLAGS = { ids: 'selected jobs', retrying: 'being retried' };
 
 const HOUR = 3600000;
 
@@ -70,7 +70,7 @@ const HOUR = 3600000;
 const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
 
 /** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
-/** @typedef {{ count: Count, audit: Record<string, string> }} Running */
+/** @typedef {{ count: Count, audit: Record<string, string>, removed?: string[] }} Running `removed` names the recurring jobs of an erasure. */
 
 /**
  * The actions that can apply to the jobs of a filter.
@@ -79,7 +79,7 @@ const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
  */
 export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) {
   const present = state ? [state] : jobs?.map((job) => job.state);
-  return Object.keys(ACTIONS).filter((action) => present?.some((one) => ACTIONS[action].states.includes(one)) ?? true);
+  return Object.keys(ACTIONS).filter((action) => ACTIONS[action].states.some((one) => present?.includes(one) ?? true));
 }
 
 /**
@@ -115,7 +115,7 @@ function countJobs({ action, criteria, deadLetters }, runAt) {
  */
 function useBulkAction(request, running) {
   const [state, setState] = useState(running ?? {});
-  const life = useRef({ id: running?.count.id }).current;
+  const life = useRef({ id: running?.count.id, removed: running?.removed ?? [] }).current;
   const discard = () => life.id && post(`bulk-actions/${life.id}`, { action: 'discard' }).catch(() => { /* It expires anyway. */ });
   useEffect(() => () => {
     life.closed = true;
@@ -141,7 +141,7 @@ function useBulkAction(request, running) {
   /** @param {Record<string, string>} fields */
   async function start(fields) {
     try {
-      await proceed(request.action === 'erase' ? await removeSelectedSchedules(fields) : fields);
+      await proceed(request.action === 'erase' ? await removeSelectedSchedules(fields, life.removed) : fields);
     } catch (error) {
       setState({ ...state, error });
     }
@@ -154,17 +154,22 @@ function useBulkAction(request, running) {
     try {
       while (!count.done && !life.stopped && !life.closed) {
         setState({ count, audit, busy: true });
-        sessionStorage.setItem(RUNNING, JSON.stringify({ request, running: { count, audit } }));
+        sessionStorage.setItem(RUNNING, JSON.stringify({ request, running: { count, audit, removed: life.removed } }));
         count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
       }
+      let aftermath;
+      if (request.action === 'erase' && count.done) {
+        setState({ count, audit, busy: true });
+        aftermath = await finishErasure(request.criteria, audit, life.removed);
+      }
       sessionStorage.removeItem(RUNNING);
-      setState({ count, audit });
+      setState({ count, audit, aftermath });
     } catch (error) {
       setState({ count, audit, error });
     }
   }
 
-  return { ...state, prepare, start, proceed, stop: () => { life.stopped = true; } };
+  return { ...state, removed: life.removed, prepare, start, proceed, stop: () => { life.stopped = true; } };
 }
 
 /** @param {{ count: Count, result: string, busy: boolean }} props */
@@ -180,10 +185,13 @@ const Outcome = ({ count, result, busy }) => html`
 function BulkDialog({ request, running, close, onDone }) {
   const { action, criteria } = request;
   const { command, result, text, warning, danger } = ACTIONS[action];
-  const { count, runAt, audit, busy, error, prepare, start, proceed, stop } = useBulkAction(request, running);
+  const { count, runAt, audit, busy, error, removed, aftermath, prepare, start, proceed, stop } = useBulkAction(request, running);
   const needsTime = action === 'reschedule' && !count;
-  const phrase = command.replace('#', count ? many(count.total, 'job') : 'jobs');
-  const asks = count?.total > 0 && !audit;
+  const erases = action === 'erase';
+  const onlySchedules = count?.total === 0 && count.recurringJobs?.length > 0;
+  const jobs = count ? many(count.total, 'job') + (erases && count.relatives > 0 ? ` and ${many(count.relatives, 'related job')}` : '') : 'jobs';
+  const phrase = onlySchedules ? 'Remove recurring jobs' : command.replace('#', jobs);
+  const asks = (count?.total > 0 || onlySchedules) && !audit;
   useEffect(() => {
     if (running) {
       proceed(running.audit);
@@ -218,10 +226,12 @@ function BulkDialog({ request, running, close, onDone }) {
   return html`
     <form onSubmit=${submit}>
       <h2 id="dialog-title" aria-live="polite">
-        ${count?.total === 0 ? 'Nothing to do' : phrase}${asks && (runAt ? ` to ${time(runAt)}?` : '?')}
+        ${count?.total === 0 && !onlySchedules ? 'Nothing to do' : phrase}${asks && (runAt ? ` to ${time(runAt)}?` : '?')}
       </h2>
       <${Scope} criteria=${criteria} />
-      ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${text}</p>`}
+      ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${onlySchedules ? 'No job has this data yet.' : text}</p>`}
+      ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} />`}
+      ${erases && count && !asks && !audit && html`<${Lookalikes} count=${count} />`}
       ${needsTime && html`<${TimeField} name="runAt" label="Run at" filter=${{ runAt: Date.now() + HOUR }} />`}
       ${busy && !count && html`<p class="hint" role="status">Counting…</p>`}
       ${asks && html`
@@ -230,15 +240,15 @@ function BulkDialog({ request, running, close, onDone }) {
         ${action !== 'dismiss' && failedWithPrerequisite(criteria) && html`
           <p class="warning">These jobs fail again at once while their prerequisite is still failed. Run the prerequisite again, and they run with it.</p>`}
         <${Consequences} items=${count.consequences} />
-        ${action === 'erase' && html`<${ErasureDetails} count=${count} criteria=${criteria} />`}
+        ${erases && html`<${ErasureDetails} count=${count} criteria=${criteria} />`}
         <${AuditFields} focus />
         <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />
       <div class="buttons">
         ${busy && audit
           ? html`<button type="button" onClick=${stop}>Stop</button>`
-          : html`<button type="button" onClick=${close}>${audit || count?.done ? 'Close' : 'Go back'}</button>`}
-        ${!busy && !count?.done && html`<button class=${danger ? 'primary danger' : 'primary'}>${asks ? phrase : 'Continue'}</button>`}
+          : html`<button type="button" onClick=${close}>${audit || (count?.done && !asks) ? 'Close' : 'Go back'}</button>`}
+        ${!busy && (!count?.done || asks || error) && html`<button class=${danger ? 'primary danger' : 'primary'}>${asks ? phrase : 'Continue'}</button>`}
       </div>
     </form>`;
 }

@@ -1,23 +1,53 @@
 // What the page says about an erasure: in its dialog, and on the page of an erased job.
 
-import { html, useLayoutEffect, useRef } from './preact.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
 import { many } from './format.js';
-import { Time } from './parts.js';
+import { Tags, Time } from './parts.js';
+import { findAmong } from './search.js';
 
-/** @typedef {{ relatives: number, recurringJobs: string[], recurringJobsCapped: boolean, payloadsSearched: boolean }} ErasureCount */
+/** @typedef {import('./search.js').Criteria} Criteria */
+/**
+ * @typedef {{ total: number, lookalikes: number, examples: string[], recurringJobs: string[], recurringJobsCapped: boolean,
+ *   payloadsSearched: boolean }} ErasureCount
+ */
+/** @typedef {{ late: number, left: ErasureCount }} Aftermath The occurrences that came after the count, and a new count. */
 
 /** Starts the name of a checkbox that selects a recurring job. */
 const REMOVE = 'remove/';
 
 /**
  * Whether a filter can stand for one person. The page does not offer to erase a whole queue.
- * @param {import('./search.js').Criteria} filter
+ * @param {Criteria} filter
  */
 export const mayErase = ({ q, tag, ids }) => Boolean(q || tag || ids);
 
-/** @param {{ count: ErasureCount, criteria: import('./search.js').Criteria }} props */
-export function ErasureDetails({ count: { relatives, recurringJobs, recurringJobsCapped, payloadsSearched }, criteria: { q } }) {
+/** @param {{ count: ErasureCount, q?: string }} props */
+function Examples({ count: { examples, total }, q }) {
+  const [jobs, setJobs] = useState([]);
+  useEffect(() => {
+    findAmong(examples, q).then(setJobs, () => { /* The count is right without them. */ });
+  }, []);
+  return jobs.length > 0 && html`
+    <p class="hint">${total > jobs.length ? 'Some of the selected jobs' : 'Selected'}:</p>
+    <ul class="erase-examples">
+      ${jobs.map((/** @type {import('./job-rows.js').Hit} */ { id, type, tags, matchedBy = '', preview }) => html`
+        <li key=${id}>
+          ${type} <code>${id.slice(-12)}</code><${Tags} tags=${tags} />${' '}
+          ${matchedBy in preview ? html`<mark>${preview[matchedBy]}</mark>` : matchedBy && html`<mark>${matchedBy} matches</mark>`}
+        </li>`)}
+    </ul>`;
+}
+
+/** @param {{ count: ErasureCount }} props */
+export const Lookalikes = ({ count: { lookalikes } }) => lookalikes > 0 && html`
+  <p class="warning">
+    This <strong>leaves out ${many(lookalikes, 'job')}</strong> that the search lists. An erasure takes the text only as a whole tag, key, id, value or word.
+  </p>`;
+
+/** @param {{ count: ErasureCount, criteria: Criteria }} props */
+export function ErasureDetails({ count, criteria: { q } }) {
+  const { total, recurringJobs, recurringJobsCapped, payloadsSearched } = count;
   const hint = useRef();
   useLayoutEffect(() => {
     const { reason } = hint.current.closest('form').elements;
@@ -27,8 +57,8 @@ export function ErasureDetails({ count: { relatives, recurringJobs, recurringJob
     return () => reason.removeEventListener('input', check);
   }, [q]);
   return html`
-    ${relatives > 0 && html`
-      <p class="warning">This also <strong>erases ${many(relatives, 'related job')}</strong>, such as children, restarts and jobs of the same events.</p>`}
+    ${total > 0 && html`<${Examples} count=${count} q=${q} />`}
+    <${Lookalikes} count=${count} />
     ${q && !payloadsSearched && html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`}
     ${recurringJobs.length > 0 && html`
       <fieldset class="erase-schedules">
@@ -36,28 +66,79 @@ export function ErasureDetails({ count: { relatives, recurringJobs, recurringJob
         ${recurringJobs.map((name) => html`<label key=${name}><input type="checkbox" name=${REMOVE + name} /> Remove ${name}</label>`)}
         ${recurringJobsCapped && html`<p class="hint">Showing the first ${recurringJobs.length}.</p>`}
       </fieldset>`}
-    <p class="hint" ref=${hint}>The reason is kept, so give a ticket number and no personal data.</p>`;
+    <p class="hint" ref=${hint}>
+      Data that a handler copied into another job, such as a parent’s log or result, stays there.
+      The reason is kept, so give a ticket number and no personal data.
+    </p>`;
 }
 
 /**
  * Removes the recurring jobs that a form selects, and returns its other fields.
  * @param {Record<string, string>} fields
+ * @param {string[]} removed Receives their names, and has those of an earlier try.
  */
-export async function removeSelectedSchedules(fields) {
+export async function removeSelectedSchedules(fields, removed) {
   const audit = Object.fromEntries(Object.entries(fields).filter(([field]) => !field.startsWith(REMOVE)));
-  for (const name of Object.keys(fields).filter((field) => field.startsWith(REMOVE)).map((field) => field.slice(REMOVE.length))) {
+  const selected = Object.keys(fields).filter((field) => field.startsWith(REMOVE)).map((field) => field.slice(REMOVE.length));
+  for (const name of selected.filter((each) => !removed.includes(each))) {
     const { outcome } = await post(`recurring-jobs/${name}`, { action: 'remove', ...audit }).catch((error) => {
       throw error.status ? refusal(`Could not remove ${name}. ${error.message}`) : error;
     });
     if (outcome !== 'removed') {
       throw refusal(`The code declares ${name}, so you can only pause it, under Recurring.`);
     }
+    removed.push(name);
   }
   return audit;
 }
 
 /** @param {string} message */
 const refusal = (message) => Object.assign(new Error(`${message} Nothing was erased. Clear its checkbox and try again.`), { status: 409 });
+
+/**
+ * @param {Criteria} criteria
+ * @returns {Promise<ErasureCount>}
+ */
+async function recount(criteria) {
+  const count = await post('bulk-actions', { ...criteria, action: 'erase' });
+  await post(`bulk-actions/${count.id}`, { action: 'discard' });
+  return count;
+}
+
+/**
+ * Erases the matching jobs that the removed recurring jobs made after the count, and counts what is left.
+ * @param {Criteria} criteria
+ * @param {Record<string, string>} audit
+ * @param {string[]} removed
+ * @returns {Promise<Aftermath>}
+ */
+export async function finishErasure(criteria, audit, removed) {
+  const left = await recount(criteria);
+  let late = 0;
+  for (const recurringJob of left.total > 0 ? removed : []) {
+    let count = await post('bulk-actions', { ...criteria, recurringJob, action: 'erase' });
+    while (!count.done) {
+      count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
+    }
+    late += count.applied;
+  }
+  return { late, left: late > 0 ? await recount(criteria) : left };
+}
+
+/** @param {{ removed: string[], aftermath?: Aftermath }} props */
+export const ErasureResult = ({ removed, aftermath }) => html`
+  ${removed.length > 0 && html`<p>Removed ${many(removed.length, 'recurring job')}: <code>${removed.join(', ')}</code>.</p>`}
+  ${aftermath && html`<${Remainder} ...${aftermath} />`}`;
+
+/** @param {Aftermath} props */
+const Remainder = ({ late, left }) => html`
+  ${late > 0 && html`<p>Also erased ${many(late, 'occurrence')} from between the count and the removal.</p>`}
+  ${left.total > 0
+    ? html`<p class="warning">The search <strong>still finds ${many(left.total, 'job')}</strong> to erase. Close this dialog and erase again.</p>`
+    : html`<p>The search finds no more jobs to erase.</p>`}
+  <${Lookalikes} count=${left} />
+  ${left.recurringJobs.length > 0 && html`
+    <p class="warning">These recurring jobs stay, and can store the data again: <code>${left.recurringJobs.join(', ')}</code>.</p>`}`;
 
 /** @param {{ erasure?: { at: string, by: string, reason: string } }} props */
 export const Erased = ({ erasure }) => erasure && html`

@@ -55,8 +55,10 @@ function Results({ filter, data }) {
     picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id]);
   const complete = !search.next && !filter.after;
   const scope = { ...filter, after: undefined, ids: picked.length > 0 ? picked.join(',') : filter.ids };
-  const actions = mayAct && search.items.length > 0
-    ? [...actionsFor(filter, complete ? search.items : undefined), ...(mayErase(scope) ? ['erase'] : [])] : [];
+  const found = search.items.length > 0;
+  // A recurring job may have the data although no job does.
+  const erasable = mayAct && mayErase(scope) && (found || search.status === 'done');
+  const actions = [...(mayAct && found ? actionsFor(filter, complete ? search.items : undefined) : []), ...(erasable ? ['erase'] : [])];
   const all = Object.values(scope).some(Boolean) ? 'All matching jobs' : 'All jobs';
   return html`
     ${search.error && html`<p class="warning" role="alert">${search.error}</p>`}
@@ -64,8 +66,8 @@ function Results({ filter, data }) {
       <p role="status"><${Status} ...${searching} /></p>
       ${actions.length > 0 && html`
         <div class="buttons">
-          <span>${picked.length > 0 ? `${picked.length} selected` : all}:</span>
-          ${actions.map((action) => html`<${BulkButton} action=${action} filter=${scope} onDone=${() => setPicked([])} />`)}
+          <span>${picked.length > 0 ? `${picked.length} selected` : found ? all : 'Recurring jobs may still have this data'}:</span>
+          ${actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scope} onDone=${() => setPicked([])} />`)}
         </div>`}
     </div>
     ${filter.q && complete && search.status === 'done' && search.items.length === 0 && html`<${OtherSearches} filter=${filter} />`}

@@ -48,6 +48,14 @@ export async function findById(text) {
 }
 
 /**
+ * Reads a few jobs, and where they have the text.
+ * @param {string[]} ids
+ * @param {string} [text]
+ * @returns {Promise<import('./job-rows.js').Hit[]>}
+ */
+export const findAmong = async (ids, text) => (await get('search', { ids: ids.join(',') }, asHeader(text))).items;
+
+/**
  * @param {Criteria} criteria
  * @param {Search} before
  * @returns {Promise<Search>}
