@@ -49,7 +49,14 @@ public final class JobScanner {
 
 	private final KeyHasher hasher;
 
+	private final int maxWalked;
+
 	public JobScanner(CallerTransaction transaction, KeyHasher hasher) {
+		this(transaction, hasher, LinkQueries.MAX_WALKED);
+	}
+
+	public JobScanner(CallerTransaction transaction, KeyHasher hasher, int maxWalked) {
+		this.maxWalked = maxWalked;
 		this.transaction = transaction;
 		this.hasher = hasher;
 	}
@@ -99,10 +106,10 @@ public final class JobScanner {
 	private void forEachLinkedStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
 		MapSqlParameterSource values = values(search, Objects.requireNonNull(narrowest(search)), null)
 			.addValue("needed", source.label())
-			.addValue("max_jobs", LinkQueries.MAX_WALKED);
+			.addValue("max_jobs", this.maxWalked);
 		Scan scan;
 		do {
-			scan = this.transaction.queryMany(SCAN_JOBS, values, Scan::read).get(0);
+			scan = read(values);
 			forEachMatch(search, scan.ids(), action);
 			values.addValue("before_id", scan.lastId());
 		}
@@ -167,10 +174,14 @@ public final class JobScanner {
 	}
 
 	private Scan read(JobSearch search, Source source, @Nullable UUID after) {
-		return this.transaction.queryMany(SCAN_JOBS, values(search, source, after), Scan::read).get(0);
+		return read(values(search, source, after));
 	}
 
-	private static MapSqlParameterSource values(JobSearch search, Source source, @Nullable UUID after) {
+	private Scan read(MapSqlParameterSource values) {
+		return this.transaction.queryMany(SCAN_JOBS, values, (row, index) -> Scan.read(row, this.maxWalked)).get(0);
+	}
+
+	private MapSqlParameterSource values(JobSearch search, Source source, @Nullable UUID after) {
 		JobFilter filter = search.filter();
 		JobState state = filter.state();
 		return new MapSqlParameterSource("source", source.label()).addValue("needed", Source.ALL.label())
@@ -185,7 +196,7 @@ public final class JobScanner {
 			.addValue("group_id", search.groupId(), Types.OTHER)
 			.addValue("workflow_id", search.workflowJobId(), Types.OTHER)
 			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
-			.addValue("max_walked", LinkQueries.MAX_WALKED)
+			.addValue("max_walked", this.maxWalked)
 			.addValue("retrying", search.isRetrying())
 			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
@@ -249,9 +260,9 @@ public final class JobScanner {
 	private record Scan(List<UUID> ids, List<Long> positions, Map<UUID, String> matches, int scanned,
 			@Nullable UUID lastId) {
 
-		static Scan read(ResultSet row, int index) throws SQLException {
+		static Scan read(ResultSet row, int maxWalked) throws SQLException {
 			if (row.getBoolean("too_large")) {
-				throw new InvalidRequestException("workflow", "a workflow with fewer than " + LinkQueries.MAX_WALKED
+				throw new InvalidRequestException("workflow", "a workflow with fewer than " + maxWalked
 						+ " jobs and links; search one of its groups or parents instead", "a larger one");
 			}
 			return new Scan(List.of((UUID[]) row.getArray("ids").getArray()),

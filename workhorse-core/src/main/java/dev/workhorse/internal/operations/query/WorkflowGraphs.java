@@ -41,18 +41,29 @@ public final class WorkflowGraphs {
 
 	private final WorkflowJobs jobs;
 
+	private final int maxWalked;
+
+	private final int maxRows;
+
 	public WorkflowGraphs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
+		this(transaction, holds, LinkQueries.MAX_WALKED, MAX_ROWS);
+	}
+
+	public WorkflowGraphs(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds,
+			int maxWalked, int maxRows) {
 		this.jobs = new WorkflowJobs(transaction, holds);
+		this.maxWalked = maxWalked;
+		this.maxRows = maxRows;
 	}
 
 	public Optional<WorkflowGraph> find(UUID jobId) {
 		MapSqlParameterSource values = new MapSqlParameterSource("workflow_id", Objects.requireNonNull(jobId, "jobId"))
-			.addValue("max_walked", LinkQueries.MAX_WALKED)
-			.addValue("max_rows", MAX_ROWS);
+			.addValue("max_walked", this.maxWalked)
+			.addValue("max_rows", this.maxRows);
 		WorkflowLayout layout = new WorkflowLayout();
 		List<Boolean> capped = this.jobs.query(READ_WORKFLOW, values, (row, index) -> {
 			add(layout, row);
-			return row.getBoolean("capped") || index + 1 == MAX_ROWS;
+			return row.getBoolean("capped") || index + 1 == this.maxRows;
 		});
 		return (capped.isEmpty()) ? Optional.empty()
 				: Optional.of(new WorkflowGraph(nodes(layout.fold()), capped.contains(true)));
