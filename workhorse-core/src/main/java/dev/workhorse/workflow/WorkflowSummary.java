@@ -37,8 +37,9 @@ public final class WorkflowSummary {
 	/**
 	 * Return whether the workflow waits for a job that needs you. That job is an open
 	 * dead letter, has no handler, is in a paused queue, is held by a lingering handler,
-	 * or is retrying after three failed attempts or with its next attempt more than a
-	 * minute away.
+	 * is retrying after three failed attempts, or is retrying or postponed with its next
+	 * attempt more than a minute away. A job that waits behind another of its key is as
+	 * stuck as that one.
 	 * @return whether it is stuck
 	 */
 	public boolean isStuck() {
@@ -47,7 +48,7 @@ public final class WorkflowSummary {
 
 	/**
 	 * Return a job that the workflow waits for. If the workflow is stuck, this job is a
-	 * cause.
+	 * cause, which may be ahead of one of its jobs without being part of it.
 	 * @return the awaited job, or {@code null} if it has just ended
 	 */
 	public @Nullable WorkflowJob awaited() {

@@ -32,6 +32,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class JobHolds {
 
+	/** After this many failed attempts, a job's retries need attention. */
+	public static final int MANY_ATTEMPTS = 3;
+
 	private static final SqlStatement FIND_HOLDS = SqlStatement.load(JobHolds.class, "find-holds.sql");
 
 	private static final SqlStatement FIND_REACHED_LIMITS = SqlStatement.load(JobHolds.class,

@@ -2,7 +2,6 @@ package dev.workhorse.internal.operations.query;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -45,21 +43,37 @@ public final class OpenWorkflows {
 
 	private static final int MAX_WAITS = 30_000;
 
-	private static final Set<String> HOLDS_THAT_NEED_HELP = Set.of("unhandled", "paused", "lingering-handler");
-
-	private static final int MANY_ATTEMPTS = 3;
-
-	private static final Duration LONG_BACKOFF = Duration.ofMinutes(1);
-
 	private final WorkflowJobs jobs;
 
+	private final int maxScanned;
+
 	public OpenWorkflows(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds) {
+		this(transaction, holds, MAX_SCANNED);
+	}
+
+	public OpenWorkflows(CallerTransaction transaction, Function<Collection<UUID>, Map<UUID, List<JobHold>>> holds,
+			int maxScanned) {
 		this.jobs = new WorkflowJobs(transaction, holds);
+		this.maxScanned = maxScanned;
 	}
 
 	public Excerpt<WorkflowSummary> list(int max) {
 		Bounds.page(max);
-		MapSqlParameterSource values = new MapSqlParameterSource("max_scanned", MAX_SCANNED)
+		Excerpt<Found> found = find();
+		return new Excerpt<>(describe(found.items().stream().limit(max).toList()),
+				found.capped() || found.items().size() > max);
+	}
+
+	/**
+	 * Find the job that each stuck workflow is named after.
+	 */
+	public Excerpt<UUID> stuck() {
+		Excerpt<Found> found = find();
+		return new Excerpt<>(found.items().stream().filter(Found::stuck).map(Found::jobId).toList(), found.capped());
+	}
+
+	private Excerpt<Found> find() {
+		MapSqlParameterSource values = new MapSqlParameterSource("max_scanned", this.maxScanned)
 			.addValue("max_awaited", MAX_AWAITED)
 			.addValue("max_rows", MAX_WAITS);
 		List<Wait> waits = new ArrayList<>();
@@ -70,13 +84,22 @@ public final class OpenWorkflows {
 			return row.getBoolean("capped");
 		}).contains(true);
 		Set<UUID> waiters = waits.stream().map(Wait::waiterId).collect(Collectors.toSet());
-		Map<UUID, List<JobHold>> holds = this.jobs
-			.holds(waits.stream().filter(Wait::mayBeHeld).map(Wait::jobId).distinct().toList());
-		List<Found> found = workflows(waits).stream()
-			.map((workflow) -> judge(workflow, waiters, holds))
+		Map<UUID, UUID> causes = causes(waits);
+		return new Excerpt<>(workflows(waits).stream()
+			.map((workflow) -> judge(workflow, waiters, causes))
 			.sorted(Comparator.comparing((Found workflow) -> !workflow.stuck()).thenComparing(Found::jobId))
-			.toList();
-		return new Excerpt<>(describe(found.subList(0, Math.min(max, found.size()))), capped || found.size() > max);
+			.toList(), capped);
+	}
+
+	private Map<UUID, UUID> causes(List<Wait> waits) {
+		if (waits.isEmpty()) {
+			return Map.of();
+		}
+		StuckJobs stuck = new StuckJobs();
+		waits.forEach((wait) -> stuck.addWait(wait.waiterId(), wait.jobId()));
+		waits.stream().filter(Wait::isFailed).map(Wait::jobId).forEach(stuck::addDeadLetter);
+		stuck.addLive(waits.stream().filter(Wait::mayBeHeld).map(Wait::jobId).toList(), this.jobs, waits.get(0).at());
+		return stuck.causes();
 	}
 
 	// Union-find over the jobs.
@@ -98,34 +121,21 @@ public final class OpenWorkflows {
 		return root;
 	}
 
-	private static Found judge(List<Wait> workflow, Set<UUID> waiters, Map<UUID, List<JobHold>> holds) {
+	private static Found judge(List<Wait> workflow, Set<UUID> waiters, Map<UUID, UUID> causes) {
 		List<Wait> open = workflow.stream().filter((wait) -> !wait.jobId().equals(wait.waiterId())).toList();
 		Set<UUID> awaited = open.stream().map(Wait::jobId).collect(Collectors.toSet());
 		UUID last = Collections.min(workflow.stream().map(Wait::waiterId).toList(),
 				Comparator.comparing((UUID id) -> awaited.contains(id)).thenComparing(Comparator.naturalOrder()));
-		// Prefer a job that needs help, then one that is not just waiting for others.
+		// Prefer a job that is stuck, then one that is not just waiting for others.
 		return open.stream()
 			.filter((wait) -> wait.state() != null)
-			.min(Comparator.comparing((Wait wait) -> !needsHelp(wait, holds))
+			.min(Comparator.comparing((Wait wait) -> !causes.containsKey(wait.jobId()))
 				.thenComparing((wait) -> waiters.contains(wait.jobId()))
 				.thenComparing((wait) -> !wait.isFailed())
 				.thenComparing(Wait::jobId))
-			.map((wait) -> new Found(last, needsHelp(wait, holds), wait.jobId()))
+			.map((wait) -> new Found(last, causes.containsKey(wait.jobId()),
+					causes.getOrDefault(wait.jobId(), wait.jobId())))
 			.orElse(new Found(last, false, null));
-	}
-
-	/**
-	 * The definition of stuck.
-	 */
-	private static boolean needsHelp(Wait wait, Map<UUID, List<JobHold>> holds) {
-		return wait.isFailed() || holds.getOrDefault(wait.jobId(), List.of())
-			.stream()
-			.anyMatch((hold) -> HOLDS_THAT_NEED_HELP.contains(hold.kind()) || isSlowRetry(hold, wait.at()));
-	}
-
-	private static boolean isSlowRetry(JobHold hold, Instant now) {
-		return hold.kind().equals("retry") && (Objects.requireNonNullElse(hold.count(), 0L) >= MANY_ATTEMPTS
-				|| Objects.requireNonNullElse(hold.until(), now).isAfter(now.plus(LONG_BACKOFF)));
 	}
 
 	private List<WorkflowSummary> describe(List<Found> workflows) {
@@ -153,22 +163,18 @@ public final class OpenWorkflows {
 	 * @param waiterId the waiting job
 	 * @param jobId the awaited job, or the waiter itself in a row that only lists it
 	 * @param state the state of the awaited job, {@code null} if it needs nothing more
+	 * @param mayBeHeld whether it is ready, scheduled or behind a predecessor
 	 * @param at the time of the database
 	 */
-	private record Wait(UUID waiterId, UUID jobId, @Nullable String state, Instant at) {
+	private record Wait(UUID waiterId, UUID jobId, @Nullable String state, boolean mayBeHeld, Instant at) {
 
 		static Wait read(ResultSet row) throws SQLException {
 			return new Wait(row.getObject("waiter_id", UUID.class), row.getObject("job_id", UUID.class),
-					row.getString("state"), SqlValues.instant(row, "at"));
+					row.getString("state"), row.getBoolean("may_be_held"), SqlValues.instant(row, "at"));
 		}
 
 		boolean isFailed() {
 			return "failed".equals(this.state);
-		}
-
-		// A waiting job needs no handler yet, and a pause does not delay it.
-		boolean mayBeHeld() {
-			return "ready".equals(this.state) || "scheduled".equals(this.state);
 		}
 
 	}

@@ -1,7 +1,7 @@
 -- Lists which jobs wait for which, for the list of workflows. A waiter is a held dependent or callback, a parent that
 -- waits for children, or a dead letter that a retry of the awaited job would revive. It comes with the job that it
 -- watches, its first :max_awaited jobs that have not been seen to end, and those that are dead letters or retrying.
--- Each of the four scans stops at :max_scanned rows. A row without a waiter says whether one did, or whether
+-- Each scan stops at :max_scanned rows. A row without a waiter says whether that may have left a wait out, or whether
 -- there were :max_rows rows. The state is null for a job that has ended and needs no attention.
 -- Locks: none.
 -- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_retrying_idx, job_outcome_open_idx, job_waiter_pk,
@@ -14,12 +14,27 @@ with held as materialized (
   limit :max_scanned
 ),
 -- Waits without a timeout come first.
-suspended as materialized (
+not_due as materialized (
   select job_id, fence, state
   from workhorse.job_run
   where state in ('scheduled', 'waiting') and after_id is null
   order by run_at desc
   limit :max_scanned
+),
+-- Scheduled jobs share that index. If they fill the scan, look for parents among the waits, which finished jobs keep.
+recent_wait as materialized (
+  select job_id
+  from workhorse.job_wait
+  where (select count(*) from not_due) = :max_scanned
+  order by job_id desc
+  limit :max_scanned
+),
+suspended as (
+  select job_id, fence, state from not_due
+  union
+  select run.*
+  from (select distinct job_id from recent_wait) as wait
+  cross join lateral (select job_id, fence, state from workhorse.job_run where job_id = wait.job_id limit 1) as run
 ),
 letter as materialized (
   select job_id
@@ -107,16 +122,18 @@ listed as materialized (
 )
 select
   listed.waiter_id, listed.job_id, false as capped, (select workhorse.clock()) as at,
-  coalesce((select cast(state as text) from workhorse.job_run where job_id = listed.job_id), (
+  run.state in ('ready', 'scheduled') or run.after_id <> listed.job_id as may_be_held,
+  coalesce(cast(run.state as text), (
     select state from workhorse.job_outcome
     where job_id = listed.job_id and state = 'failed' and not dismissed and workhorse.successor(job_id) is null
   )) as state
 from listed
+left join lateral (select state, after_id from workhorse.job_run where job_id = listed.job_id limit 1) as run on true
 union all
 select
   null, null,
   (select count(*) from listed) = :max_rows or :max_scanned in (
-    (select count(*) from held), (select count(*) from suspended), (select count(*) from letter),
+    (select count(*) from held), (select count(*) from recent_wait), (select count(*) from letter),
     (select count(*) from retrying)
   ),
-  null, null
+  null, null, null
