@@ -191,8 +191,8 @@ class SignalsIntegrationTests {
 		this.workflows.signal(job, "review", List.of());
 		this.node.run(job);
 		assertThatExceptionOfType(JobNotSucceededException.class).isThrownBy(() -> finish(dependent))
-			.withMessageEndingWith(
-					job + " failed; retry it to retry this job too. If another job has taken over, retry this job");
+			.withMessageEndingWith(job
+					+ " failed; retry it to retry this job too. If another job has taken over, retry its direct dependents");
 	}
 
 	@Test

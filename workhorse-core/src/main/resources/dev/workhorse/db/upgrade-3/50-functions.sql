@@ -80,6 +80,34 @@ begin
 end
 $$;
 
+create or replace function ${schema}.error_matches(error jsonb, name text) returns boolean
+language plpgsql immutable
+as $$
+declare
+  class_name text := error ->> 'type';
+  short_name text := ${schema}.simple_name(class_name);
+  cause text;
+begin
+  if name in (class_name, short_name) then
+    return true;
+  end if;
+  cause := ${schema}.error_cause(error);
+  return coalesce(name in (
+    cause, ${schema}.error_name(class_name, cause), ${schema}.error_name(short_name, cause),
+    case when cause is null then class_name || ' without a cause' end
+  ), false);
+end
+$$;
+
+create or replace function ${schema}.error_name(class_name text, cause text) returns text
+language sql immutable
+as $$
+  select class_name || coalesce(
+    ' caused by ' || cause,
+    case when class_name = 'prerequisite-failed' then '' else ' without a cause' end
+  )
+$$;
+
 create or replace function ${schema}.failure_obstacle(of_job uuid) returns text
 language plpgsql stable strict
 set enable_seqscan = off
@@ -392,11 +420,18 @@ begin
     return 'cancelled';
   elsif found then
     perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
-      'type', 'prerequisite-failed', 'message', format(case cause.ended
-        when 'failed'
-        then 'Prerequisite %s failed; retry it to retry this job too. If another job has taken over, retry this job'
-        else 'Prerequisite %s was removed; enqueue both jobs again'
-      end, cause.job_id)
+      'type', 'prerequisite-failed', 'message', coalesce(
+        (
+          select error ->> 'message'
+          from ${schema}.job_outcome
+          where job_id = cause.job_id and error_type = 'prerequisite-failed'
+        ),
+        format(case cause.ended
+          when 'failed' then 'Prerequisite %s failed; retry it to retry this job too. '
+            || 'If another job has taken over, retry its direct dependents'
+          else 'Prerequisite %s was removed; enqueue it and its dependents again'
+        end, cause.job_id)
+      )
     ), moment);
     return 'failed';
   end if;

@@ -6,18 +6,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.IntFunction;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.internal.operations.query.DeadLetters;
+import dev.workhorse.internal.operations.query.JobHolds;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJob;
-import dev.workhorse.workflow.WorkflowSummary;
 
 /**
  * Decides what needs attention. It runs one statement, and then only the bounded queries
@@ -30,8 +31,6 @@ public final class Issues {
 
 	/** An occasional retry is normal. */
 	private static final int MANY_RETRYING_JOBS = 10;
-
-	private static final int MANY_ATTEMPTS = 3;
 
 	/** A superseded handler often needs a moment to return. */
 	private static final Duration LINGERING_GRACE = Duration.ofSeconds(10);
@@ -76,7 +75,7 @@ public final class Issues {
 	}
 
 	private List<Issue> failed(Instant recent) {
-		Excerpt<ErrorGroup> groups = this.jobs.deadLettersByError(DeadLetterFilter.all());
+		Excerpt<ErrorGroup> groups = new DeadLetters(this.transaction).causes();
 		return groups.items()
 			.stream()
 			.filter((group) -> group.latestAt().isAfter(recent))
@@ -88,15 +87,15 @@ public final class Issues {
 		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
 		return groups.items()
 			.stream()
-			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || group.highestAttempt() >= MANY_ATTEMPTS)
+			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || group.highestAttempt() >= JobHolds.MANY_ATTEMPTS)
 			.map((group) -> FoundIssue.retrying(group, groups.capped()))
 			.toList();
 	}
 
 	private List<Issue> stuckWorkflows() {
-		Excerpt<WorkflowSummary> open = new OpenWorkflows(this.transaction, this.jobs::holds).list(Bounds.MAX_PAGE);
-		long stuck = open.items().stream().filter(WorkflowSummary::isStuck).count();
-		return (stuck > 0) ? List.of(FoundIssue.stuckWorkflows(stuck, open.capped())) : List.of();
+		Excerpt<UUID> stuck = new OpenWorkflows(this.transaction, this.jobs::holds).stuck();
+		return (stuck.items().isEmpty()) ? List.of()
+				: List.of(FoundIssue.stuckWorkflows(stuck.items().size(), stuck.capped()));
 	}
 
 	private List<Issue> lingering(Instant before) {

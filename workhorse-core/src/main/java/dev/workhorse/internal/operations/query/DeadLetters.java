@@ -45,20 +45,33 @@ public final class DeadLetters {
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
-		return this.transaction.query(GROUP_DEAD_LETTERS,
-				filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter).addValue("by_cause",
-						false),
+		return this.transaction.queryMany(GROUP_DEAD_LETTERS, grouping(filter, false, false),
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
 	}
 
 	public Excerpt<ErrorGroup> byError(DeadLetterFilter filter) {
-		List<ErrorGroup> groups = this.transaction.query(GROUP_DEAD_LETTERS,
-				filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter).addValue("by_cause",
-						true),
+		return byError(filter, false);
+	}
+
+	/**
+	 * Group the dead letters by error, without those that only failed with another one.
+	 */
+	public Excerpt<ErrorGroup> causes() {
+		return byError(DeadLetterFilter.all(), true);
+	}
+
+	private Excerpt<ErrorGroup> byError(DeadLetterFilter filter, boolean onlyCauses) {
+		List<ErrorGroup> groups = this.transaction.queryMany(GROUP_DEAD_LETTERS, grouping(filter, true, onlyCauses),
 				ErrorGroups::deadLetters);
 		return new Excerpt<>(groups, groups.size() >= Bounds.MAX_PAGE || areCountsCapped(filter));
+	}
+
+	private static MapSqlParameterSource grouping(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
+		return filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter)
+			.addValue("by_cause", byCause)
+			.addValue("only_causes", onlyCauses);
 	}
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {

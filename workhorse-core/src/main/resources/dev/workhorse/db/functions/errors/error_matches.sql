@@ -15,6 +15,10 @@ begin
     return true;
   end if;
   cause := workhorse.error_cause(error);
-  return coalesce(name in (cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause)), false);
+  return coalesce(name in (
+    cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause),
+    -- Earlier releases spelled every group without a cause so.
+    case when cause is null then class_name || ' without a cause' end
+  ), false);
 end
 $$;

@@ -38,11 +38,19 @@ begin
     return 'cancelled';
   elsif found then
     perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
-      'type', 'prerequisite-failed', 'message', format(case cause.ended
-        when 'failed'
-        then 'Prerequisite %s failed; retry it to retry this job too. If another job has taken over, retry this job'
-        else 'Prerequisite %s was removed; enqueue both jobs again'
-      end, cause.job_id)
+      'type', 'prerequisite-failed', 'message', coalesce(
+        -- Name the job that really failed, since one that only failed with it cannot be retried on its own.
+        (
+          select error ->> 'message'
+          from workhorse.job_outcome
+          where job_id = cause.job_id and error_type = 'prerequisite-failed'
+        ),
+        format(case cause.ended
+          when 'failed' then 'Prerequisite %s failed; retry it to retry this job too. '
+            || 'If another job has taken over, retry its direct dependents'
+          else 'Prerequisite %s was removed; enqueue it and its dependents again'
+        end, cause.job_id)
+      )
     ), moment);
     return 'failed';
   end if;

@@ -1,8 +1,8 @@
 -- Groups the dead letters that match a filter by job type, exception class and, with :by_cause, root cause. It skips
 -- dismissed, redriven and replaced ones, and scans only the latest :max_scanned. The "limit 1" keeps the planner from
--- joining whole tables.
+-- joining whole tables. With :only_causes, it also skips those that failed with a scanned prerequisite or child.
 -- Locks: none.
--- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk, job_failure_pk.
+-- Indexes: job_outcome_open_idx, job_pk, job_event_pk, job_outcome_pk, job_failure_pk, job_link_unsuccessful_idx.
 with scanned as materialized (
   select job_outcome.job_id, job_outcome.finished_at, job_outcome.error_type, job_outcome.error, job_outcome.attempt
   from workhorse.job_outcome
@@ -36,7 +36,21 @@ grouped as (
       and workhorse.successor(job.id) is null
     limit 1
   ) as dead
-  where cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type)
+  where (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type))
+    and case
+      when not :only_causes then false
+      when scanned.error_type = 'prerequisite-failed' then (
+        select true
+        from (select * from workhorse.job_link where waiter_id = scanned.job_id and ended is not null offset 0) as link
+        where workhorse.link_verdict(link.kind, link.ended) = 'failed'
+          and workhorse.stand_in(link.job_id) in (select job_id from scanned)
+        limit 1
+      )
+      when workhorse.failed_at_child(scanned.error) then scanned.job_id in (
+        select (select parent_id from workhorse.job where id = child.job_id and workhorse.successor(id) is null)
+        from scanned as child
+      )
+    end is not true
   group by 1, 2, 3
 )
 select
