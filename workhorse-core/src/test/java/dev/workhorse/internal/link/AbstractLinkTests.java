@@ -16,6 +16,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.operations.Audit;
@@ -69,6 +70,9 @@ abstract class AbstractLinkTests {
 			.maxAttempts(1)
 			.retryPolicy(RetryPolicy.fixed(Duration.ofHours(1)))
 			.handler(HandlerDefinition.of("work", String.class, (payload, job) -> work(payload)))
+			.handler(HandlerDefinition.of("postpone", Integer.class, (seconds, job) -> {
+				throw RetryLaterException.withoutAttempt("Not yet", Duration.ofSeconds(seconds));
+			}))
 			.handler(HandlerDefinition.of("delegate", String.class, (payload, job) -> {
 				job.invokeChild("child", "work", payload, ChildOptions.defaults().cancelWithParent());
 				return job.awaitChild("child", String.class);
@@ -99,7 +103,7 @@ abstract class AbstractLinkTests {
 		}
 		finally {
 			List.of("job_waiter", "job_link", "job", "job_run", "job_outcome", "job_event", "follow_up", "link_notice",
-					"worker", "queue_control", "checkpoint", "job_wait")
+					"worker", "queue_control", "checkpoint", "job_wait", "failure_handler", "job_failure")
 				.forEach((table) -> this.store.jdbc().update("delete from workhorse." + table));
 		}
 	}

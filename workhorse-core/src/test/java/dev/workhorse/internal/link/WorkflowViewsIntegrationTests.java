@@ -8,11 +8,21 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.InvalidRequestException;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.internal.operations.query.OpenWorkflows;
+import dev.workhorse.internal.operations.query.WorkflowGraphs;
+import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Consequence;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.JobSearch;
@@ -21,17 +31,25 @@ import dev.workhorse.operations.SearchHit;
 import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowJob;
 import dev.workhorse.workflow.WorkflowSummary;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * The list of workflows, their graphs, searches in them, and the consequences of actions.
  */
 class WorkflowViewsIntegrationTests extends AbstractLinkTests {
+
+	private static final String FAILURE_HANDLER = """
+			insert into workhorse.failure_handler (type, failure_type, options, declared_at)
+			values ('join', 'work', '{}', now())
+			""";
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
@@ -46,11 +64,11 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 		database.jdbc().update("""
 				insert into workhorse.worker (
 				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until,
-				  reports_returns
+				  reports_returns, queue_limits
 				)
 				values (
-				  gen_random_uuid(), 'node', '{default}', '{work,join,delegate}', '{}', '{}', 1, now(),
-				  workhorse.clock() + '1 day', true
+				  gen_random_uuid(), 'node', '{default,ordered}', '{work,join,delegate,postpone}', '{}', '{}', 1, now(),
+				  workhorse.clock() + '1 day', true, '{"ordered": {"ordered": true}}'
 				)
 				""");
 	}
@@ -95,6 +113,131 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 			database.clock().advance(Duration.ofSeconds(5));
 		}
 		assertThat(stuck).containsExactly(false, false, true);
+	}
+
+	@Test
+	void jobBehindAnotherOfItsOrderedKeyIsAsStuckAsThatOne() {
+		this.broken.add("head");
+		EnqueueOptions.Schedulable ordered = NOW.queue("ordered").concurrencyKey("k");
+		UUID head = enqueue("head", ordered.maxAttempts(2));
+		UUID first = enqueue("first", NOW.after(enqueue("behind", ordered)));
+		UUID second = enqueue("second", NOW.after(enqueue("behind", ordered)));
+		assertThat(this.workflows.inProgress(10).items()).hasSize(2).noneMatch(WorkflowSummary::isStuck);
+		runDue();
+		assertThat(causes()).containsExactly(tuple(first, true, head), tuple(second, true, head));
+	}
+
+	@Test
+	void jobBehindAPredecessorIsAsStuckAsThatOne() {
+		EnqueueOptions options = EnqueueOptions.debounce(Debounce.reset("k", Duration.ofSeconds(1)).followUp());
+		UUID parent = this.queue.enqueue("delegate", "child", options);
+		database.clock().advance(Duration.ofSeconds(1));
+		this.node.runNext();
+		UUID last = enqueue("last", NOW.after(this.queue.enqueue("delegate", "next", options)));
+		UUID child = find(JobSearch.all().childrenOf(parent)).get(0);
+		assertThat(this.workflows.inProgress(10).items()).hasSize(2).noneMatch(WorkflowSummary::isStuck);
+		this.jobs.pause("default", AUDIT);
+		assertThat(causes()).containsExactly(tuple(parent, true, child), tuple(last, true, child));
+	}
+
+	@Test
+	void postponedJobIsStuckIfItsNextAttemptIsFarAway() {
+		UUID soon = this.queue.enqueue("postpone", 60);
+		UUID afterSoon = enqueue("last", NOW.after(soon));
+		UUID late = this.queue.enqueue("postpone", 61);
+		UUID afterLate = enqueue("last", NOW.after(late));
+		runDue();
+		assertThat(causes()).containsExactly(tuple(afterLate, true, late), tuple(afterSoon, false, soon));
+	}
+
+	@Test
+	void onlyTheJobThatReallyFailedIsAnIssueAndMessagesNameIt() {
+		UUID root = enqueueBroken("root");
+		UUID last = this.queue.enqueue("join", "last",
+				NOW.after(enqueue("left", NOW.after(root)), enqueue("right", NOW.after(root))));
+		this.queue.enqueue("delegate", "root");
+		runDue();
+		assertThat(issues()).containsExactlyInAnyOrder("2 × work failed", "2 workflows are stuck");
+		assertThat(picture(last).get(2)).contains("Prerequisite " + root + " failed");
+		assertThat(this.jobs.deadLettersByError(DeadLetterFilter.all().ofType("join")).items())
+			.extracting(ErrorGroup::errorName)
+			.containsExactly("prerequisite-failed");
+		assertThat(this.jobs.dismissAll(DeadLetterFilter.all().withError("prerequisite-failed without a cause"), AUDIT,
+				true))
+			.isEqualTo(3);
+
+		this.jobs.dismiss(root, AUDIT);
+		assertThat(issues()).as("nothing else stands for its dependents")
+			.containsExactlyInAnyOrder("2 × work failed", "1 × work failed", "2 workflows are stuck");
+	}
+
+	@Test
+	void retryAnnouncesTheJobsThatWillFailAgainAndTheirFailureHandlers() {
+		database.jdbc().update(FAILURE_HANDLER);
+		UUID first = enqueueBroken("first");
+		UUID second = enqueueBroken("second");
+		UUID both = this.queue.enqueue("join", "both", NOW.after(first, second));
+		UUID last = enqueue("last", NOW.after(both));
+		runDue();
+		this.broken.clear();
+		assertThat(describe(prepare(BulkAction.dismiss(), both))).isEmpty();
+		assertThat(describe(prepare(BulkAction.retry(), last))).containsExactly("failed-again 1 [work]");
+		assertThat(describe(prepare(BulkAction.retry(), first, second))).containsExactly("retried 2 [join, work]");
+		assertThat(prepare(BulkAction.retry(), first).relatives()).isEqualTo(2);
+		assertThat(apply(BulkAction.retry(), first)).containsExactly("failed-again 2 [join, work]",
+				"failure-handled 1 [join]", "retried 2 [join, work]");
+		assertThat(List.of(both, last)).extracting(this::state).containsOnly(JobState.FAILED);
+		assertThat(this.ran).containsExactlyInAnyOrder("first", "both", "both");
+
+		UUID purged = enqueue("purged", LATER);
+		this.queue.enqueue("join", "orphan", NOW.after(purged));
+		assertThat(apply(BulkAction.purge(), purged)).containsExactly("failed 1 [join]", "failure-handled 1 [join]");
+		assertThat(this.ran).contains("orphan");
+	}
+
+	@Test
+	void scheduledJobsDoNotCrowdOutAWaitingParent() {
+		this.queue.enqueueAll(Collections.nCopies(5, request("plain", NOW.delay(Duration.ofDays(3)))));
+		OpenWorkflows open = new OpenWorkflows(transaction(), this.jobs::holds, 5);
+		assertThat(open.list(10).capped()).isFalse();
+		UUID parent = this.queue.enqueue("delegate", "child");
+		this.node.runNext();
+		database.jdbc()
+			.update("update workhorse.job_run set run_at = workhorse.clock() + '1 day' where job_id = ?", parent);
+		assertThat(open.list(10).items()).extracting((workflow) -> workflow.job().id()).containsExactly(parent);
+		assertThat(open.list(10).capped()).isFalse();
+		for (int i = 0; i < 4; i++) {
+			this.queue.enqueue("delegate", "child", NOW.priority(1));
+			this.node.runNext();
+		}
+		assertThat(open.list(10).capped()).isTrue();
+	}
+
+	@Test
+	void workflowBeyondTheBoundsIsCappedInThePictureAndRefusedInASearch() {
+		// Four jobs and three links.
+		UUID last = enqueue("d", NOW.after(enqueue("c", NOW.after(enqueue("b", NOW.after(enqueue("a", LATER)))))));
+		assertThat(List.of(graphs(8, 100), graphs(7, 100), graphs(100, 8), graphs(100, 7)))
+			.extracting((graphs) -> graphs.find(last).orElseThrow().isCapped())
+			.containsExactly(false, true, false, true);
+		assertThat(graphs(3, 100).find(last).orElseThrow().nodes()).hasSize(2)
+			.anyMatch(WorkflowGraph.Node::hasGivenJob);
+
+		JobSearch search = JobSearch.all().inWorkflowOf(last);
+		assertThat(scanner(8).search(search, null, 10).hits()).hasSize(4);
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> scanner(7).search(search, null, 10))
+			.withMessageContaining("fewer than 7 jobs and links");
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> scanner(7).forEachStep(search, JobScanner.Source.LIVE, (ids) -> fail("Selected " + ids)));
+	}
+
+	@Test
+	void actionReachesAllMembersOfAGroupBeyondTheBound() {
+		UUID callback = group(NOW, Collections.nCopies(7, request("open", LATER)).toArray(EnqueueRequest[]::new))
+			.jobId();
+		List<UUID> selected = new ArrayList<>();
+		scanner(3).forEachStep(JobSearch.all().membersOf(callback), JobScanner.Source.LIVE, selected::addAll);
+		assertThat(selected).hasSize(7).doesNotHaveDuplicates();
 	}
 
 	@Test
@@ -242,6 +385,14 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	void callbackThatIsNotDueIsAnnouncedAsScheduled() {
+		UUID callback = group(LATER, request("open", LATER)).jobId();
+		assertThat(apply(BulkAction.cancel(), find(JobSearch.all().membersOf(callback)).get(0)))
+			.containsExactly("scheduled 1 [join]");
+		assertThat(state(callback)).isEqualTo(JobState.SCHEDULED);
+	}
+
+	@Test
 	void consequencesOfEndingAPrerequisiteComeTrue() {
 		UUID failed = enqueueBroken("bad");
 		UUID root = enqueue("root", LATER);
@@ -269,6 +420,30 @@ class WorkflowViewsIntegrationTests extends AbstractLinkTests {
 		assertThat(apply(BulkAction.cancel(), find(JobSearch.all().childrenOf(parent)).get(0)))
 			.containsExactly("resumed 1 [delegate]");
 		assertThat(state(parent).isFinished()).isTrue();
+	}
+
+	private static CallerTransaction transaction() {
+		return new CallerTransaction(database.dataSource(), "workhorse");
+	}
+
+	private WorkflowGraphs graphs(int maxWalked, int maxRows) {
+		return new WorkflowGraphs(transaction(), this.jobs::holds, maxWalked, maxRows);
+	}
+
+	private static JobScanner scanner(int maxWalked) {
+		return new JobScanner(transaction(), null, maxWalked);
+	}
+
+	private List<Tuple> causes() {
+		return this.workflows.inProgress(10)
+			.items()
+			.stream()
+			.map((workflow) -> tuple(workflow.job().id(), workflow.isStuck(), workflow.awaited().id()))
+			.toList();
+	}
+
+	private List<String> issues() {
+		return this.jobs.issues().items().stream().map(Issue::summary).toList();
 	}
 
 	private BulkProgress prepare(BulkAction action, UUID... ids) {

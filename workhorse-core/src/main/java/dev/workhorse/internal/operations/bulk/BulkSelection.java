@@ -59,8 +59,8 @@ final class BulkSelection {
 
 	static final int MAX_TYPES = 5;
 
-	/** The consequences that {@code relatives} does not count. */
-	private static final Set<String> CONTINUING = Set.of("started", "resumed");
+	/** The consequences that {@code relatives} counts. */
+	private static final Set<String> CHANGING = Set.of("cancelled", "failed", "retried");
 
 	private final CallerTransaction transaction;
 
@@ -104,6 +104,7 @@ final class BulkSelection {
 		BulkOperation operation = this.operations.apply(action.kind());
 		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID())
 			.addValue("ending", (operation.effect() == BulkOperation.Effect.DELETES) ? "removed" : "cancelled")
+			.addValue("reruns", action.kind() == BulkAction.Kind.RETRY || action.kind() == BulkAction.Kind.REDRIVE)
 			.addValue("max_types", MAX_TYPES);
 		return this.transaction.writeMany("prepare a bulk action", (session) -> {
 			if (operation.effect() == BulkOperation.Effect.RECOVERS) {
@@ -112,7 +113,7 @@ final class BulkSelection {
 			List<Consequence> consequences = session.jdbc()
 				.query(FIND_CONSEQUENCES, values, BulkSelection::consequence);
 			long relatives = consequences.stream()
-				.filter((consequence) -> !CONTINUING.contains(consequence.kind()))
+				.filter((consequence) -> CHANGING.contains(consequence.kind()))
 				.mapToLong(Consequence::jobs)
 				.sum();
 			return session.jdbc()

@@ -1,10 +1,11 @@
 -- Counts the unselected jobs that a bulk action will end or start, by kind, with a few of their types and one of the
 -- jobs. If the action :removes its jobs, they end in the state :ending, which spreads to children and dependents. A
 -- waiter or parent that is left with nothing to wait for continues. The relatives of a retry are in the list :notes_id,
--- which this statement deletes.
+-- which this statement deletes. If the action :reruns jobs, those that still lack a prerequisite fail again. Each job
+-- that fails starts its failure handler.
 -- Locks: the entries of that list.
 -- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
--- job_run_pk, job_outcome_pk, job_wait_pk.
+-- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk.
 with recursive spreading (job_id, state, selected) as (
   select listed.job_id, cast(:ending as text), true
   from workhorse.bulk_action_job as listed
@@ -61,7 +62,10 @@ waiter as materialized (
 freed as (
   select waiter.job_id, case
     when run.after_id = waiter.job_id then (
-      select coalesce(max(workhorse.link_verdict(link.kind, link.state)) filter (where not link.live), 'started')
+      select coalesce(
+        max(workhorse.link_verdict(link.kind, link.state)) filter (where not link.live),
+        case when run.run_at > workhorse.clock() then 'scheduled' else 'started' end
+      )
       from (
         select kind, state, state in ('scheduled', 'ready', 'running', 'waiting') as live
         from workhorse.links_of(waiter.job_id)
@@ -86,19 +90,54 @@ freed as (
 noted as (
   delete from workhorse.bulk_action_job where action_id = :notes_id returning job_id
 ),
+rerun as not materialized (
+  select job_id from workhorse.bulk_action_job where action_id in (:id, :notes_id)
+),
+failing_again (job_id) as (
+  select rerun.job_id
+  from rerun
+  where :reruns
+    and (select job_id from workhorse.job_waiter order by job_id limit 1) is not null
+    and (
+      select true
+      from workhorse.job_link as link
+      cross join lateral workhorse.link_target(link.job_id) as target
+      where link.waiter_id = rerun.job_id
+        and link.ended is not null
+        and coalesce(target.state, link.ended) in ('failed', 'removed')
+        and workhorse.link_verdict(link.kind, 'failed') is not null
+        and (select true from rerun as other where other.job_id = target.id limit 1) is null
+      limit 1
+    )
+  union
+  select link.waiter_id
+  from failing_again
+  cross join lateral workhorse.links_to(failing_again.job_id) as link
+  where workhorse.link_verdict(link.kind, 'failed') is not null
+    and (select true from rerun where rerun.job_id = link.waiter_id limit 1)
+),
 consequence as (
   select job_id, state as kind from ending where not selected
   union all
   select job_id, kind from freed where kind is not null
+  union all
+  select job_id, 'failed-again' from failing_again
   union all
   select job_id, 'retried'
   from noted
   where (select true from workhorse.bulk_action_job where action_id = :id and job_id = noted.job_id limit 1) is null
 )
 select
-  consequence.kind, count(*) as jobs, (array_agg(distinct job.type))[1 : :max_types] as types,
+  effect.kind, count(*) as jobs, (array_agg(distinct job.type))[1 : :max_types] as types,
   cast(min(cast(consequence.job_id as text) collate "C") as uuid) as job_id
 from consequence
 cross join lateral (select job.type from workhorse.job where job.id = consequence.job_id limit 1) as job
-group by consequence.kind
-order by consequence.kind
+cross join lateral (
+  select consequence.kind
+  union all
+  select 'failure-handled'
+  where consequence.kind in ('failed', 'failed-again')
+    and (select true from workhorse.failure_handler where type = job.type)
+) as effect (kind)
+group by effect.kind
+order by effect.kind collate "C"

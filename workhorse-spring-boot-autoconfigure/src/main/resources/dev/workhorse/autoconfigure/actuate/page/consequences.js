@@ -14,16 +14,22 @@ const SENTENCES = {
   cancelled: (jobs, types) => html`This also <strong>cancels ${jobs}</strong>: ${types}.`,
   failed: (jobs, types) => html`This also <strong>fails ${jobs}</strong> for lack of a prerequisite: ${types}.`,
   started: (jobs, types) => html`This <strong>starts ${jobs}</strong> with nothing left to wait for: ${types}.`,
+  scheduled: (jobs, types) => html`This <strong>lets ${jobs} start when due</strong>, with nothing left to wait for: ${types}.`,
   resumed: (jobs, types) => html`This <strong>resumes ${jobs}</strong> with no child left to wait for: ${types}.`,
   retried: (jobs, types) => html`This also <strong>retries ${jobs}</strong> of the same workflow: ${types}.`,
+  'failed-again': (jobs, types) => html`<strong>${jobs} will fail again</strong>, because a prerequisite is not retried: ${types}.`,
+  'failure-handled': (jobs, types) => html`This <strong>runs the failure handler of ${jobs}</strong>: ${types}.`,
 };
+
+/** These kinds may include the selected jobs. */
+const OVERLAPPING = ['failed-again', 'failure-handled'];
 
 /** @param {Consequence} consequence */
 const named = ({ jobs, types }) => html`<code>${types.join(', ')}</code>${types.length === MAX_TYPES && jobs > MAX_TYPES && ' and perhaps others'}`;
 
 /** @param {{ items?: Consequence[] }} props */
 export const Consequences = ({ items = [] }) => items.map((item) => html`
-  <p class="warning" key=${item.kind}>${SENTENCES[item.kind](many(item.jobs, 'other job'), named(item))}</p>`);
+  <p class="warning" key=${item.kind}>${SENTENCES[item.kind](many(item.jobs, OVERLAPPING.includes(item.kind) ? 'job' : 'other job'), named(item))}</p>`);
 
 /**
  * Asks for the consequences of an action on one job, by preparing a bulk action and discarding it.
