@@ -101,7 +101,7 @@ class LinksPageIntegrationTests {
 		List<EnqueueRequest> members = new ArrayList<>(parcels);
 		members.add(new EnqueueRequest("parcel.pack", -1, NOW.retryPolicy(RetryPolicy.fixed(Duration.ofDays(1)))));
 		UUID group = page.bean(Workflows.class).enqueueGroup(new EnqueueRequest("order.ship", 1), members).jobId();
-		UUID mail = this.queue.enqueue("order.mail", 1, NOW.after(group));
+		UUID mail = this.queue.enqueue("order.mail", 4711, NOW.tags("shop-7").after(group));
 		Polling.await("the members")
 			.until(() -> page.bean(Workflows.class).progress(group).pending() == 1 && !page.bean(Jobs.class)
 				.search(JobSearch.all().membersOf(group).retrying(), null, 1)
@@ -110,8 +110,8 @@ class LinksPageIntegrationTests {
 
 		Browser browser = page.open("overview");
 		browser.click("Workflows");
-		assertThat(browser.awaitText("order.mail")).containsSubsequence("stuck", "order.mail", "parcel.pack", "failed",
-				"Out of stock");
+		assertThat(browser.awaitText("order.mail")).containsSubsequence("stuck", "order.mail", "shop-7", "4711",
+				"parcel.pack", "failed", "Out of stock");
 		page.inspect("workflows");
 		browser.click("order.mail");
 		assertThat(browser.awaitText("3 failed"))

@@ -43,7 +43,7 @@ final class RoutesConfiguration {
 				new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(), new KeyRoutes(jobs).routes(),
 				new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(), new DeadLetterRoutes(jobs).routes(),
 				new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
-				new WorkflowRoutes(workhorse.workflows()).routes(),
+				new WorkflowRoutes(workhorse.workflows(), jobs).routes(),
 				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
 				new RecurringJobRoutes(jobs, workhorse.recurringJobs()).routes())
 			.flatMap(List::stream)

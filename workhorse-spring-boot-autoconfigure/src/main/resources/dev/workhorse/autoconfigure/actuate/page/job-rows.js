@@ -20,13 +20,16 @@ function Match({ matchedBy, originId, preview }) {
   return matchedBy && !(matchedBy in preview) && html`<mark>${matchedBy} matches</mark>`;
 }
 
+/** @param {{ preview: Record<string, string>, matchedBy?: string }} props */
+export const Preview = ({ preview, matchedBy }) => Object.entries(preview).map(([path, value]) => html`
+  <span>${path.replace(/^payload\.?/, '')} <${path === matchedBy ? 'mark' : 'b'}>${value}<//></span>`);
+
 /** @param {Hit} job */
 const Summary = (job) => html`
   <${JobLink} id=${job.id}>${job.type}<//>${job.name && job.name !== job.type && ` · ${job.name}`}<${Tags} tags=${job.tags} />
   <p class="job-facts">
     <code>${job.id.slice(-12)}</code>
-    ${Object.entries(job.preview).map(([path, value]) => html`
-      <span>${path.replace(/^payload\.?/, '')} <${path === job.matchedBy ? 'mark' : 'b'}>${value}<//></span>`)}
+    <${Preview} ...${job} />
     <${Match} ...${job} />
     ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
   </p>

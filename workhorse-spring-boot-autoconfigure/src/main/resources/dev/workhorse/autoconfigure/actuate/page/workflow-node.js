@@ -53,7 +53,7 @@ function nameOf({ type, parts }) {
  * @param {{ job: Job }} props
  */
 export const Reason = ({ job }) => html`
-  ${job.errorType ? html`<p class="reason"><${ErrorText} ...${job} /></p>` : job.errorMessage && html`<p class="reason">${job.errorMessage}</p>`}
+  ${job.errorType ? html`<p class="reason"><${ErrorText} ...${job} /></p>` : job.errorMessage && html`<p class="reason">Reason: ${job.errorMessage}</p>`}
   ${(job.holds.length > 0 || job.state in UNHELD) && html`
     <p class="reason">${job.holds.length > 0 ? Why(job) : UNHELD[job.state]}</p>`}`;
 
@@ -103,8 +103,9 @@ export function WorkflowNode({ node, nodes, workflow }) {
   const facts = [
     steps > 1 && `a chain of ${number(steps)} steps`,
     groupId && (single ? 'member of a group' : 'members of a group'),
-    ...edges.map(({ from, kind }) => `${RELATIONS[kind]} ${nameOf(nodes[from])}`),
-    hasGivenJob && (single ? 'you came from this job' : 'you came from one of these'),
+    ...[...new Set(edges.map(({ kind }) => kind))]
+      .map((kind) => `${RELATIONS[kind]} ${edges.filter((edge) => edge.kind === kind).map(({ from }) => nameOf(nodes[from])).join(' and ')}`),
+    hasGivenJob && (single ? 'the selected job' : 'includes the selected job'),
   ];
   return html`
     <li class="node ${state} ${single ? '' : 'folded'}" data-node=${nodes.indexOf(node)} aria-current=${hasGivenJob ? 'true' : undefined}>

@@ -3,11 +3,13 @@
 import { html } from './preact.js';
 import { get } from './api.js';
 import { many, number, since } from './format.js';
-import { JobLink, State, Table } from './parts.js';
+import { Preview } from './job-rows.js';
+import { JobLink, State, Table, Tags } from './parts.js';
 import { link } from './route.js';
 import { Reason } from './workflow-node.js';
 
-/** @typedef {{ job: import('./workflow-node.js').Job, stuck: boolean, awaited?: import('./workflow-node.js').Job }} Summary */
+/** @typedef {import('./workflow-node.js').Job} Job */
+/** @typedef {{ job: Job, tags: string[], preview: Record<string, string>, stuck: boolean, awaited?: Job }} Summary */
 
 const MAX_LISTED = 100;
 
@@ -20,7 +22,9 @@ const columns = [
   { name: 'state', cell: ({ stuck }) => (stuck ? html`<span class="state failed">stuck</span>` : html`<span class="state">in progress</span>`) },
   {
     name: 'workflow',
-    cell: ({ job }) => html`<a href=${link('workflow', job.id)}>${job.type}</a><p class="job-facts"><code>${job.id.slice(-12)}</code></p>`,
+    cell: ({ job, tags, preview }) => html`
+      <a href=${link('workflow', job.id)}>${job.type}</a><${Tags} tags=${tags} />
+      <p class="job-facts"><code>${job.id.slice(-12)}</code><${Preview} preview=${preview} /></p>`,
   },
   {
     name: 'waits for',
@@ -38,7 +42,7 @@ export function View({ data: { items, capped } }) {
     <h1>Workflows</h1>
     ${items.length > 0 && html`<p class="lead">${many(items.length, 'workflow')} in progress, ${number(stuck)} stuck.</p>`}
     <p class="hint">
-      A workflow is stuck if it waits for a job that has failed, keeps retrying, has no handler, or is in a paused queue.
+      A workflow is stuck if it waits for a job that has failed, keeps retrying, is postponed for long, has no handler, or is in a paused queue.
     </p>
     ${capped && html`<p class="warning">
       ${items.length === MAX_LISTED ? `Showing the first ${MAX_LISTED}.` : 'Too many jobs are waiting or failed to read them all, so workflows may be missing.'}

@@ -2,14 +2,20 @@ package dev.workhorse.autoconfigure.internal.endpoint.workflow;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
+import dev.workhorse.autoconfigure.internal.endpoint.response.Previews;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowJob;
 import dev.workhorse.workflow.WorkflowSummary;
@@ -26,8 +32,11 @@ public final class WorkflowRoutes {
 
 	private final Workflows workflows;
 
-	public WorkflowRoutes(Workflows workflows) {
+	private final Jobs jobs;
+
+	public WorkflowRoutes(Workflows workflows, Jobs jobs) {
 		this.workflows = workflows;
+		this.jobs = jobs;
 	}
 
 	public List<Route> routes() {
@@ -37,8 +46,19 @@ public final class WorkflowRoutes {
 
 	private Summaries list(RouteRequest request) {
 		Excerpt<WorkflowSummary> found = this.workflows.inProgress(request.size());
-		return new Summaries(found.items().stream().map((workflow) -> Summary.of(workflow, request.values())).toList(),
-				found.capped());
+		Map<UUID, SearchHit> hits = hits(found.items().stream().map((workflow) -> workflow.job().id()).toList());
+		return new Summaries(found.items()
+			.stream()
+			.map((workflow) -> Summary.of(workflow, hits.get(workflow.job().id()), request.values()))
+			.toList(), found.capped());
+	}
+
+	private Map<UUID, SearchHit> hits(List<UUID> ids) {
+		return (ids.isEmpty()) ? Map.of()
+				: this.jobs.search(JobSearch.all().among(ids), null, ids.size())
+					.hits()
+					.stream()
+					.collect(Collectors.toMap(SearchHit::id, (hit) -> hit));
 	}
 
 	private @Nullable Graph show(RouteRequest request) {
@@ -51,10 +71,13 @@ public final class WorkflowRoutes {
 	private record Summaries(List<Summary> items, boolean capped) implements OperationResponseBody {
 	}
 
-	private record Summary(@Nullable Job job, boolean stuck, @Nullable Job awaited) {
+	private record Summary(@Nullable Job job, List<String> tags, Map<String, String> preview, boolean stuck,
+			@Nullable Job awaited) {
 
-		static Summary of(WorkflowSummary workflow, Values values) {
-			return new Summary(Job.of(workflow.job(), values), workflow.isStuck(), Job.of(workflow.awaited(), values));
+		static Summary of(WorkflowSummary workflow, @Nullable SearchHit hit, Values values) {
+			return new Summary(Job.of(workflow.job(), values), (hit != null) ? hit.tags() : List.of(),
+					(hit != null) ? Previews.of(hit, values) : Map.of(), workflow.isStuck(),
+					Job.of(workflow.awaited(), values));
 		}
 
 	}
