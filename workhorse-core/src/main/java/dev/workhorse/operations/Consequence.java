@@ -34,10 +34,11 @@ public final class Consequence {
 	 * Return what happens to the jobs. Children and dependents are {@code cancelled},
 	 * dependents become {@code failed}, callbacks and {@code afterEnd} dependents are
 	 * {@code started}, or {@code scheduled} if they are not due, waiting parents are
-	 * {@code resumed}, failed relatives are {@code retried}, and the relatives of erased jobs are {@code erased}. Selected or retried jobs
-	 * that still lack a prerequisite are {@code failed-again}. Failing jobs whose failure
-	 * handler will run are also {@code failure-handled}. A dependent ends only once all
-	 * of its prerequisites have. Later releases may add other kinds.
+	 * {@code resumed}, failed relatives are {@code retried}, and the relatives of erased
+	 * jobs are {@code erased}. Selected or retried jobs that still lack a prerequisite
+	 * are {@code failed-again}. Failing jobs whose failure handler will run are also
+	 * {@code failure-handled}. A dependent ends only once all of its prerequisites have.
+	 * Later releases may add other kinds.
 	 * @return what happens to the jobs
 	 */
 	public String kind() {

@@ -45,7 +45,7 @@ public final class DeadLetters {
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
-		return this.transaction.queryMany(GROUP_DEAD_LETTERS, grouping(filter, false, false),
+		return this.transaction.query(GROUP_DEAD_LETTERS, grouping(filter, false, false),
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
