@@ -16,6 +16,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -180,9 +181,20 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			return mapper.readValue(json, mapper.constructType(type));
 		}
 		catch (JsonProcessingException ex) {
-			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
-				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
+			throw new PayloadException(
+					"Cannot read the payload as %s: %s; change the type to accept the stored JSON"
+						.formatted(type.getTypeName(), ex.getOriginalMessage()),
+					(ex instanceof JsonMappingException mapping) ? path(mapping) : "", ex);
 		}
+	}
+
+	private static String path(JsonMappingException ex) {
+		StringBuilder path = new StringBuilder();
+		for (JsonMappingException.Reference part : ex.getPath()) {
+			String name = part.getFieldName();
+			path.append((name != null) ? "." + name : "[" + part.getIndex() + "]");
+		}
+		return path.toString().replaceFirst("^\\.", "");
 	}
 
 }

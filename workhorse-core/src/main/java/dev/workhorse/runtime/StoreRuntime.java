@@ -19,6 +19,7 @@ import dev.workhorse.internal.accept.PostgresConductor;
 import dev.workhorse.internal.accept.PostgresQueue;
 import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.activity.PostgresActivity;
+import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.event.PostgresSubscriptions;
@@ -198,7 +199,8 @@ final class StoreRuntime {
 			}
 			unhandled.run();
 		});
-		DurableExecution durable = new DurableExecution(transaction, codec, configuration.maxPayloadBytes,
+		DurableExecution durable = new DurableExecution(transaction, codec,
+				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events);
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);

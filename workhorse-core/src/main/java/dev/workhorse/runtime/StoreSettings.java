@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.validation.Validator;
 
 /**
  * The settings of all job stores, copied from a builder that may change before a store is
@@ -48,6 +49,8 @@ final class StoreSettings {
 	final RetentionSettings retention;
 
 	final PayloadCodec codec;
+
+	final @Nullable Validator answerValidator;
 
 	final List<WorkhorseListener> listeners;
 
@@ -81,6 +84,7 @@ final class StoreSettings {
 		this.worker = builder.workerSettings();
 		this.retention = builder.retention;
 		this.codec = builder.codec;
+		this.answerValidator = builder.answerValidator;
 		this.listeners = List.copyOf(builder.listeners);
 		this.keyOrigins = builder.keyOrigins;
 		this.placeholders = builder.placeholders;

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.validation.Validator;
 
 /**
  * Configures a {@link Workhorse}. Everything but the {@code DataSource} has a default.
@@ -68,6 +69,8 @@ public final class WorkhorseBuilder {
 	UnaryOperator<String> placeholders = UnaryOperator.identity();
 
 	PayloadCodec codec = new Jackson2PayloadCodec();
+
+	@Nullable Validator answerValidator;
 
 	final List<WorkhorseListener> listeners = new ArrayList<>();
 
@@ -212,6 +215,17 @@ public final class WorkhorseBuilder {
 	 */
 	public WorkhorseBuilder codec(PayloadCodec codec) {
 		this.codec = codec;
+		return this;
+	}
+
+	/**
+	 * Validate the signals that a handler may discard, such as answers from the page. An
+	 * invalid one is discarded, and its job keeps waiting.
+	 * @param validator checks the classes that it supports; by default there is none
+	 * @return this builder
+	 */
+	public WorkhorseBuilder answerValidator(Validator validator) {
+		this.answerValidator = validator;
 		return this;
 	}
 

@@ -52,4 +52,11 @@ public interface SentSignal {
 	 */
 	boolean isDiscarded();
 
+	/**
+	 * Return the message with which a constructor, deserializer or constraint rejected
+	 * it. Unlike the reason in the job's timeline, it may quote the payload.
+	 * @return the message, or {@code null} if the timeline says it all
+	 */
+	@Nullable String discardMessage();
+
 }

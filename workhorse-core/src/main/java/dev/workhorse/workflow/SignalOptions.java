@@ -57,10 +57,10 @@ public final class SignalOptions {
 
 	/**
 	 * Read the payload strictly, and discard the signal if it does not fit the awaited
-	 * type: if it has an unknown member or a value of the wrong kind, or lacks a required
-	 * member. The job then keeps waiting, the key is free again, and the timeline names
-	 * the expected members. By default, a signal is read like any payload; if that fails,
-	 * so does the attempt, and the signal is kept for a corrected handler.
+	 * type: if it has an unknown member or a value of the wrong kind, lacks a required
+	 * member, or violates a constraint. The job then keeps waiting, the key is free
+	 * again, and the timeline says why. By default, a signal is read like any payload; if
+	 * that fails, so does the attempt, and the signal is kept for a corrected handler.
 	 * @return new options
 	 */
 	public SignalOptions discardIfUnreadable() {

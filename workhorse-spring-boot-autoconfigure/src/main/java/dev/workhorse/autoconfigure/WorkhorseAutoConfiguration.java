@@ -13,6 +13,7 @@ import dev.workhorse.autoconfigure.internal.connection.TransactionManagerPostPro
 import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.autoconfigure.internal.event.DurableEventsConfiguration;
 import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
+import dev.workhorse.autoconfigure.internal.handler.AnswerValidator;
 import dev.workhorse.autoconfigure.internal.handler.HandlerConfiguration;
 import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
 import dev.workhorse.autoconfigure.internal.handler.ThreadStateInterceptor;
@@ -33,6 +34,7 @@ import dev.workhorse.workflow.Workflows;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -190,7 +192,8 @@ public final class WorkhorseAutoConfiguration {
 		@Bean
 		@DependsOnDatabaseInitialization
 		Workhorse workhorse(JobStoreDataSource dataSource, WorkerConnections connections, JobHandlerBeans handlers,
-				ObjectProvider<PayloadCodec> codec, ListableBeanFactory beanFactory, Environment environment) {
+				ObjectProvider<PayloadCodec> codec, ConfigurableListableBeanFactory beanFactory,
+				Environment environment) {
 			return this.bounds.check(() -> {
 				WorkhorseBuilder builder = builder(dataSource, beanFactory).workerDataSource(connections.dataSource())
 					.handlers(handlers)
@@ -207,6 +210,7 @@ public final class WorkhorseAutoConfiguration {
 				builder
 					.maxPayloadBytes((int) Math.min(Integer.MAX_VALUE, this.properties.payload().maxSize().toBytes()));
 				codec.ifAvailable(builder::codec);
+				builder.answerValidator(new AnswerValidator(beanFactory));
 				builder.interceptor(new ThreadStateInterceptor());
 				if (!this.properties.context().mdc().isEmpty()) {
 					builder.interceptor(new MdcInterceptor(this.properties.context().mdc()));

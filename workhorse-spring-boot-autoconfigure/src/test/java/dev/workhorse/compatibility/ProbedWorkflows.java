@@ -28,6 +28,8 @@ import dev.workhorse.workflow.AwaitTimeoutException;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.Workflows;
 
+import org.springframework.util.Assert;
+
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -73,6 +75,10 @@ class ProbedWorkflows {
 			.isThrownBy(() -> workflows.signal(approval, "note", 2, keyed));
 		assertThatExceptionOfType(AwaitTimeoutException.class)
 			.isThrownBy(() -> workflows.await(approval, String.class, Duration.ofMillis(1)));
+		UUID share = this.workhorse.queue().enqueue("share", 1);
+		workflows.signal(share, "share", Map.of("percent", 150), SignalOptions.defaults().discardIfUnreadable());
+		workflows.signal(share, "share", new Share(50));
+		add("share", JobState.SUCCEEDED, share);
 		add("listening", JobState.WAITING, "listening", EnqueueOptions.defaults());
 	}
 
@@ -132,6 +138,11 @@ class ProbedWorkflows {
 		job.awaitSignal("decision", Boolean.class, DAY);
 	}
 
+	@JobHandler("share")
+	void share(JobContext job) {
+		job.awaitSignal("share", Share.class, DAY);
+	}
+
 	@JobHandler("listening")
 	void listening(JobContext job) {
 		job.awaitEvent("payment", EventMatch.of("paid").where("/order", 7), Object.class);
@@ -168,6 +179,14 @@ class ProbedWorkflows {
 	void stubborn() {
 		this.stubbornStarted.countDown();
 		this.finish.join();
+	}
+
+	record Share(int percent) {
+
+		Share {
+			Assert.isTrue(percent <= 100, "'percent' must be at most 100");
+		}
+
 	}
 
 }

@@ -37,6 +37,7 @@ final class WorkflowRoutes {
 				"search?workflow={group}", "search?ids={dead}&state=failed&queue=default")) {
 			assertThat(get(list).path("items")).as(list).isNotEmpty();
 		}
+		assertThat(get("signals/{share}").at("/items/1/discardMessage").isString()).isTrue();
 		assertThat(get("issues").path("items")).isNotEmpty();
 		overrideLimits();
 		act("lingering-handlers/{lingering}", "release", "released");

@@ -2,6 +2,7 @@ package dev.workhorse.internal.answer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -9,7 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -106,7 +112,34 @@ final class TypeSchemas {
 				.set("additionalProperties", allowNull(describe(type.getGeneric(1), depth)));
 		}
 		List<PayloadMember> members = (standard) ? null : this.codec.members(type.getType());
-		return (members != null) ? object(type, members, depth) : any();
+		return (members != null) ? object(type, members, depth) : anyOf(raw);
+	}
+
+	// Jackson 2 and 3 share these annotations.
+	private static ObjectNode anyOf(Class<?> type) {
+		JsonTypeInfo info = type.getAnnotation(JsonTypeInfo.class);
+		JsonSubTypes subtypes = type.getAnnotation(JsonSubTypes.class);
+		if (info == null || subtypes == null || info.use() != JsonTypeInfo.Id.NAME
+				|| (info.include() != JsonTypeInfo.As.PROPERTY
+						&& info.include() != JsonTypeInfo.As.EXISTING_PROPERTY)) {
+			return any();
+		}
+		return any().put("description",
+				"an object whose \"%s\" is %s".formatted(
+						(info.property().isEmpty()) ? info.use().getDefaultPropertyName() : info.property(),
+						Arrays.stream(subtypes.value())
+							.map(TypeSchemas::name)
+							.collect(Collectors.joining("\" or \"", "\"", "\""))));
+	}
+
+	private static String name(JsonSubTypes.Type subtype) {
+		JsonTypeName own = subtype.value().getAnnotation(JsonTypeName.class);
+		String qualified = subtype.value().getName();
+		return Stream
+			.concat(Arrays.stream(subtype.names()), Stream.of(subtype.name(), (own != null) ? own.value() : ""))
+			.filter((name) -> !name.isEmpty())
+			.findFirst()
+			.orElse(qualified.substring(qualified.lastIndexOf('.') + 1));
 	}
 
 	private ObjectNode object(ResolvableType type, List<PayloadMember> members, int depth) {

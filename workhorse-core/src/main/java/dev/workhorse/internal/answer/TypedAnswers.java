@@ -1,6 +1,7 @@
 package dev.workhorse.internal.answer;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -8,10 +9,13 @@ import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.validation.Validator;
+
 /**
  * Describes the types that this node's handlers await, and checks JSON that a person has
  * typed. Unlike a stored payload, it was not written by another version of its class, so
- * a member that does not fit is a mistake. Messages never contain what was typed.
+ * a member that does not fit is a mistake.
  */
 public final class TypedAnswers {
 
@@ -19,8 +23,14 @@ public final class TypedAnswers {
 
 	private final Map<Class<?>, AnswerSchema> schemas = new ConcurrentHashMap<>();
 
-	public TypedAnswers(PayloadCodec codec) {
+	private final FieldPaths paths;
+
+	private final @Nullable AnswerConstraints constraints;
+
+	public TypedAnswers(PayloadCodec codec, @Nullable Validator validator) {
 		this.codec = codec;
+		this.paths = new FieldPaths(codec);
+		this.constraints = (validator != null) ? new AnswerConstraints(validator, this.paths) : null;
 	}
 
 	public AnswerSchema schema(Class<?> type) {
@@ -29,23 +39,44 @@ public final class TypedAnswers {
 
 	/**
 	 * Find out why JSON is not an answer of a type. After the schema, the codec has its
-	 * say, because constructors and deserializers can have rules of their own.
+	 * say, because constructors and deserializers can have rules of their own, and then
+	 * the validator.
 	 * @return what is wrong and what is expected, or {@code null} if it is an answer
 	 */
-	public @Nullable String findProblem(String json, Class<?> type) {
-		AnswerSchema schema = schema(type);
-		Optional<AnswerProblem> problem = schema.findProblem(json);
+	public @Nullable DiscardReason findProblem(String json, Class<?> type) {
+		Optional<AnswerProblem> problem = schema(type).findProblem(json);
 		if (problem.isPresent()) {
-			return "cannot read it as %s: %s".formatted(type.getTypeName(), problem.get().text());
+			return new DiscardReason("cannot read it as %s: %s".formatted(type.getTypeName(), problem.get().text()),
+					null);
 		}
+		Object answer;
 		try {
-			boolean missing = this.codec.readStrictly(json, type) == null && TypeSchemas.needsValue(type);
-			return (missing) ? "got nothing instead of " + type.getTypeName() : null;
+			answer = this.codec.readStrictly(json, type);
 		}
 		catch (PayloadException ex) {
-			return "cannot read it as %s; send %s that this class accepts".formatted(type.getTypeName(),
-					schema.expected());
+			return unreadable(type, ex);
 		}
+		if (answer == null) {
+			return (TypeSchemas.needsValue(type))
+					? new DiscardReason("got nothing instead of " + type.getTypeName(), null) : null;
+		}
+		return (this.constraints != null) ? this.constraints.findProblem(answer, type, json) : null;
+	}
+
+	private DiscardReason unreadable(Class<?> type, PayloadException ex) {
+		String field = this.paths.ofJson(type, ex.path());
+		// Jackson appends its position in the JSON as a second line.
+		String message = Objects.toString(NestedExceptionUtils.getMostSpecificCause(ex).getMessage(), "")
+			.lines()
+			.findFirst()
+			.orElse(null);
+		if (field.equals("payload")) {
+			return new DiscardReason("cannot read it as %s; send %s that this class accepts"
+				.formatted(type.getTypeName(), schema(type).expected()), message);
+		}
+		return new DiscardReason("cannot read it as %s: '%s' must be a value that this class accepts"
+			.formatted(type.getTypeName(), field),
+				(message != null) ? "'%s' is not accepted: %s".formatted(field, message) : null);
 	}
 
 }

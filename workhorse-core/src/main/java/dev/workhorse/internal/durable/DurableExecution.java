@@ -92,15 +92,16 @@ public final class DurableExecution {
 	 * Create it.
 	 * @param transaction joins the transactions of handlers
 	 * @param codec reads and writes values
+	 * @param answers describes and checks the answers to signals
 	 * @param maxBytes the largest value
 	 * @param children starts children
 	 * @param events emits events
 	 */
-	public DurableExecution(CallerTransaction transaction, PayloadCodec codec, int maxBytes, Children children,
-			PostgresEvents events) {
+	public DurableExecution(CallerTransaction transaction, PayloadCodec codec, TypedAnswers answers, int maxBytes,
+			Children children, PostgresEvents events) {
 		this.transaction = transaction;
 		this.codec = codec;
-		this.answers = new TypedAnswers(codec);
+		this.answers = answers;
 		this.roundTrip = new RoundTripCheck(codec);
 		this.maxBytes = maxBytes;
 		this.children = children;

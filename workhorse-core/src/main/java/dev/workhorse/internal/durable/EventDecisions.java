@@ -6,8 +6,10 @@ import java.sql.Types;
 import java.util.Objects;
 import java.util.UUID;
 
+import dev.workhorse.internal.answer.DiscardReason;
 import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
+import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,7 @@ final class EventDecisions {
 			if (!answer.unchecked()) {
 				return null;
 			}
-			String problem = this.answers.findProblem(Objects.requireNonNull(answer.value()), type);
+			DiscardReason problem = this.answers.findProblem(Objects.requireNonNull(answer.value()), type);
 			if (problem == null) {
 				values.addValue("checked_id", answer.event(), Types.OTHER);
 			}
@@ -62,11 +64,12 @@ final class EventDecisions {
 		}
 	}
 
-	private void discard(Lease lease, String name, Answer signal, String problem) {
+	private void discard(Lease lease, String name, Answer signal, DiscardReason problem) {
 		this.durable.write(lease, "the signal of step '%s'".formatted(name), DISCARD_SIGNAL,
 				lease.values()
 					.addValue("event_id", signal.event())
-					.addValue("reason", "step '%s' %s".formatted(name, problem)),
+					.addValue("reason", DisplayText.of("step '%s' %s".formatted(name, problem.text())), Types.VARCHAR)
+					.addValue("message", DisplayText.of(problem.message()), Types.VARCHAR),
 				(row, index) -> true);
 	}
 

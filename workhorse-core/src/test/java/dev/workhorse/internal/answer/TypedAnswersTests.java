@@ -12,6 +12,9 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -23,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.util.Assert;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -30,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TypedAnswersTests {
 
-	private static final TypedAnswers answers = new TypedAnswers(new Jackson2PayloadCodec());
+	private static final TypedAnswers answers = new TypedAnswers(new Jackson2PayloadCodec(), null);
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
@@ -57,7 +62,7 @@ class TypedAnswersTests {
 				assertThat(refusal.bound()).startsWith(expected);
 				assertThat(refusal.found()).isEqualTo(found);
 			});
-		assertThat(answers.findProblem(json, Refund.class)).isNotNull().doesNotContain("secret", "amuont");
+		assertThat(answers.findProblem(json, Refund.class).text()).doesNotContain("secret", "amuont");
 	}
 
 	@ParameterizedTest
@@ -74,12 +79,12 @@ class TypedAnswersTests {
 		TypedAnswers own = new TypedAnswers(new Jackson2PayloadCodec(JsonMapper.builder()
 			.findAndAddModules()
 			.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-			.build()));
+			.build()), null);
 		assertThat(own.schema(Settings.class).json())
 			.isEqualTo(json("{'type':'object','additionalProperties':false,'properties':{"
 					+ "'final_verdict':{'enum':['yes','NO'],'enumAliases':['YES','ok']},'send_mail':{'type':'boolean'},'pay_on':{},'note':{'type':['string','null']}},'required':['final_verdict']}"));
 		assertThat(own.findProblem(json("{'final_verdict': 'NO', 'pay_on': [2030, 1, 31]}"), Settings.class)).isNull();
-		assertThat(own.findProblem(json("{'final_verdict': 'NO', 'pay_on': 20300131}"), Settings.class))
+		assertThat(own.findProblem(json("{'final_verdict': 'NO', 'pay_on': 20300131}"), Settings.class).text())
 			.endsWith("that this class accepts");
 	}
 
@@ -88,7 +93,7 @@ class TypedAnswersTests {
 		TypedAnswers own = new TypedAnswers(new Jackson2PayloadCodec(JsonMapper.builder()
 			.findAndAddModules()
 			.enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
-			.build()));
+			.build()), null);
 		for (String answer : List.of(json("{'finalVerdict': 'no'}"), json("{'FinalVerdict': 'NO'}"))) {
 			assertThat(own.findProblem(answer, Settings.class)).isNull();
 			assertThat(answers.schema(Settings.class).findProblem(answer)).isPresent();
@@ -99,7 +104,7 @@ class TypedAnswersTests {
 	void classWithOpenMembersTakesAnyJson() {
 		assertThat(answers.schema(Open.class).json()).isEqualTo("{}");
 		assertThat(answers.findProblem(json("{'any': 1}"), Open.class)).isNull();
-		assertThat(answers.findProblem("null", Open.class)).startsWith("got nothing");
+		assertThat(answers.findProblem("null", Open.class).text()).startsWith("got nothing");
 	}
 
 	@Test
@@ -107,8 +112,27 @@ class TypedAnswersTests {
 		assertThat(answers.schema(Tree.class).json().getBytes(StandardCharsets.UTF_8).length).isBetween(1_000, 8_192);
 		String deep = "{'a':".repeat(8) + "%s" + "}".repeat(8);
 		assertThat(answers.findProblem(json(deep.formatted("{}")), Tree.class)).isNull();
-		assertThat(answers.findProblem(json(deep.formatted("{'e': 1}")), Tree.class))
+		assertThat(answers.findProblem(json(deep.formatted("{'e': 1}")), Tree.class).text())
 			.endsWith("that this class accepts");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			{'day': '2027-01-05'}                    | payload.day       | 2027-01-05
+			{'shares': [{'of': 1}, {'of': 150}]}     | payload.shares[1] | 150 is over 100
+			{'byName': {'secret': {'of': 150}}}      | payload.byName.*  | 150 is over 100
+			{'to': {'kind': 'card', 'secret': 150}}  | payload.to        | secret
+			""")
+	void rejectionByTheClassNamesTheFieldAndKeepsItsMessageApart(String answer, String field, String message) {
+		DiscardReason reason = answers.findProblem(json(answer), Split.class);
+		assertThat(reason.text()).contains("'" + field + "'").doesNotContain("secret", "150", "2027");
+		assertThat(reason.message()).startsWith("'" + field + "'").contains(message);
+	}
+
+	@Test
+	void polymorphicTypeNamesItsSubtypes() {
+		assertThat(AnswerSchema.parse(answers.schema(Split.class).json()).at("/properties/to/description").asText())
+			.isEqualTo(json("an object whose 'kind' is 'card' or 'cash'"));
 	}
 
 	private static String json(String text) {
@@ -126,6 +150,31 @@ class TypedAnswersTests {
 	record Refund(Verdict verdict, @JsonAlias("sum") BigDecimal amount, @Nullable LocalDate on, Optional<Instant> at,
 			@Nullable List<Line> lines, @Nullable Map<String, Boolean> flags,
 			@JsonFormat(pattern = "dd.MM.yyyy") @Nullable LocalDate due) {
+	}
+
+	record Split(@JsonFormat(pattern = "dd.MM.yyyy") @Nullable LocalDate day, @Nullable List<Share> shares,
+			@Nullable Map<String, Share> byName, @Nullable Method to) {
+	}
+
+	record Share(int of) {
+
+		Share {
+			Assert.isTrue(of <= 100, of + " is over 100");
+		}
+
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+	@JsonSubTypes({ @JsonSubTypes.Type(value = Card.class, name = "card"), @JsonSubTypes.Type(Cash.class) })
+	interface Method {
+
+	}
+
+	record Card(String number) implements Method {
+	}
+
+	@JsonTypeName("cash")
+	record Cash() implements Method {
 	}
 
 	record Line(short count) {

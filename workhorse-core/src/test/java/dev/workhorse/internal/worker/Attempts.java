@@ -9,6 +9,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.accept.Acceptance;
 import dev.workhorse.internal.accept.Children;
 import dev.workhorse.internal.accept.RequestReader;
+import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.job.EnqueueSettings;
@@ -52,7 +53,8 @@ final class Attempts {
 		};
 		Acceptance acceptance = new Acceptance(transaction, new KeyWait(null), RetentionSettings.DEFAULTS,
 				new WakeUps(), interceptors);
-		return new DurableExecution(transaction, codec, EnqueueSettings.DEFAULT_MAX_PAYLOAD_BYTES,
+		return new DurableExecution(transaction, codec, new TypedAnswers(codec, null),
+				EnqueueSettings.DEFAULT_MAX_PAYLOAD_BYTES,
 				new Children(transaction, new RequestReader(EnqueueSettings.DEFAULTS, codec, hasher), acceptance,
 						listeners),
 				new PostgresEvents(transaction, EnqueueSettings.DEFAULTS, Duration.ofDays(1), codec, hasher,

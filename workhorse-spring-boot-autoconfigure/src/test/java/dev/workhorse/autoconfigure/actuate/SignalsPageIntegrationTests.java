@@ -11,6 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -19,6 +24,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.internal.handler.AnswerValidator;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
@@ -28,6 +34,7 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalWait;
 import dev.workhorse.workflow.Workflows;
+import jakarta.validation.constraints.Max;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +74,7 @@ class SignalsPageIntegrationTests {
 				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
 				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
 				.build()))
+			.answerValidator(new AnswerValidator(page.context().getAutowireCapableBeanFactory()))
 			.handler(HandlerDefinition.of("refund", Object.class,
 					(refund, job) -> job.awaitSignal("review", Review.class, DAYS).toString()))
 			.handler(HandlerDefinition.of("expense.approve", Object.class,
@@ -127,15 +135,27 @@ class SignalsPageIntegrationTests {
 		browser.click("Add to items");
 		browser.fill("items 1", "1,5");
 		page.confirm("Send the answer");
-		browser.awaitText("'payload.items[0]' must be a whole number");
+		browser.awaitText("items 1 must be a whole number");
 		assertThat(browser.takeComplaints()).singleElement().asString().contains("400");
 		assertThat(browser.run("document.activeElement.value").asText()).isEqualTo("1,5");
 		assertThat(this.workflows.sentSignals(job, null, 1).items()).isEmpty();
 		page.inspect("signal-refused");
 		browser.fill("items 1", "2");
+		Polling.await("the corrected field")
+			.until(() -> browser.run("document.querySelector('dialog').innerText").asText(),
+					(text) -> !text.contains("whole number"));
+		assertThat(browser.run("document.querySelectorAll('[aria-invalid=true]').length").asInt()).isZero();
 		browser.click("Send the answer");
-		browser.awaitText("that this class accepts. The job keeps waiting.");
+		browser.awaitText("Refused: 'amount' must not be negative. The job keeps waiting.");
 		awaitStep(job, "review");
+		browser.fill("amount", "5000");
+		browser.fill("items 1", "11");
+		browser.click("Send the answer");
+		assertThat(browser.awaitText("amount must be at most 1000")).contains("items 1 must be at most 10");
+		assertThat(browser.run("document.activeElement.value").asText()).isEqualTo("5000");
+		page.inspect("signal-invalid");
+		awaitStep(job, "review");
+		browser.fill("items 1", "2");
 		browser.fill("amount", "0");
 		browser.click("Edit as JSON");
 		browser.click("Send the answer");
@@ -143,6 +163,36 @@ class SignalsPageIntegrationTests {
 		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT))
 			.endsWith("amount=0, payOn=null, account=Account[iban=FR76], items=[2]]");
 		assertThat(browser.run("document.querySelector('.timeline').innerText").asText()).doesNotContain("FR76");
+	}
+
+	@Test
+	void secondOperatorIsToldWhoAnswered() throws Exception {
+		UUID job = page.bean(Queue.class).enqueue("expense.approve", 1);
+		awaitStep(job, "manager");
+		Browser browser = page.open("job/" + job);
+		browser.click("Answer…");
+		browser.fill("amount", "2");
+		assertThat(post(job, "'step': 'manager', 'by': 'grace', 'payload': {'amount': 1}")).contains("accepted");
+		page.confirm("Send the answer");
+		browser.awaitText("Not sent: grace has already answered.");
+		assertThat(this.workflows.sentSignals(job, null, 10).items()).hasSize(1);
+	}
+
+	@Test
+	void oneOfConcurrentAnswersToAStepIsAccepted() throws Exception {
+		UUID job = page.bean(Queue.class).enqueue("expense.approve", 1);
+		awaitStep(job, "manager");
+		ExecutorService operators = Executors.newCachedThreadPool();
+		List<Future<String>> outcomes = operators.invokeAll(IntStream.range(0, 4)
+			.<Callable<String>>mapToObj(
+					(amount) -> () -> post(job, "'step': 'manager', 'payload': {'amount': " + amount + "}"))
+			.toList());
+		operators.shutdown();
+		assertThat(outcomes).extracting(Future::get)
+			.filteredOn((outcome) -> !outcome.matches(".*(conflict|not-waiting).*"))
+			.singleElement()
+			.asString()
+			.contains("accepted");
 	}
 
 	@Test
@@ -159,6 +209,10 @@ class SignalsPageIntegrationTests {
 			.contains("'payload.amount' must be a number");
 		assertThat(post(job, "'payload': {'amount': 2}")).contains("accepted");
 		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT)).isEqualTo("1.10 and 2");
+		page.open("job/" + job).awaitText("answered step finance");
+		assertThat(browser.run("[...document.querySelectorAll('.timeline dt')].map((name) => name.offsetHeight < 30)"))
+			.as("names fit on one line")
+			.hasToString("[true,true]");
 	}
 
 	@Test
@@ -211,8 +265,9 @@ class SignalsPageIntegrationTests {
 
 	}
 
-	record Review(Verdict verdict, BigDecimal amount, @Nullable LocalDate payOn, @Nullable Account account,
-			@Nullable List<Integer> items) {
+	record Review(Verdict verdict, @Max(value = 1000, message = "must be at most {value}") BigDecimal amount,
+			@Nullable LocalDate payOn, @Nullable Account account,
+			@Nullable List<@Max(value = 10, message = "must be at most {value}") Integer> items) {
 
 		Review {
 			Assert.isTrue(amount.signum() >= 0, "'amount' must not be negative");

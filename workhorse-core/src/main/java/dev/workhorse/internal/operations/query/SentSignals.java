@@ -33,12 +33,12 @@ public final class SentSignals {
 	private static Listed<SentSignal> read(ResultSet row, int index) throws SQLException {
 		SentSignal signal = new StoredSignal(row.getString("signal"), SqlValues.instant(row, "emitted_at"),
 				row.getString("by"), row.getString("reason"), row.getString("payload"), row.getString("step"),
-				row.getBoolean("discarded"));
+				row.getBoolean("discarded"), row.getString("discard_message"));
 		return Listed.of(row, signal, signal.at(), row.getObject("id", UUID.class));
 	}
 
 	private record StoredSignal(String signal, Instant at, @Nullable String by, @Nullable String reason, String payload,
-			@Nullable String step, boolean isDiscarded) implements SentSignal {
+			@Nullable String step, boolean isDiscarded, @Nullable String discardMessage) implements SentSignal {
 
 	}
 

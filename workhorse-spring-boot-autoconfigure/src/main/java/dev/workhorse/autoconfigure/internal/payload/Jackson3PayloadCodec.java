@@ -200,8 +200,17 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		}
 		catch (JacksonException ex) {
 			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
-				.formatted(type.getTypeName(), ex.getOriginalMessage()), ex);
+				.formatted(type.getTypeName(), ex.getOriginalMessage()), path(ex), ex);
 		}
+	}
+
+	private static String path(JacksonException ex) {
+		StringBuilder path = new StringBuilder();
+		for (JacksonException.Reference part : ex.getPath()) {
+			String name = part.getPropertyName();
+			path.append((name != null) ? "." + name : "[" + part.getIndex() + "]");
+		}
+		return path.toString().replaceFirst("^\\.", "");
 	}
 
 	private static @Nullable Object readStored(JsonMapper mapper, String json, JavaType type) {

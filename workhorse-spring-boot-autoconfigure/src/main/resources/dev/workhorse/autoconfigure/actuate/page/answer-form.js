@@ -1,14 +1,14 @@
 // The fields for an answer, made from the schema of the awaited type. The server checks the answer, so a value that
 // does not fit is sent as it was typed.
 
-import { html } from './preact.js';
+import { html, useState } from './preact.js';
 
 /**
  * @typedef {{ type?: string | string[], format?: string, enum?: unknown[], properties?: Record<string, Schema>, required?: string[],
  *   items?: Schema, description?: string, examples?: string[], default?: unknown }} Schema
  * @typedef {any} Draft What was entered: text for one control, an array for a list, and a Map for an object.
- * @typedef {{ schema: Schema, label: string, path: string, required: boolean, draft: Draft, refused?: string,
- *   onChange: (draft: Draft) => void }} Props `refused` is the server's message, which starts with the path of a field.
+ * @typedef {{ schema: Schema, label: string, path: string, required: boolean, draft: Draft, refused?: Error,
+ *   onChange: (draft: Draft) => void }} Props `refused` lists the server's complaints, each after the path of its field.
  * @typedef {{ target: HTMLInputElement }} Input
  */
 
@@ -71,14 +71,32 @@ export function Field(props) {
   const notes = [kind === 'json' && 'JSON', schema.format === 'date-time' && 'your time zone', !required && 'optional', schema.description];
   const note = notes.filter(Boolean).join(', ');
   const caption = html`${label}${note && html` <span class="note">(${note})</span>`}`;
+  const [corrected, setCorrected] = useState();
+  const onChange = (/** @type {Draft} */ draft) => {
+    setCorrected(refused);
+    props.onChange(draft);
+  };
+  const complaint = complaintAbout(props);
+  const invalid = Boolean(complaint) && corrected !== refused;
+  const id = `refusal-${encodeURIComponent(path)}`;
+  const warning = complaint && html`<p id=${id} class="refusal warning" role="alert" hidden=${!invalid}>${complaint}</p>`;
   if (kind === 'object' || kind === 'list') {
-    return html`<fieldset><legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} /></fieldset>`;
+    return html`<fieldset><legend>${caption}</legend><${kind === 'object' ? Members : Items} ...${props} onChange=${onChange} />${warning}</fieldset>`;
   }
-  const invalid = refused?.startsWith(`'${path}'`) || (kind === 'json' && ['.', '['].some((next) => refused?.startsWith(`'${path}${next}`)));
-  const shared = { required, value: props.draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? 'refusal' : null };
-  return html`
-    <label>${caption}${control(kind, props, shared)}</label>
-    ${invalid && html`<p id="refusal" class="warning" role="alert">${refused}</p>`}`;
+  const shared = { required, value: props.draft ?? '', 'aria-invalid': invalid, 'aria-describedby': invalid ? id : null };
+  return html`<label>${caption}${control(kind, { ...props, onChange }, shared)}</label>${warning}`;
+}
+
+/**
+ * Picks the complaints about a field, with its label instead of its path. A field for JSON takes those about its parts, too.
+ * @param {Props} props
+ */
+function complaintAbout({ schema, label, path, refused }) {
+  const starts = (kindOf(schema) === 'json' ? ['\'', '.', '['] : ['\'']).map((next) => `'${path}${next}`);
+  return (refused?.message.split(/; (?='payload)/) ?? [])
+    .filter((part) => starts.some((start) => part.startsWith(start)))
+    .map((part) => label + part.slice(path.length + 1).replace('\'', ''))
+    .join('; ');
 }
 
 /**

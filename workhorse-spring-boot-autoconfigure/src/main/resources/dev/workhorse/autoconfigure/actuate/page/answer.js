@@ -10,46 +10,84 @@ import { MaskedHint, ValueList, isMasked } from './value-list.js';
 
 /** @typedef {import('./signals.js').Wait} Wait */
 /** @typedef {import('./answer-form.js').Schema} Schema */
+/** @typedef {{ signal: string, by?: string, step?: string, discarded: boolean, discardMessage?: string }} Sent */
 
 const LOOK_EVERY_MS = 250;
 const MAX_LOOKS = 20;
+const MAX_SIGNALS = '25';
 
 /** @type {Record<string, string>} */
 const REFUSALS = {
-  conflict: 'Not sent: somebody has already given a different answer.',
-  'not-waiting': 'Not sent: the job is no longer waiting for this answer.',
-  'already-finished': 'Not sent: the job has ended.',
-  'too-many-signals': 'Not sent: the job has reached its limit of 1,000 signals.',
+  conflict: 'somebody has already given a different answer',
+  'not-waiting': 'the job is no longer waiting for this answer',
+  'already-finished': 'the job has ended',
+  'too-many-signals': 'the job has reached its limit of 1,000 signals',
 };
 
 /** @param {string} message */
 const refusal = (message) => Object.assign(new Error(message), { status: 400 });
 
-/** @param {{ timeline: { kind: string, at: string, reason?: string }[] }} job */
-const lastDiscard = ({ timeline }) => timeline.filter(({ kind }) => kind === 'signal-discarded').pop();
+/**
+ * Lists the latest answers, newest first. A failure to load them must not hide whether an answer was stored.
+ * @param {Wait} wait
+ * @returns {Promise<Sent[]>}
+ */
+const answers = ({ jobId, signal }) => get(`signals/${jobId}`, { size: MAX_SIGNALS })
+  .then(({ items }) => items.filter((/** @type {Sent} */ each) => each.signal === signal), () => []);
+
+/** @param {Sent} sent */
+const answered = ({ by }) => `${by ?? 'the application'} has already answered`;
+
+/**
+ * Says who was first: the sender whose answer the step has read, or else will read.
+ * @param {Wait} wait
+ * @param {string} otherwise
+ */
+async function whoAnswered(wait, otherwise) {
+  const sent = await answers(wait);
+  const first = sent.find(({ step }) => step === wait.step) ?? sent.filter(({ step, discarded }) => !step && !discarded).pop();
+  return first ? answered(first) : otherwise;
+}
+
+/**
+ * Says why the handler discarded an answer, starting with the path of a field if one is known.
+ * @param {Wait} wait
+ * @param {Sent} sent
+ */
+async function whyDiscarded({ jobId }, { discardMessage }) {
+  if (discardMessage && !isMasked(discardMessage)) {
+    return discardMessage.startsWith('\'payload') ? discardMessage : `Refused: ${discardMessage}. The job keeps waiting.`;
+  }
+  const { timeline } = await get(`jobs/${jobId}`);
+  const { reason } = timeline.filter((/** @type {{ kind: string }} */ { kind }) => kind === 'signal-discarded').pop();
+  return /'payload.*/.exec(reason)?.[0] ?? `Refused: ${reason}. The job keeps waiting.`;
+}
 
 /**
  * Sends an answer, and waits briefly for the job to read it, because its class can have rules that only the handler knows.
  * @param {Wait} wait
  * @param {Record<string, string>} fields the payload and the audit
  */
-async function send({ jobId, step, signal }, fields) {
-  const before = lastDiscard(await get(`jobs/${jobId}`));
-  const { outcome } = await post(`jobs/${jobId}/signals`, { signal, step, ...fields });
+async function send(wait, fields) {
+  const { jobId, step, signal } = wait;
+  const { outcome, by } = await post(`jobs/${jobId}/signals`, { signal, step, ...fields });
   if (outcome === 'replayed') {
-    return 'This answer had already been sent.';
+    return `Not sent again: ${await whoAnswered(wait, 'somebody has already answered')} the same.`;
   }
   if (outcome !== 'accepted') {
-    throw refusal(REFUSALS[outcome]);
+    throw refusal(`Not sent: ${outcome === 'too-many-signals' ? REFUSALS[outcome] : await whoAnswered(wait, REFUSALS[outcome])}.`);
   }
   for (let looks = 0; looks < MAX_LOOKS; looks++) {
-    // The answer is stored, so a failure here must not read as a refusal.
-    const job = await get(`jobs/${jobId}`).catch(() => ({ timeline: [], steps: [] }));
-    const discard = lastDiscard(job);
-    if (discard && discard.at !== before?.at) {
-      throw refusal(`Refused: ${discard.reason}. The job keeps waiting.`);
+    const sent = await answers(wait);
+    const own = sent.find((each) => each.by === by);
+    const read = sent.find((each) => each.step === step);
+    if (own?.discarded) {
+      throw refusal(await whyDiscarded(wait, own));
     }
-    if (job.steps.some((/** @type {{ name: string, state: string }} */ each) => each.name === step && each.state === 'done')) {
+    if (read && read.by !== by) {
+      throw refusal(`Sent too late: ${answered(read)}. A later step that waits for ${signal} will read your answer.`);
+    }
+    if (read) {
       return 'The answer was sent.';
     }
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
@@ -58,10 +96,11 @@ async function send({ jobId, step, signal }, fields) {
 }
 
 /** @param {Wait} wait */
-async function loadRequest({ jobId, step }) {
+async function loadRequest(wait) {
+  const { jobId, step } = wait;
   const [job, { items: [current] }] = await Promise.all([get(`jobs/${jobId}`), get(`signal-waits/${jobId}`)]);
   if (current?.step !== step) {
-    throw refusal('The job is no longer waiting for this answer.');
+    throw refusal(`Nothing to answer: ${await whoAnswered(wait, REFUSALS['not-waiting'])}.`);
   }
   return { payload: job.payload, schema: current.answerSchema ?? {} };
 }
@@ -109,7 +148,7 @@ function AnswerForm({ wait, schema, close }) {
     }
   }
 
-  const shared = { label: 'Answer', path: 'payload', required: true, refused: error?.message };
+  const shared = { label: 'Answer', path: 'payload', required: true, refused: error };
   const toggle = () => setJson(json === null ? toJson(schema, draft, true) ?? '' : null);
   return html`
     <form ref=${form} onSubmit=${submit}>

@@ -3,7 +3,7 @@
 import { html } from './preact.js';
 import { AttemptError, AttemptLog } from './attempt.js';
 import { Time } from './parts.js';
-import { ValueList } from './value-list.js';
+import { ValueList, isMasked } from './value-list.js';
 
 const SENTENCES = {
   accepted: () => 'Accepted',
@@ -77,6 +77,7 @@ const Entry = ({ entry, lastFailure }) => html`
     ${nodes(entry) && ` on ${nodes(entry)}`}${entry.by && ` by ${entry.by}: ${entry.reason}`}</span>
     ${entry.kind === 'postponed' && entry.reason && html`<p class="details">${entry.reason}</p>`}
     ${entry.sent?.payload != null && html`<${ValueList} label=${`Signal ${entry.sent.signal}`} value=${entry.sent.payload} />`}
+    ${entry.sent?.discardMessage && !isMasked(entry.sent.discardMessage) && html`<p class="details">${entry.sent.discardMessage}</p>`}
     ${entry.error?.type && html`<${AttemptError} ...${entry.error} />`}
     ${entry.failures.map((failure) => html`<${AttemptLog} key=${failure.at} ...${failure} open=${failure === lastFailure} />`)}
   </li>`;

@@ -44,7 +44,8 @@ final class SignalViews {
 
 	static Record sent(SentSignal signal, Values values) {
 		return new Sent(signal.signal(), signal.at(), signal.by(), signal.reason(),
-				values.json("payload", signal.payload()), signal.step(), signal.isDiscarded());
+				values.json("payload", signal.payload()), signal.step(), signal.isDiscarded(),
+				values.text("error.message", signal.discardMessage()));
 	}
 
 	// Java callers cast it to SignalWait. It has no payload, which JMX would not mask.
@@ -54,7 +55,7 @@ final class SignalViews {
 	}
 
 	private record Sent(String signal, Instant at, @Nullable String by, @Nullable String reason,
-			@Nullable Object payload, @Nullable String step, boolean discarded) {
+			@Nullable Object payload, @Nullable String step, boolean discarded, @Nullable Object discardMessage) {
 
 	}
 

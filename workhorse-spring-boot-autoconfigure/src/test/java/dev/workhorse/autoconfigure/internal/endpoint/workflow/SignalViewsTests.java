@@ -29,11 +29,11 @@ class SignalViewsTests {
 		Values values = new Values(List.of(), shown);
 		Extended wait = SignalViews.details(new Wait(UUID.randomUUID(), "default", "refund", "review", "review",
 				Instant.EPOCH, null, PAYLOAD, "{\"type\": \"boolean\"}"), values);
-		Record sent = SignalViews.sent(new Sent("review", Instant.EPOCH, "ada", "checked", PAYLOAD, null, false),
-				values);
+		Record sent = SignalViews
+			.sent(new Sent("review", Instant.EPOCH, "ada", "checked", PAYLOAD, null, true, "Grace is unknown"), values);
 		String payload = (shown) ? "Grace" : "******";
 		assertThat(mapper.writeValueAsString(wait)).contains(payload, "boolean");
-		assertThat(mapper.writeValueAsString(sent)).contains(payload, "ada");
+		assertThat(mapper.writeValueAsString(sent)).contains(payload, "ada", "\"discardMessage\":\"" + payload);
 		assertThat(mapper.writeValueAsString(List.of(wait, sent)).contains("Grace")).isEqualTo(shown);
 		assertThat(wait.descriptor()).isInstanceOf(SignalWait.class);
 	}
@@ -43,7 +43,7 @@ class SignalViewsTests {
 	}
 
 	private record Sent(String signal, Instant at, String by, String reason, String payload, String step,
-			boolean isDiscarded) implements SentSignal {
+			boolean isDiscarded, String discardMessage) implements SentSignal {
 	}
 
 }

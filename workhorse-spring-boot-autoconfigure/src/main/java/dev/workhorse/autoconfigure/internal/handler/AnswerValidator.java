@@ -1,0 +1,52 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.validation.Errors;
+import org.springframework.validation.Validator;
+
+/**
+ * Validates typed answers with the application's validator. If there is none for a class,
+ * as in a test slice, it uses the Bean Validation provider on the class path. Both are
+ * looked up with the first answer, because they may depend on beans that enqueue jobs.
+ */
+public final class AnswerValidator implements Validator {
+
+	private static final String BEAN_VALIDATION = "org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
+
+	private final Supplier<Optional<Validator>> own;
+
+	private final Supplier<Optional<Validator>> standard;
+
+	public AnswerValidator(AutowireCapableBeanFactory beanFactory) {
+		this.own = () -> Optional.ofNullable(beanFactory.getBeanProvider(Validator.class).getIfUnique());
+		this.standard = SingletonSupplier.of(() -> beanValidation(beanFactory));
+	}
+
+	private static Optional<Validator> beanValidation(AutowireCapableBeanFactory beanFactory) {
+		ClassLoader loader = Validator.class.getClassLoader();
+		return (ClassUtils.isPresent("jakarta.validation.Validator", loader))
+				? Optional.of((Validator) beanFactory.createBean(ClassUtils.resolveClassName(BEAN_VALIDATION, loader)))
+				: Optional.empty();
+	}
+
+	@Override
+	public boolean supports(Class<?> type) {
+		return true;
+	}
+
+	@Override
+	public void validate(Object answer, Errors errors) {
+		Stream.of(this.own, this.standard)
+			.flatMap((candidate) -> candidate.get().stream())
+			.filter((validator) -> validator.supports(answer.getClass()))
+			.findFirst()
+			.ifPresent((validator) -> validator.validate(answer, errors));
+	}
+
+}
