@@ -242,7 +242,7 @@ function BulkDialog({ request, running, close, onDone }) {
         <${Consequences} items=${count.consequences} />
         ${erases && html`<${ErasureDetails} count=${count} criteria=${criteria} />`}
         <${AuditFields} focus />
-        <p class="hint">Recorded in each job’s timeline. Jobs that arrive after this count are left alone.</p>`}
+        <p class="hint">Recorded in each job’s timeline. ${erases ? 'Other jobs' : 'Jobs'} that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />
       <div class="buttons">
         ${busy && audit

@@ -65,6 +65,7 @@ export function ErasureDetails({ count, criteria: { q } }) {
         <legend>Recurring jobs with this data</legend>
         ${recurringJobs.map((name) => html`<label key=${name}><input type="checkbox" name=${REMOVE + name} /> Remove ${name}</label>`)}
         ${recurringJobsCapped && html`<p class="hint">Showing the first ${recurringJobs.length}.</p>`}
+        <p class="hint">Matching jobs that they make before their removal are erased, too.</p>
       </fieldset>`}
     <p class="hint" ref=${hint}>
       Data that a handler copied into another job, such as a parent’s log or result, stays there.
