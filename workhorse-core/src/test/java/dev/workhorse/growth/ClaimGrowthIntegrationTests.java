@@ -81,7 +81,7 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 
 	/** The claims of a limited queue note when they are told of a ready job. */
 	private boolean pollFindsJob() {
-		DirectFieldAccessor claims = new DirectFieldAccessor(field(dispatcher(), "claimer.limited"));
+		DirectFieldAccessor claims = new DirectFieldAccessor(field(dispatcher(), "limits.claimer.limited"));
 		claims.setPropertyValue("outdated", false);
 		poll();
 		return (boolean) claims.getPropertyValue("outdated");
