@@ -235,6 +235,16 @@ final class Browser implements AutoCloseable {
 				List.of(Map.of("name", "prefers-color-scheme", "value", (dark) ? "dark" : "light"))));
 	}
 
+	/**
+	 * Save a picture in {@code target/screenshots}, if {@code -Dworkhorse.screenshots}
+	 * asks for it. Rendering one takes longer than most checks.
+	 */
+	void screenshot(String name) throws Exception {
+		if (Boolean.getBoolean("workhorse.screenshots")) {
+			picture(Files.createDirectories(Path.of("target", "screenshots")).resolve(name + ".png"));
+		}
+	}
+
 	void picture(Path file) throws Exception {
 		Files.write(file, Base64.getDecoder().decode(call("Page.captureScreenshot", Map.of()).path("data").asText()));
 	}

@@ -1,8 +1,5 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.Assumptions;
@@ -96,19 +93,17 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	}
 
 	/**
-	 * Assert that the view is accessible and fits a phone, and save pictures in
-	 * {@code target/screenshots}.
+	 * Assert that the view is accessible and fits a phone, and take screenshots.
 	 */
 	void inspect(String name) throws Exception {
-		Path pictures = Files.createDirectories(Path.of("target", "screenshots"));
 		this.browser.look(390, 900, true);
-		this.browser.picture(pictures.resolve(name + "-390.png"));
+		this.browser.screenshot(name + "-390");
 		assertThat(this.browser.run("""
 				[...document.querySelectorAll('html, nav, .table')]
 				  .filter((part) => part.scrollWidth > Math.min(390, part.clientWidth))
 				  .map((part) => part.ariaLabel ?? part.tagName)""")).as("parts that are cut off at 390 px").isEmpty();
 		this.browser.look(1280, 900, false);
-		this.browser.picture(pictures.resolve(name + "-1280.png"));
+		this.browser.screenshot(name + "-1280");
 		this.browser.assertAccessible();
 	}
 

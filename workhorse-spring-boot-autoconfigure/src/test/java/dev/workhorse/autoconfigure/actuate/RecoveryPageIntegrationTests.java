@@ -1,7 +1,5 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
@@ -98,9 +96,9 @@ class RecoveryPageIntegrationTests {
 		assertThat(this.handlers.imported).hasSize(39);
 		this.handlers.down = false;
 		open("failed", "ChildFailedException");
-		screenshot("failed");
+		browser.screenshot("failed");
 		browser.look(390, 800, true);
-		screenshot("failed-phone");
+		browser.screenshot("failed-phone");
 		browser.look(1200, 700, false);
 		open("", "1 × import failed");
 		browser.click("Run 1 again…");
@@ -125,7 +123,7 @@ class RecoveryPageIntegrationTests {
 			browser.open("about:blank");
 			open("", "Keep this page open.");
 			assertThat(browser.text()).contains("Stop");
-			screenshot("reloaded");
+			browser.screenshot("reloaded");
 			other.rollback();
 		}
 		browser.awaitText("1 job retried.");
@@ -157,7 +155,7 @@ class RecoveryPageIntegrationTests {
 		browser.click("Run again…");
 		confirm("Run the job again?", "retry-dismissed");
 		browser.awaitText("Attempt 1 succeeded");
-		screenshot("timeline");
+		browser.screenshot("timeline");
 		assertThat(this.handlers.imported).containsExactly(17);
 	}
 
@@ -207,12 +205,8 @@ class RecoveryPageIntegrationTests {
 		browser.awaitText(text);
 		browser.type("by", "ada");
 		browser.type("reason", "ticket 4711");
-		screenshot(screenshot);
+		browser.screenshot(screenshot);
 		browser.run("document.querySelector('dialog .primary').click()");
-	}
-
-	private static void screenshot(String name) throws Exception {
-		browser.picture(Files.createDirectories(Path.of("target", "screenshots")).resolve(name + ".png"));
 	}
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
