@@ -4,11 +4,14 @@ import dev.workhorse.EnqueueOptions
 import dev.workhorse.Queue
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration
 import dev.workhorse.event.DurableEventListener
+import dev.workhorse.handler.JobContext
 import dev.workhorse.handler.JobHandler
 import dev.workhorse.operations.JobState
 import dev.workhorse.operations.Jobs
 import dev.workhorse.test.AutoConfigureWorkhorse
 import dev.workhorse.test.JobTester
+import dev.workhorse.workflow.SignalOptions
+import dev.workhorse.workflow.Workflows
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.flow.Flow
@@ -68,6 +71,18 @@ class KotlinIntegrationTests @Autowired constructor(
 		jobs.runDue()
 		assertThat(carrier.booked).containsExactly(parcel)
 		assertThat(find(id).result()).isEqualTo("\"label-7\"")
+	}
+
+	@Test
+	fun `typed answer may omit nullable members and those with a default`() {
+		val id = queue.enqueue("parcel.claim", "lost")
+		jobs.runDue()
+		val workflows = context.getBean<Workflows>()
+		val typed = SignalOptions.defaults().refuseIfUnreadable()
+		assertThatThrownBy { workflows.signal(id, "review", mapOf("note" to "fine"), typed) }
+			.hasMessageContaining("'payload.reviewer'")
+		workflows.signal(id, "review", mapOf("reviewer" to "ada"), typed)
+		assertThat(workflows.await(id, Review::class.java, Duration.ofSeconds(1))).isEqualTo(Review("ada", null))
 	}
 
 	@Test
@@ -187,11 +202,18 @@ class KotlinIntegrationTests @Autowired constructor(
 
 	@SpringBootConfiguration
 	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class, ProxiedWorkflow::class,
-		Swallowing::class, ConcurrentMapCacheManager::class)
+		Swallowing::class, Claims::class, ConcurrentMapCacheManager::class)
 	@EnableAspectJAutoProxy
 	@EnableCaching
 	@EnableResilientMethods
 	class Application
+
+	data class Review(val reviewer: String, val note: String?, val percent: Int = 100, val currency: String = "EUR")
+
+	class Claims {
+		@JobHandler("parcel.claim")
+		fun handle(reason: String, job: JobContext): Review = job.awaitSignal("review", Review::class.java, Duration.ofDays(1))
+	}
 
 	class Deferring {
 		@JobHandler("deferring")
