@@ -144,7 +144,12 @@ public final class DurableExecution {
 	}
 
 	List<Step> findSteps(UUID jobId, int maxBytes) {
-		return this.transaction.query(FIND_STEPS, loading(jobId, maxBytes), (row, index) -> Step.of(row));
+		return this.transaction.query(FIND_STEPS, loading(jobId, maxBytes), (row, index) -> {
+			if ("erased".equals(row.getString("kind"))) {
+				throw new LeaseLostException("Reading the steps");
+			}
+			return Step.of(row);
+		});
 	}
 
 	private static MapSqlParameterSource loading(UUID jobId, int maxBytes) {

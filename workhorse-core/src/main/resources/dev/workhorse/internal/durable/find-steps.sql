@@ -1,8 +1,8 @@
 -- Reads the steps that a job has stored: its checkpoints, children and waits, in the order in which it first reached
 -- them. Beyond :max_bytes in total, it omits values longer than :short_bytes; find-step-value.sql reads those on
--- demand.
+-- demand. An erased job has one row of the kind "erased", so that its attempt does not take every step for new.
 -- Locks: none.
--- Indexes: checkpoint_pk, job_wait_pk.
+-- Indexes: checkpoint_pk, job_wait_pk, job_pk.
 select
   kind, name, seq, child_id, until, ended, event_id, in_order,
   case
@@ -22,5 +22,10 @@ from (
   from workhorse.job_wait
   where job_id = :job_id
     and kind <> 'child'
+  union all
+  select 'erased', null, null, null, null, null, null, null, null
+  from workhorse.job
+  where id = :job_id
+    and options -> 'erased' is not null
 ) as step
 order by seq

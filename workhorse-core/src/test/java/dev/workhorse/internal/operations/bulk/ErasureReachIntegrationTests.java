@@ -220,6 +220,24 @@ class ErasureReachIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	void attemptThatIsErasedBeforeItReadsItsStepsRepeatsNone() {
+		Jobs otherNode = database.builder().manual().build().jobs();
+		handle("charge", (text, job) -> {
+			if (this.effects.contains("charged")) {
+				erase(otherNode, job.jobId());
+			}
+			job.checkpoint("charge", String.class, () -> effect("charged"));
+			throw RetryLaterException.withoutAttempt("Try again", Duration.ZERO);
+		});
+
+		UUID job = enqueueAndRun("charge");
+		this.node.run(job);
+
+		assertThat(this.jobs.find(job).orElseThrow().erasure()).isNotNull();
+		assertThat(this.effects).containsExactly("charged");
+	}
+
+	@Test
 	void erasedAttemptPausesNoQueue() {
 		Jobs otherNode = database.builder().manual().build().jobs();
 		handle("mail", (text, job) -> {
