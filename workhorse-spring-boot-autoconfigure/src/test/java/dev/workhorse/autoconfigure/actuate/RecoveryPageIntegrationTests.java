@@ -100,7 +100,7 @@ class RecoveryPageIntegrationTests {
 		browser.look(390, 800, true);
 		browser.screenshot("failed-phone");
 		browser.look(1200, 700, false);
-		open("", "1 × import failed");
+		open("", "1 × import.row failed");
 		browser.click("Run 1 again…");
 		confirm("This also retries 1 other job", "retry");
 		browser.awaitText("1 job retried.");

@@ -299,7 +299,7 @@ class OldSnapshotIntegrationTests {
 		}
 
 		List<UUID> claim(int slots) {
-			JobClaimer claimer = (JobClaimer) field(loop(QueueDispatcher.class), "claimer");
+			JobClaimer claimer = (JobClaimer) field(loop(QueueDispatcher.class), "limits.claimer");
 			return claimer.forFreeSlots(slots).jobs().stream().map((job) -> job.lease().jobId()).toList();
 		}
 
