@@ -764,7 +764,11 @@ begin
     from ${schema}.fatal_children(outcome.error) as fatal (name)
     join ${schema}.checkpoint on checkpoint.job_id = of_job and checkpoint.name = fatal.name
     where (select true from ${schema}.job where id = checkpoint.child_id) is null
-      or (select state = 'cancelled' or error_type = 'erased' from ${schema}.job_outcome where job_id = checkpoint.child_id)
+      or (
+        select state = 'cancelled' or error_type = 'erased'
+        from ${schema}.job_outcome
+        where job_id = checkpoint.child_id
+      )
       or (select true from ${schema}.job_event where job_id = checkpoint.child_id and kind = 'redriven' limit 1)
   ) then
     return 'child-lost';

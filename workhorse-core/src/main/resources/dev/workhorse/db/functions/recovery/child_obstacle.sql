@@ -33,7 +33,11 @@ begin
     from workhorse.fatal_children(outcome.error) as fatal (name)
     join workhorse.checkpoint on checkpoint.job_id = of_job and checkpoint.name = fatal.name
     where (select true from workhorse.job where id = checkpoint.child_id) is null
-      or (select state = 'cancelled' or error_type = 'erased' from workhorse.job_outcome where job_id = checkpoint.child_id)
+      or (
+        select state = 'cancelled' or error_type = 'erased'
+        from workhorse.job_outcome
+        where job_id = checkpoint.child_id
+      )
       or (select true from workhorse.job_event where job_id = checkpoint.child_id and kind = 'redriven' limit 1)
   ) then
     return 'child-lost';

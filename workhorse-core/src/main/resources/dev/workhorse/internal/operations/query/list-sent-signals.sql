@@ -22,8 +22,8 @@ refused as materialized (
 select
   page.id, workhorse.signal_name(page.name) as signal, page.emitted_at, page.audit ->> 'by' as by,
   page.audit ->> 'reason' as reason, cast(page.payload as text) as payload, received.name as step,
-  starts_with(page.name, 'workhorse.signal/discarded/') as discarded, refused.message as discard_message, true as passes,
-  row_number() over (order by page.emitted_at desc, page.id desc) as row_no
+  starts_with(page.name, 'workhorse.signal/discarded/') as discarded, refused.message as discard_message,
+  true as passes, row_number() over (order by page.emitted_at desc, page.id desc) as row_no
 from page
 left join received on received.event_id = page.id
 left join refused on refused.event_id = page.id
