@@ -291,8 +291,8 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<!-- Test JVMs end before the optimizing compiler pays off -->
-						<argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+						<!-- Test JVMs end before the optimizing compiler pays off, and spend much of their time loading classes -->
+						<argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>

@@ -17,6 +17,7 @@ import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
@@ -90,6 +91,7 @@ class StatisticsIntegrationTests {
 	}
 
 	@Test
+	@Nightly
 	void manyKeysAreEstimated() {
 		this.queue.enqueue("b", 1, EnqueueOptions.debounce(Debounce.reset("another key", MINUTE)));
 		this.database.jdbc().update("""

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,7 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	@Nightly
 	void keyStartsWhenItsRateAllowsWithoutAVisitToAllOthers() {
 		assertFlat("statements for an expired start among used-up keys", TestSize.of(300, 500), (size) -> {
 			seedUsedUpKeys(size);
@@ -61,6 +63,7 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	@Nightly
 	void keysThatBecomeFreeUnnoticedStillStart() {
 		seedUsedUpKeys(300);
 		sql("delete from workhorse.start_log where concurrency_key = 'key-7'");

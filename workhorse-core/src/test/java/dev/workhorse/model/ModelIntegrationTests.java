@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +123,7 @@ class ModelIntegrationTests {
 	}
 
 	@Test
+	@Nightly
 	void declaredStoresKeepTheContractBesideANeighbourWithTheSameKeys() {
 		try (Store first = new Store(); Store second = new Store()) {
 			first.declareBeside(second);

@@ -34,6 +34,7 @@ import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
@@ -180,6 +181,7 @@ class SeveralStoresIntegrationTests {
 	}
 
 	@Test
+	@Nightly
 	void upgradeOfASharedSchemaLeavesTheApplicationsTablesAlone() throws Exception {
 		String version1 = new ClassPathResource("dev/workhorse/db/changelog.sql")
 			.getContentAsString(StandardCharsets.UTF_8);

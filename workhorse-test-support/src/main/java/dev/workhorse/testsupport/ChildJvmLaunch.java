@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public final class ChildJvmLaunch {
 
+	private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel", "-XX:+UseSerialGC",
+			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:-PrintWarnings");
+
 	private final Class<?> mainClass;
 
 	private final List<String> jvmArgs = new ArrayList<>();
@@ -79,7 +82,7 @@ public final class ChildJvmLaunch {
 		ManagementFactory.getRuntimeMXBean()
 			.getInputArguments()
 			.stream()
-			.filter((argument) -> argument.startsWith("-XX:TieredStopAtLevel") || argument.equals("-XX:+UseSerialGC"))
+			.filter((argument) -> QUICK_START.stream().anyMatch(argument::startsWith))
 			.forEach(command::add);
 		command.add("-D" + TestSize.PROPERTY + "=" + TestSize.isFull());
 		command.addAll(this.jvmArgs);

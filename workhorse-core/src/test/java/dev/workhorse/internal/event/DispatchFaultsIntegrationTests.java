@@ -10,6 +10,7 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestSize;
@@ -50,6 +51,7 @@ class DispatchFaultsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Nightly
 	void nodeKilledBetweenSubscribersIsFollowedByAnotherThatGoesOn(boolean sessionKilledToo) {
 		// H3
 		UUID id = this.events.emit("crash", 1, EmitOptions.defaults());

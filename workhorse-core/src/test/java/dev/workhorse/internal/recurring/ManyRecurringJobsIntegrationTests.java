@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ class ManyRecurringJobsIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	@Test
+	@Nightly
 	void thousandsThatAreDueInTheSameSecondTakeSeconds() {
 		Instant start = Instant.parse("2026-12-01T00:30:00Z");
 		database.clock().freezeAt(start);

@@ -113,6 +113,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
+	@Nightly
 	void originsCountAgainstTheBytesOfAStep() {
 		database.jdbc()
 			.update("""

@@ -6,6 +6,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,7 @@ class GroupsOfTwoJvmsIntegrationTests {
 			""";
 
 	@Test
+	@Nightly
 	void neverMoreThanTheLimitOfAGroupRunAndNoneIsStuckAfterACrash() {
 		// seen elsewhere: rails/solid_queue#689, #476
 		try (CoreDatabase database = CoreDatabase.create()) {

@@ -22,6 +22,7 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,7 @@ class LimitsIntegrationTests {
 	}
 
 	@Test
+	@Nightly
 	void quickJobsAreClaimedAheadUnlessTheirStartsCount() {
 		assertThat(largestClaim((node) -> node.limitPerKey("quick", 1))).isGreaterThan(10);
 		assertThat(largestClaim((node) -> node.ordered("quick"))).isGreaterThan(10);
