@@ -27,6 +27,8 @@ public final class DeadLetters {
 
 	private static final SqlStatement LIST_DEAD_LETTERS = SqlStatement.load(DeadLetters.class, "list-dead-letters.sql");
 
+	private static final SqlStatement FIND_OPEN_LETTER = SqlStatement.load(DeadLetters.class, "find-open-letter.sql");
+
 	private static final SqlStatement GROUP_DEAD_LETTERS = SqlStatement.load(DeadLetters.class,
 			"group-dead-letters.sql");
 
@@ -45,7 +47,11 @@ public final class DeadLetters {
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {
-		return this.transaction.query(GROUP_DEAD_LETTERS, grouping(filter, false, false),
+		MapSqlParameterSource values = grouping(filter, false, false);
+		if (this.transaction.query(FIND_OPEN_LETTER, new MapSqlParameterSource(), (row, index) -> true).isEmpty()) {
+			return List.of();
+		}
+		return this.transaction.query(GROUP_DEAD_LETTERS, values,
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
 						row.getObject("latest_id", UUID.class), row.getString("error_message")));
