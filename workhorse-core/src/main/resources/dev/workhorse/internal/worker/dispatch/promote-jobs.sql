@@ -8,7 +8,7 @@
 -- index, so between sweeps it reads them only while a node has just died, or with :leases_were_expired.
 -- Locks: due runs, wake-up requests, then the runs to wake. Skips locked ones; the request for a locked run stays.
 -- Indexes: job_run_scheduled_idx, job_run_ready_idx, job_run_running_idx, job_run_schedule_idx, job_run_pk,
--- follow_up_noted_idx, follow_up_pk, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx,
+-- follow_up_noted_idx, job_wait_pk, event_pending_idx, recurring_job_next_idx, job_waiter_check_idx,
 -- link_notice_noted_idx.
 with moment as materialized (
   select workhorse.clock() as at, cast(:since as timestamptz) as since
@@ -25,7 +25,7 @@ due as materialized (
   for no key update skip locked
 ),
 requested as materialized (
-  select follow_up.id, follow_up.job_id
+  select follow_up.ctid as row_id, follow_up.job_id
   from workhorse.follow_up
   where follow_up.kind = 'wake'
     and follow_up.noted_at >= (select moment.since from moment)
@@ -93,12 +93,12 @@ earliest as materialized (
 ),
 done as (
   delete from workhorse.follow_up
-  using requested
-  where follow_up.id = requested.id
-    and (
-      requested.job_id in (select promoted.job_id from promoted)
+  where follow_up.ctid = any (array(
+    select requested.row_id
+    from requested
+    where requested.job_id in (select promoted.job_id from promoted)
       or requested.job_id not in (select satisfied.job_id from satisfied)
-    )
+  ))
 )
 select
   (select moment.at from moment),
@@ -143,13 +143,15 @@ select
     end
     from earliest
   ) as next_link_check_ms,
-  exists (
-    select
+  (
+    select true
     from workhorse.follow_up
     where follow_up.kind = 'cancel-children'
       and follow_up.noted_at >= (select moment.since from moment)
       and (select true from workhorse.job_run where job_run.job_id = follow_up.job_id) is null
-  ) as children_to_cancel,
+    order by follow_up.noted_at
+    limit 1
+  ) is not null as children_to_cancel,
   (select min(job_run.schedule) from workhorse.job_run) is not null as occurrences_recovered,
   (
     select jsonb_object_agg(override.queue, override.limits)

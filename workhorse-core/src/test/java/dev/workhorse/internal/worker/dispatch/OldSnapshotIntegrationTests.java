@@ -97,8 +97,9 @@ class OldSnapshotIntegrationTests {
 			statement.execute("select 1");
 		}
 		new JdbcTemplate(session).execute(END_JOBS);
-		// the planner now takes job_run for empty, and any scan of its indexes for free
-		new JdbcTemplate(session).execute("analyze workhorse.job_run");
+		// the planner now takes these for empty, and any scan of their indexes for free
+		new JdbcTemplate(session).execute(
+				"vacuum analyze workhorse.job_run, workhorse.follow_up, workhorse.link_notice, workhorse.job_waiter");
 	}
 
 	@AfterAll
