@@ -53,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * What requests, relatives and operators meet after an erasure.
+ * Checks how an erasure affects later requests, related jobs and operator actions.
  */
 class ErasureIntegrationTests extends AbstractRecoveryTests {
 

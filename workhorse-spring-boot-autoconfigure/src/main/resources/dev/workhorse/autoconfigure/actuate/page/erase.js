@@ -1,4 +1,4 @@
-// What the page says about an erasure: in its dialog, and on the page of an erased job.
+// Shows an erasure in its dialog and on the job's page, and removes the selected recurring jobs.
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';

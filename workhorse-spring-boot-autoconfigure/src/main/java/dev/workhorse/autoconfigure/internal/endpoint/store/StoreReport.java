@@ -18,8 +18,8 @@ import dev.workhorse.operations.QueueCount;
 import dev.workhorse.runtime.Workhorse;
 
 /**
- * What the list of stores shows of one store. A quiet store takes three statements, and
- * none writes.
+ * Holds one row of the list of stores. A quiet store takes three statements, and none
+ * writes.
  *
  * @param issues what needs attention, worst first
  * @param jobs the live jobs and open dead letters, by state
