@@ -21,8 +21,11 @@ family (id) as (
     from workhorse.job
     where job.id = given.id
     union all
-    -- The started job that has passed its key on to this one.
-    select job_run.after_id from workhorse.job_run where job_run.job_id = given.id
+    -- The started job that has passed its key on to this one. Once it has ended, after_id names it only until a
+    -- promotion, so it must still have a run.
+    select (select before.job_id from workhorse.job_run as before where before.job_id = job_run.after_id)
+    from workhorse.job_run
+    where job_run.job_id = given.id
     union all
     select made.id
     from (

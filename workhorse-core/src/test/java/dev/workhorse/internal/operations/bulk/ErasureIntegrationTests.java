@@ -168,6 +168,20 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 		assertThat(payloads()).containsExactly("null", "null");
 	}
 
+	@Test
+	void leavesAPredecessorThatHasEndedBeforeThePromotion() {
+		handle("nap", (text, job) -> {
+			job.sleep("pause", HOUR);
+			return null;
+		});
+		UUID ended = this.node.conductor().invoke("nap", "old address", InvokeOptions.latest("ada"));
+		runDue();
+		UUID behind = this.node.conductor().invoke("nap", "new address", InvokeOptions.latest("ada"));
+		this.jobs.cancel(ended, GRACE);
+		assertThat(this.jobs.erase(JobSearch.all().among(List.of(behind)), GRACE).relatives()).isZero();
+		assertThat(payloads()).containsExactlyInAnyOrder("\"old address\"", "null");
+	}
+
 	@ParameterizedTest
 	@EnumSource
 	void erasedDeadLetterNeverRunsAgain(Recovery recovery) {
