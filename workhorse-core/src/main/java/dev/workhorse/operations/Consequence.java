@@ -4,31 +4,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Other jobs that an action will start or end, as of the time when it was prepared.
+ * Other jobs that an action will start or end, as of the time when it was prepared. Do
+ * not implement this interface: later versions may add methods.
  */
-public final class Consequence {
-
-	private final String kind;
-
-	private final long jobs;
-
-	private final List<String> types;
-
-	private final UUID jobId;
-
-	/**
-	 * Create an instance, for example in a test double.
-	 * @param kind what happens to the jobs
-	 * @param jobs the number of jobs
-	 * @param types some of their types
-	 * @param jobId the id of the oldest
-	 */
-	public Consequence(String kind, long jobs, List<String> types, UUID jobId) {
-		this.kind = kind;
-		this.jobs = jobs;
-		this.types = List.copyOf(types);
-		this.jobId = jobId;
-	}
+public interface Consequence {
 
 	/**
 	 * Return what happens to the jobs. Children and dependents are {@code cancelled},
@@ -41,37 +20,24 @@ public final class Consequence {
 	 * Later releases may add other kinds.
 	 * @return what happens to the jobs
 	 */
-	public String kind() {
-		return this.kind;
-	}
+	String kind();
 
 	/**
 	 * Return how many jobs it happens to.
 	 * @return the number of jobs
 	 */
-	public long jobs() {
-		return this.jobs;
-	}
+	long jobs();
 
 	/**
 	 * Return up to five of their types.
 	 * @return some of their types
 	 */
-	public List<String> types() {
-		return this.types;
-	}
+	List<String> types();
 
 	/**
 	 * Return the oldest of the jobs.
 	 * @return the id of the oldest
 	 */
-	public UUID jobId() {
-		return this.jobId;
-	}
-
-	@Override
-	public String toString() {
-		return this.jobs + " " + this.kind + " " + this.types;
-	}
+	UUID jobId();
 
 }

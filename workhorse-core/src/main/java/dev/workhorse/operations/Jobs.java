@@ -94,7 +94,8 @@ public interface Jobs {
 
 	/**
 	 * Count the scheduled jobs that wait for a retry, up to {@link #COUNT_LIMIT} in
-	 * total.
+	 * total. Unlike {@link #countRetrying}, this leaves out those whose next attempt is
+	 * ready or running, and always counts anew.
 	 * @return the counts by queue
 	 */
 	default Map<String, Long> countAwaitingRetry() {

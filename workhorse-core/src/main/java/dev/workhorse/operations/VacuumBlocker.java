@@ -11,7 +11,7 @@ public interface VacuumBlocker {
 	/**
 	 * Return what holds vacuum back.
 	 * @return {@code session}, {@code standby}, {@code slot} or
-	 * {@code prepared-transaction}
+	 * {@code prepared-transaction}; later releases may add others
 	 */
 	String kind();
 

@@ -3,36 +3,17 @@ package dev.workhorse.workflow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A workflow in progress, as {@link Workflows#inProgress} lists it.
+ * A workflow in progress, as {@link Workflows#inProgress} lists it. Do not implement this
+ * interface: later versions may add methods.
  */
-public final class WorkflowSummary {
-
-	private final WorkflowJob job;
-
-	private final boolean stuck;
-
-	private final @Nullable WorkflowJob awaited;
-
-	/**
-	 * Create an instance, for example in a test double.
-	 * @param job the job that the workflow is named after
-	 * @param stuck whether it is stuck
-	 * @param awaited the awaited job, or {@code null} if it has just ended
-	 */
-	public WorkflowSummary(WorkflowJob job, boolean stuck, @Nullable WorkflowJob awaited) {
-		this.job = job;
-		this.stuck = stuck;
-		this.awaited = awaited;
-	}
+public interface WorkflowSummary {
 
 	/**
 	 * Return the oldest waiting job that no other job waits for, such as a callback or
 	 * the topmost parent. Pass its id to {@link Workflows#graph}.
 	 * @return the job that the workflow is named after
 	 */
-	public WorkflowJob job() {
-		return this.job;
-	}
+	WorkflowJob job();
 
 	/**
 	 * Return whether the workflow waits for a job that needs you. That job is an open
@@ -42,17 +23,13 @@ public final class WorkflowSummary {
 	 * stuck as that one.
 	 * @return whether it is stuck
 	 */
-	public boolean isStuck() {
-		return this.stuck;
-	}
+	boolean isStuck();
 
 	/**
 	 * Return a job that the workflow waits for. If the workflow is stuck, this job is a
 	 * cause, which may be ahead of one of its jobs without being part of it.
 	 * @return the awaited job, or {@code null} if it has just ended
 	 */
-	public @Nullable WorkflowJob awaited() {
-		return this.awaited;
-	}
+	@Nullable WorkflowJob awaited();
 
 }

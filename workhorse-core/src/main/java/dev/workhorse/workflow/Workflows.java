@@ -106,8 +106,7 @@ public interface Workflows {
 	 * @return the page, which is empty if there is no such job
 	 */
 	default Page<SentSignal> sentSignals(UUID jobId, @Nullable String after, int max) {
-		throw new UnsupportedOperationException(
-				"%s does not implement Workflows.sentSignals; override that method".formatted(getClass().getName()));
+		throw notImplemented("sentSignals");
 	}
 
 	/**
@@ -183,9 +182,7 @@ public interface Workflows {
 	 * @throws InvalidRequestException if there is no such group
 	 */
 	default BulkProgress prepareCancelMembers(UUID groupId) {
-		throw new UnsupportedOperationException(
-				"%s does not implement Workflows.prepareCancelMembers; override that method"
-					.formatted(getClass().getName()));
+		throw notImplemented("prepareCancelMembers");
 	}
 
 	/**
@@ -197,8 +194,7 @@ public interface Workflows {
 	 * waiting or failed jobs that some were not read
 	 */
 	default Excerpt<WorkflowSummary> inProgress(int max) {
-		throw new UnsupportedOperationException(
-				"%s does not implement Workflows.inProgress; override that method".formatted(getClass().getName()));
+		throw notImplemented("inProgress");
 	}
 
 	/**
@@ -208,8 +204,12 @@ public interface Workflows {
 	 * @return the graph, or nothing if there is no such job
 	 */
 	default Optional<WorkflowGraph> graph(UUID jobId) {
-		throw new UnsupportedOperationException(
-				"%s does not implement Workflows.graph; override that method".formatted(getClass().getName()));
+		throw notImplemented("graph");
+	}
+
+	private UnsupportedOperationException notImplemented(String method) {
+		return new UnsupportedOperationException(
+				"%s does not implement Workflows.%s; override that method".formatted(getClass().getName(), method));
 	}
 
 }

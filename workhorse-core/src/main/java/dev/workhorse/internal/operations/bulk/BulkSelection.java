@@ -123,7 +123,7 @@ final class BulkSelection {
 	}
 
 	private static Consequence consequence(ResultSet row, int index) throws SQLException {
-		return new Consequence(row.getString("kind"), row.getLong("jobs"), SqlValues.texts(row, "types"),
+		return new CountedConsequence(row.getString("kind"), row.getLong("jobs"), SqlValues.texts(row, "types"),
 				row.getObject("job_id", UUID.class));
 	}
 

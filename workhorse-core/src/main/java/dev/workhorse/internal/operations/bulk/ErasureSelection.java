@@ -125,7 +125,7 @@ final class ErasureSelection {
 					names.addAll(SqlValues.texts(row, "recurring_jobs"));
 					PreparedAction counted = PreparedAction.read(row, index);
 					if (counted.relatives() > 0) {
-						consequences.add(0, new Consequence("erased", counted.relatives(),
+						consequences.add(0, new CountedConsequence("erased", counted.relatives(),
 								SqlValues.texts(row, "types"), row.getObject("job_id", UUID.class)));
 					}
 					return Count.of(counted.with(consequences),

@@ -151,10 +151,13 @@ public final class OpenWorkflows {
 		for (Found workflow : workflows) {
 			WorkflowJob job = described.get(workflow.jobId());
 			if (job != null) {
-				summaries.add(new WorkflowSummary(job, workflow.stuck(), described.get(workflow.awaitedId())));
+				summaries.add(new Summary(job, workflow.stuck(), described.get(workflow.awaitedId())));
 			}
 		}
 		return summaries;
+	}
+
+	private record Summary(WorkflowJob job, boolean isStuck, @Nullable WorkflowJob awaited) implements WorkflowSummary {
 	}
 
 	/**

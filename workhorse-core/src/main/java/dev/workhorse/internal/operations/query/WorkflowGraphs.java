@@ -23,6 +23,7 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.workflow.WorkflowGraph;
 import dev.workhorse.workflow.WorkflowJob;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -66,7 +67,7 @@ public final class WorkflowGraphs {
 			return row.getBoolean("capped") || index + 1 == this.maxRows;
 		});
 		return (capped.isEmpty()) ? Optional.empty()
-				: Optional.of(new WorkflowGraph(nodes(layout.fold()), capped.contains(true)));
+				: Optional.of(new Graph(nodes(layout.fold()), capped.contains(true)));
 	}
 
 	private static void add(WorkflowLayout layout, ResultSet row) throws SQLException {
@@ -92,16 +93,17 @@ public final class WorkflowGraphs {
 			.describe(folds.stream().flatMap((fold) -> byState(fold).stream()).map((part) -> part.get(0).id).toList());
 		List<WorkflowGraph.Node> nodes = new ArrayList<>();
 		for (Fold fold : folds) {
-			List<WorkflowGraph.Part> parts = byState(fold).stream()
-				.map((part) -> new WorkflowGraph.Part(part.get(0).state,
-						part.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(part.get(0).id)))
+			List<WorkflowGraph.Part> parts = byState(fold).stream().<WorkflowGraph
+					.Part>map(
+							(part) -> new Part(part.get(0).state,
+									part.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(part.get(0).id)))
 				.toList();
-			nodes.add(new WorkflowGraph.Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
+			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
 					fold.common((vertex) -> vertex.parentId), fold.steps(),
 					fold.vertices().stream().anyMatch((vertex) -> vertex.hasStart)));
 		}
-		return nodes;
+		return List.copyOf(nodes);
 	}
 
 	private static List<List<Vertex>> byState(Fold fold) {
@@ -121,9 +123,23 @@ public final class WorkflowGraphs {
 			.map((edge) -> Map.entry(indexes.getOrDefault(edge.from(), index), edge.kind()))
 			.filter((edge) -> edge.getKey() != index)
 			.distinct()
-			.sorted(Map.Entry.comparingByKey())
-			.map((edge) -> new WorkflowGraph.Edge(edge.getKey(), edge.getValue()))
+			.sorted(Map.Entry
+				.comparingByKey()).<WorkflowGraph.Edge>map((edge) -> new Edge(edge.getKey(), edge.getValue()))
 			.toList();
+	}
+
+	private record Graph(List<WorkflowGraph.Node> nodes, boolean isCapped) implements WorkflowGraph {
+	}
+
+	private record Node(int stage, List<WorkflowGraph.Edge> edges, List<WorkflowGraph.Part> parts,
+			@Nullable String type, @Nullable UUID groupId, @Nullable UUID parentId, int steps,
+			boolean hasGivenJob) implements WorkflowGraph.Node {
+	}
+
+	private record Edge(int from, String kind) implements WorkflowGraph.Edge {
+	}
+
+	private record Part(String state, long jobs, @Nullable WorkflowJob first) implements WorkflowGraph.Part {
 	}
 
 }

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.query;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.workflow.WorkflowJob;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -76,9 +78,13 @@ final class WorkflowJobs {
 
 	private static WorkflowJob read(ResultSet row, Map<UUID, List<JobHold>> holds) throws SQLException {
 		UUID id = row.getObject("id", UUID.class);
-		return new WorkflowJob(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
+		return new Described(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
 				SqlValues.instant(row, "created_at"), holds.getOrDefault(id, List.of()), row.getString("error_type"),
 				row.getString("error_message"));
+	}
+
+	private record Described(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,
+			@Nullable String errorType, @Nullable String errorMessage) implements WorkflowJob {
 	}
 
 }
