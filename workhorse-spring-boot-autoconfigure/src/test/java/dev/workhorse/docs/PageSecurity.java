@@ -12,7 +12,7 @@ import org.springframework.security.web.SecurityFilterChain;
 class PageSecurity {
 
 	@Bean
-	SecurityFilterChain security(HttpSecurity http) {
+	SecurityFilterChain security(HttpSecurity http) throws Exception {
 		http.authorizeHttpRequests((requests) -> {
 			requests.requestMatchers(HttpMethod.GET, "/actuator/workhorse/**").hasAnyRole("SUPPORT", "OPS");
 			requests.requestMatchers("/actuator/workhorse/**").hasRole("OPS");

@@ -2,10 +2,12 @@ package dev.workhorse.docs;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
@@ -65,7 +67,26 @@ class PayloadChangesIntegrationTests {
 	@Test
 	void renamedPropertyIsEmptyUnlessItsOldNameIsAnAlias() {
 		assertThat(read(Renamed.class)).containsOnly(new Renamed(4711, null));
+		assertThat(read(SecondDeployment.class)).containsOnly(new SecondDeployment(4711, "Main Street 1"));
 		assertThat(read(ShipOrder.class)).containsOnly(new ShipOrder(4711, "Main Street 1", null));
+	}
+
+	@Test
+	void oldNodeReadsARenamedPropertyOnlyIfItHasTheAlias() {
+		for (PayloadCodec codec : codecs()) {
+			String renamed = codec.write(new SecondDeployment(1, "Main Street 1"));
+			assertThat(codec.read(renamed, Original.class)).isEqualTo(new Original(1, null));
+			assertThat(codec.read(renamed, FirstDeployment.class)).isEqualTo(new FirstDeployment(1, "Main Street 1"));
+		}
+	}
+
+	@Test
+	void repeatIsAConflictAfterARenameUnlessTheStoredNameIsKept() {
+		Queue queue = context.getBean(Queue.class);
+		UUID job = queue.enqueue(new Original(2, "Main Street 1"));
+		assertThat(queue.enqueue(new ShipOrder(2, "Main Street 1", null))).isEqualTo(job);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> queue.enqueue(new SecondDeployment(2, "Main Street 1")));
 	}
 
 	@Test
@@ -103,10 +124,24 @@ class PayloadChangesIntegrationTests {
 
 	// tag::renamed[]
 	@JobType("order.ship")
-	record ShipOrder(@JobKey long orderId, @JsonAlias("address") String destination,
+	record ShipOrder(@JobKey long orderId, @JsonProperty("address") String destination,
 			@JsonInclude(Include.NON_NULL) @Nullable String carrier) {
 	}
 	// end::renamed[]
+
+	@JobType("order.ship")
+	record Original(@JobKey long orderId, @Nullable String address) {
+
+	}
+
+	record FirstDeployment(long orderId, @JsonAlias("destination") String address) {
+
+	}
+
+	@JobType("order.ship")
+	record SecondDeployment(@JobKey long orderId, @JsonAlias("address") String destination) {
+
+	}
 
 	record Added(long orderId, @Nullable String carrier, int parcels, boolean insured) {
 
