@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param scale what numbers of jobs are multiplied by
  * @param flow how long the sustained flow lasts
  * @param report the Markdown file whose blocks are replaced
- * @param against the commit to compare the working tree with, {@code null} to run the
- * workloads
+ * @param against the release or commit to compare the working tree with, {@code null} to
+ * run the workloads
  */
 record Arguments(List<String> only, int warmUp, int rounds, Duration each, double scale, Duration flow, Path report,
 		@Nullable String against) {

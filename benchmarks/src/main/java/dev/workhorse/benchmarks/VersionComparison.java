@@ -65,7 +65,7 @@ final class VersionComparison {
 		Process build = new ProcessBuilder(".ci/compatibility/build", commit).redirectError(Redirect.INHERIT).start();
 		String path = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
 		if (build.waitFor() != 0) {
-			throw new IllegalArgumentException("Could not build " + commit + "; name a commit of this repository");
+			throw new IllegalArgumentException("Could not build " + commit + "; name a release or a commit");
 		}
 		return path;
 	}

@@ -23,7 +23,7 @@ public final class ReleasedLists {
 	static final Path ROOT = findRoot();
 
 	/** The only release with exceptions, because the next one contradicts it. */
-	private static final String FIRST_RELEASE = "1bc9a5b";
+	private static final String FIRST_RELEASE = "0.1.0";
 
 	private ReleasedLists() {
 	}

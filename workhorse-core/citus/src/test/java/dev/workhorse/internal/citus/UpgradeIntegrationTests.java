@@ -48,7 +48,7 @@ class UpgradeIntegrationTests {
 
 	@Test
 	void oldStoreIsRefusedUntilItIsUpgraded() throws IOException {
-		restoreDistributed("b849297");
+		restoreDistributed("0.2.0");
 		for (SchemaMode mode : SchemaMode.values()) {
 			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
 				.withMessageContaining("CitusSchemas.upgrade");
@@ -65,7 +65,7 @@ class UpgradeIntegrationTests {
 	void upgradeRefusesALocalStoreAndVersion0() throws IOException {
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(this::upgrade)
 			.withMessageContaining("no distributed job store");
-		restoreDistributed("1bc9a5b");
+		restoreDistributed("0.1.0");
 		assertThatExceptionOfType(SchemaException.class).isThrownBy(this::upgrade)
 			.withMessageContaining("restore a dump");
 	}
@@ -73,12 +73,12 @@ class UpgradeIntegrationTests {
 	@Test
 	@EnabledIf(Cluster.IS_GIVEN)
 	void upgradeGivesTheSameRowsAsWithoutCitusAndTheStoreStillMoves() throws IOException {
-		restoreDistributed("b849297");
+		restoreDistributed("0.2.0");
 		upgrade();
 		this.cluster.addSecondDataNode();
 		this.cluster.move("workhorse", "auto");
 		try (TestDatabase local = emptyDatabase()) {
-			restore(connect(local), "b849297");
+			restore(connect(local), "0.2.0");
 			Workhorse.builder(local.dataSource()).build().prepareSchema();
 			assertThat(rows(this.jdbc)).containsKey("job").isEqualTo(rows(connect(local)));
 		}
@@ -88,7 +88,7 @@ class UpgradeIntegrationTests {
 	@Test
 	@EnabledIf(Cluster.IS_GIVEN)
 	void storeWithGeneratedFunctionsTakesTheExampleOfTheNextVersion() throws IOException {
-		restoreDistributed("b849297");
+		restoreDistributed("0.2.0");
 		upgrade();
 		assertJobRuns("ready");
 		SchemaJdbc store = new SchemaJdbc(this.database.dataSource(), "workhorse");
