@@ -8,7 +8,7 @@
 	<parent>
 		<groupId>dev.workhorse</groupId>
 		<artifactId>workhorse-parent</artifactId>
-		<version>0.4.0-SNAPSHOT</version>
+		<version>0.4.0</version>
 	</parent>
 
 	<artifactId>workhorse-spring-boot-starter</artifactId>
