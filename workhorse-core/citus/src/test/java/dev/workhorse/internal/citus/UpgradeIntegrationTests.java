@@ -21,6 +21,8 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -48,7 +50,7 @@ class UpgradeIntegrationTests {
 
 	@Test
 	void oldStoreIsRefusedUntilItIsUpgraded() throws IOException {
-		restoreDistributed("0.2.0");
+		restoreDistributed("0.3.0");
 		for (SchemaMode mode : SchemaMode.values()) {
 			assertThatExceptionOfType(SchemaException.class).isThrownBy(() -> start(mode))
 				.withMessageContaining("CitusSchemas.upgrade");
@@ -70,15 +72,16 @@ class UpgradeIntegrationTests {
 			.withMessageContaining("restore a dump");
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(strings = { "0.2.0", "0.3.0" })
 	@EnabledIf(Cluster.IS_GIVEN)
-	void upgradeGivesTheSameRowsAsWithoutCitusAndTheStoreStillMoves() throws IOException {
-		restoreDistributed("0.2.0");
+	void upgradeGivesTheSameRowsAsWithoutCitusAndTheStoreStillMoves(String release) throws IOException {
+		restoreDistributed(release);
 		upgrade();
 		this.cluster.addSecondDataNode();
 		this.cluster.move("workhorse", "auto");
 		try (TestDatabase local = emptyDatabase()) {
-			restore(connect(local), "0.2.0");
+			restore(connect(local), release);
 			Workhorse.builder(local.dataSource()).build().prepareSchema();
 			assertThat(rows(this.jdbc)).containsKey("job").isEqualTo(rows(connect(local)));
 		}
