@@ -89,7 +89,8 @@ public record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Key
 	 * @param enabled Whether this node runs jobs. It can enqueue jobs either way
 	 * @param name Display name of this node. Defaults to the application name, host and
 	 * process ID
-	 * @param queues Queues that this node processes in addition to 'default'
+	 * @param queues Queues that this node processes in addition to 'default' and the
+	 * queues of its handlers' job types
 	 * @param lease Time without a heartbeat after which other nodes take over a job, from
 	 * 100 ms to 1 hour
 	 * @param pollInterval How often to poll an idle queue, from 1 ms to 1 minute
