@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class DependenciesIntegrationTests extends AbstractLinkTests {
 
@@ -70,6 +71,8 @@ class DependenciesIntegrationTests extends AbstractLinkTests {
 
 	@Test
 	void maintenanceNoticesAPrerequisiteThatEndedWhileTriggersWereOff() {
+		assumeTrue(database.jdbc().queryForList("select 1 from pg_extension where extname = 'citus'").isEmpty(),
+				"Citus does not pass the role on to its data nodes, so their triggers stay on");
 		UUID first = enqueue("first", LATER);
 		UUID second = enqueue("second", NOW.afterEnd(first));
 		UUID other = enqueue("other", NOW.after(enqueue("slow", LATER)));

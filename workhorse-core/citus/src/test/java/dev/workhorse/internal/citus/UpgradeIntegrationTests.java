@@ -137,7 +137,11 @@ class UpgradeIntegrationTests {
 	private void restoreDistributed(String release) throws IOException {
 		restore(this.jdbc, release);
 		if (this.cluster != null) {
-			this.jdbc.execute("select citus_schema_distribute('workhorse')");
+			SchemaJdbc store = new SchemaJdbc(this.database.dataSource(), "workhorse");
+			store.inTransaction(() -> {
+				Installation.allowChanges(store.template());
+				return store.template().queryForList("select citus_schema_distribute('workhorse')");
+			});
 		}
 		else {
 			StandInCatalog.create(this.jdbc, "");
