@@ -76,6 +76,11 @@ final class DurableSteps {
 				Violation.expect(stored, answer, "repeated checkpoint", claim);
 				world.reached("checkpoint repeated");
 			}
+			else if (claim.result != null) {
+				// the timeout is not recorded yet, but the node knows of it
+				Violation.require(answer instanceof LeaseLostException, "A handler begins no work after its timeout",
+						claim, answer);
+			}
 			else {
 				Violation.expect(claim.name, answer, "new checkpoint", claim);
 				if (!transactional) {
