@@ -1,8 +1,11 @@
 package dev.workhorse;
 
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -77,6 +80,22 @@ class ConflictDetailsIntegrationTests {
 	}
 
 	@Test
+	void pointsToASetOnlyIfItHasOtherElements() {
+		queue.enqueue("type", Map.of("amount", 1, "tags", set("a", "b", "c")), EnqueueOptions.idempotencyKey(this.key));
+		assertThat(conflict(Map.of("amount", 2, "tags", set("c", "a", "b"))).payloadPointers())
+			.containsExactly("/amount");
+		assertThat(conflict(Map.of("amount", 1, "tags", set("c", "a", "x"))).payloadPointers())
+			.containsExactly("/tags");
+	}
+
+	@Test
+	void doesNotPointToWhatJackson3WritesDifferently() {
+		// as a node with Jackson 3 stores it
+		queue.enqueue("type", Map.of("amount", 1, "unit", "Days"), EnqueueOptions.idempotencyKey(this.key));
+		assertThat(conflict(Map.of("amount", 2, "unit", ChronoUnit.DAYS)).payloadPointers()).containsExactly("/amount");
+	}
+
+	@Test
 	void stopsAtTwentyPointers() {
 		queue.enqueue("type", numbers(0, 50), EnqueueOptions.idempotencyKey(this.key));
 		assertThat(conflict(numbers(1, 50)).payloadPointers()).hasSize(20).first().isEqualTo("/0");
@@ -95,6 +114,10 @@ class ConflictDetailsIntegrationTests {
 	private EnqueueIdempotencyConflictException conflict(Object payload) {
 		return catchThrowableOfType(EnqueueIdempotencyConflictException.class,
 				() -> queue.enqueue("type", payload, EnqueueOptions.idempotencyKey(this.key)));
+	}
+
+	private static Set<String> set(String... inOrder) {
+		return new LinkedHashSet<>(List.of(inOrder));
 	}
 
 	private static List<Integer> numbers(int offset, int count) {

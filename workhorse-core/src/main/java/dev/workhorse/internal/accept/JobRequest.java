@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.JobField;
 import dev.workhorse.internal.job.JobDefinition;
-import dev.workhorse.internal.json.JsonDifference;
 import dev.workhorse.internal.key.SecretCheck;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
@@ -76,15 +74,16 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 	 */
 	Decision repeat(JobRequest earlier, UUID jobId) {
 		RequestKey held = Objects.requireNonNull(this.key);
-		// An erased job has no content, so any request counts as its repeat.
-		List<String> fields = (earlier.content != null)
-				? Objects.requireNonNull(this.content).differences(earlier.content) : List.of();
+		if (earlier.content == null) {
+			// An erased job has no content, so any request counts as its repeat.
+			return held.repeated(jobId);
+		}
+		RequestContent own = Objects.requireNonNull(this.content);
+		List<String> fields = own.differences(earlier.content);
 		if (fields.isEmpty()) {
 			return held.repeated(jobId);
 		}
-		List<String> pointers = (fields.contains(JobField.PAYLOAD.label()))
-				? JsonDifference.between(earlier.definition.payload(), this.definition.payload(),
-						EnqueueIdempotencyConflictException.MAX_POINTERS)
+		List<String> pointers = (fields.contains(JobField.PAYLOAD.label())) ? own.payloadPointers(earlier.content)
 				: List.of();
 		EnqueueKey key = Objects.requireNonNull(held.key());
 		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false,

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -39,6 +40,8 @@ final class RequestContent {
 
 	private final Predicate<RequestContent> equivalent;
 
+	private final Function<RequestContent, List<String>> pointers;
+
 	private final boolean olderKey;
 
 	/**
@@ -47,24 +50,26 @@ final class RequestContent {
 	 */
 	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
 			boolean olderKey) {
-		this(job, canonicalizer, mode, windowMillis, (stored) -> false, olderKey);
+		this(job, canonicalizer, mode, windowMillis, (stored) -> false, (stored) -> List.of(), olderKey);
 	}
 
 	/**
 	 * The content of a job whose key is held in a mode. Its priority does not count.
 	 * @param equivalent tells whether different JSON is the same payload, such as a set
 	 * in another order
+	 * @param pointers finds the places at which another payload differs
 	 */
 	RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
-			Predicate<RequestContent> equivalent) {
-		this(job, canonicalizer, mode, windowMillis, equivalent, false);
+			Predicate<RequestContent> equivalent, Function<RequestContent, List<String>> pointers) {
+		this(job, canonicalizer, mode, windowMillis, equivalent, pointers, false);
 	}
 
 	private RequestContent(JobDefinition job, JsonCanonicalizer canonicalizer, String mode, long windowMillis,
-			Predicate<RequestContent> equivalent, boolean olderKey) {
+			Predicate<RequestContent> equivalent, Function<RequestContent, List<String>> pointers, boolean olderKey) {
 		this.olderKey = olderKey;
 		this.payload = job.payload();
 		this.equivalent = equivalent;
+		this.pointers = pointers;
 		this.options = job.options();
 		for (JobField field : JobField.values()) {
 			put(field, this.options.value(field));
@@ -129,6 +134,13 @@ final class RequestContent {
 		return Stream.concat(fields, (isForAnotherResource(other)) ? Stream.of(RunOptions.RESOURCE) : Stream.empty())
 			.sorted()
 			.toList();
+	}
+
+	/**
+	 * The JSON pointers at which the payloads of two requests differ.
+	 */
+	List<String> payloadPointers(RequestContent other) {
+		return this.pointers.apply(other);
 	}
 
 	/**

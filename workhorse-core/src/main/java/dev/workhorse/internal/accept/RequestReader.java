@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.Debounce;
+import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.GivenOptions;
@@ -99,7 +100,9 @@ public final class RequestReader {
 		}
 		long window = window(use, defaultTtl(type, payload, options)).toMillis();
 		RequestContent content = new RequestContent(job, this.canonicalizer, use.mode().label(), window,
-				(stored) -> isSamePayload(payload, job.payload(), stored));
+				(stored) -> isSamePayload(payload, job.payload(), stored),
+				(stored) -> this.equivalence.differences(payload, job.payload(), stored.payload(),
+						EnqueueIdempotencyConflictException.MAX_POINTERS));
 		Duration keyWait = (origin != null) ? origin.keyWait() : null;
 		Object keySource = (options.key(type, null) == null) ? payload : null;
 		return request(payload, job, heldKey(use.key(), keySource, job, (key) -> key(use, key, window, keyWait)),

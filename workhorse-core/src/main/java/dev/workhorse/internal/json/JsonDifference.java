@@ -42,7 +42,7 @@ public final class JsonDifference {
 	/**
 	 * Compare two texts.
 	 * @param left a JSON text
-	 * @param right another one
+	 * @param right another one, which may have marked sets
 	 * @param most how many places to report at the most
 	 * @return the pointers in the order of the member names; the empty pointer stands for
 	 * the whole text
@@ -67,6 +67,12 @@ public final class JsonDifference {
 			left.fieldNames().forEachRemaining(names::add);
 			right.fieldNames().forEachRemaining(names::add);
 			names.forEach((name) -> compare(name, left.path(name), right.path(name)));
+		}
+		else if (JsonEquivalence.isMarked(right)) {
+			// the elements of a set have no places
+			if (!JsonEquivalence.matches(right, left)) {
+				this.pointers.add(pointer());
+			}
 		}
 		else if (left.isArray() && right.isArray()) {
 			for (int i = 0; i < Math.max(left.size(), right.size()); i++) {

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.payload.PayloadCodec;
@@ -42,17 +44,47 @@ public final class JsonEquivalence {
 	 */
 	public boolean matches(@Nullable Object payload, String written, String stored, UnaryOperator<String> rewrite) {
 		try {
-			return payload != null && this.codec.writeEquivalents(payload)
-				.stream()
-				.distinct()
-				.anyMatch((form) -> matches(rewrite.apply(form), rewrite.apply(stored)))
-			// an iterator is empty after its first use
-					&& TypeIds.remove(this.codec.write(payload)).equals(TypeIds.remove(written));
+			return payload != null
+					&& this.codec.writeEquivalents(payload)
+						.stream()
+						.distinct()
+						.anyMatch((form) -> matches(rewrite.apply(form), rewrite.apply(stored)))
+					&& isRepeatable(payload, written);
 		}
 		catch (PayloadException ex) {
 			// a stream can be written only once, so the difference stands
 			return false;
 		}
+	}
+
+	/**
+	 * Return the pointers at which stored JSON differs from the closest form of a
+	 * payload.
+	 */
+	public List<String> differences(@Nullable Object payload, String written, String stored, int most) {
+		List<String> plain = JsonDifference.between(stored, written, most);
+		return Stream
+			.concat(forms(payload, written).stream().map((form) -> JsonDifference.between(stored, form, most)),
+					Stream.of(plain))
+			.filter((pointers) -> !pointers.isEmpty())
+			.min(Comparator.comparingInt(List::size))
+			.orElse(plain);
+	}
+
+	private List<String> forms(@Nullable Object payload, String written) {
+		try {
+			return (payload != null && isRepeatable(payload, written))
+					? this.codec.writeEquivalents(payload).stream().distinct().toList() : List.of();
+		}
+		catch (PayloadException ex) {
+			// a stream can be written only once
+			return List.of();
+		}
+	}
+
+	// An iterator is empty after its first use.
+	private boolean isRepeatable(Object payload, String written) {
+		return TypeIds.remove(this.codec.write(payload)).equals(TypeIds.remove(written));
 	}
 
 	/**
@@ -91,17 +123,20 @@ public final class JsonEquivalence {
 
 	private static boolean matches(String marked, String stored) {
 		try {
-			JsonNode request = JsonDifference.MAPPER.readTree(marked);
-			Place root = new Place(false);
-			root.findSets(request);
-			return root.normalize(request).equals(root.normalize(JsonDifference.MAPPER.readTree(stored)));
+			return matches(JsonDifference.MAPPER.readTree(marked), JsonDifference.MAPPER.readTree(stored));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
 	}
 
-	private static boolean isMarked(JsonNode array) {
+	static boolean matches(JsonNode marked, JsonNode stored) {
+		Place root = new Place(false);
+		root.findSets(marked);
+		return root.normalize(marked).equals(root.normalize(stored));
+	}
+
+	static boolean isMarked(JsonNode array) {
 		return PayloadCodec.SET_MARKER.equals(array.path(0).textValue());
 	}
 
