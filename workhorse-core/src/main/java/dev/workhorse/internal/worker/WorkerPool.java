@@ -216,7 +216,13 @@ public final class WorkerPool {
 		this.eventDispatcher.start();
 		this.recurringDispatcher.start();
 		this.dispatchers.values().forEach(QueueDispatcher::start);
-		logger.info("Working on queues {} for job types {}", this.settings.queues(), this.handlers.keySet());
+		List<String> queues = this.settings.queues()
+			.entrySet()
+			.stream()
+			.map((queue) -> queue.getKey() + " (" + queue.getValue() + ")")
+			.sorted()
+			.toList();
+		logger.info("Working on queues {} for job types {}", queues, this.handlers.keySet());
 	}
 
 	/**

@@ -71,7 +71,7 @@ const PARTS = {
     buttons: look(link('recurring')),
   }),
   'stuck-workflows': () => ({
-    details: 'Their jobs wait for one that has failed, keeps failing or cannot start.',
+    details: 'A stuck workflow waits for a job that has failed, keeps failing or cannot start.',
     buttons: look(link('workflows')),
   }),
 };
