@@ -201,7 +201,8 @@ final class StoreRuntime {
 		});
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
-				new Children(transaction, requests, acceptance, listeners), events);
+				new Children(transaction, requests, acceptance, listeners), events,
+				(type) -> this.handlers.values().stream().anyMatch((handler) -> type.equals(handler.failedType())));
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;

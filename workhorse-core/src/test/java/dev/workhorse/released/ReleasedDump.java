@@ -22,8 +22,8 @@ import org.springframework.core.io.ClassPathResource;
  */
 public enum ReleasedDump {
 
-	VERSION_0("0.1.0", 0, null), VERSION_0_WITH_PEPPER("0.1.0", 0, "released-pepper"),
-	VERSION_1("0.2.0", 1, null), VERSION_1_WITH_PEPPER("0.2.0", 1, "released-pepper"),
+	VERSION_0("0.1.0", 0, null), VERSION_0_WITH_PEPPER("0.1.0", 0, "released-pepper"), VERSION_1("0.2.0", 1, null),
+	VERSION_1_WITH_PEPPER("0.2.0", 1, "released-pepper"),
 
 	VERSION_2("0.3.0", 2, null), VERSION_2_WITH_PEPPER("0.3.0", 2, "released-pepper");
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.PrintableText;
@@ -88,6 +89,8 @@ public final class DurableExecution {
 
 	private final PostgresEvents events;
 
+	private final RolledBackSteps rolledBackSteps;
+
 	/**
 	 * Create it.
 	 * @param transaction joins the transactions of handlers
@@ -96,9 +99,10 @@ public final class DurableExecution {
 	 * @param maxBytes the largest value
 	 * @param children starts children
 	 * @param events emits events
+	 * @param hasFailureHandler tests a job type
 	 */
 	public DurableExecution(CallerTransaction transaction, PayloadCodec codec, TypedAnswers answers, int maxBytes,
-			Children children, PostgresEvents events) {
+			Children children, PostgresEvents events, Predicate<String> hasFailureHandler) {
 		this.transaction = transaction;
 		this.codec = codec;
 		this.answers = answers;
@@ -106,6 +110,11 @@ public final class DurableExecution {
 		this.maxBytes = maxBytes;
 		this.children = children;
 		this.events = events;
+		this.rolledBackSteps = new RolledBackSteps(transaction, hasFailureHandler);
+	}
+
+	RolledBackSteps rolledBackSteps() {
+		return this.rolledBackSteps;
 	}
 
 	@Nullable String store() {

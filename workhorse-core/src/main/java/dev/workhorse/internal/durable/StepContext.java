@@ -152,6 +152,7 @@ public abstract class StepContext implements JobContext {
 			return checkpoint;
 		});
 		this.record.add(checkpoint);
+		this.durable.rolledBackSteps().watch(type(), name);
 		return value;
 	}
 

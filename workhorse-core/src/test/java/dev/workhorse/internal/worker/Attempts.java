@@ -58,7 +58,8 @@ final class Attempts {
 				new Children(transaction, new RequestReader(EnqueueSettings.DEFAULTS, codec, hasher), acceptance,
 						listeners),
 				new PostgresEvents(transaction, EnqueueSettings.DEFAULTS, Duration.ofDays(1), codec, hasher,
-						new WakeUps(), listeners, interceptors));
+						new WakeUps(), listeners, interceptors),
+				(type) -> false);
 	}
 
 	static SchemaJdbc jdbc(CoreDatabase database) {

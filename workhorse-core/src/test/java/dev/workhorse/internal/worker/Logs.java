@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * What is logged between its creation and its end.
  */
-final class Logs implements AutoCloseable {
+public final class Logs implements AutoCloseable {
 
 	private final Logger logger = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
 
@@ -29,13 +29,13 @@ final class Logs implements AutoCloseable {
 
 	};
 
-	Logs() {
+	public Logs() {
 		this.appender.setContext(this.logger.getLoggerContext());
 		this.appender.start();
 		this.logger.addAppender(this.appender);
 	}
 
-	List<String> containing(String text) {
+	public List<String> containing(String text) {
 		return this.events.stream()
 			.map((event) -> event.getLevel() + " " + event.getFormattedMessage())
 			.filter((line) -> line.contains(text))

@@ -1,0 +1,83 @@
+package dev.workhorse.internal.failure;
+
+import java.util.List;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.worker.Logs;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Checks when the log says that a failure handler will miss a step.
+ */
+class RolledBackStepsIntegrationTests extends AbstractFailureTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	RolledBackStepsIntegrationTests() {
+		super(database);
+	}
+
+	@Test
+	void warnsOnceOfATransactionalHandler() {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> chargeAndShip(job)).inTransaction());
+		recordStepsOnFailure();
+		enqueueAndRun("order");
+		enqueueAndRun("order");
+		assertThat(this.effects).containsExactly("charged", "undo []", "charged", "undo []");
+		assertThat(warnings()).singleElement().asString().startsWith("WARN Checkpoint 'charge' of job type 'order'");
+	}
+
+	@Test
+	void warnsOfTheApplicationsOwnTransaction() {
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
+		handle("order", (text, job) -> transaction.execute((status) -> chargeAndShip(job)));
+		recordStepsOnFailure();
+		enqueueAndRun("order");
+		assertThat(this.effects).containsExactly("charged", "undo []");
+		assertThat(warnings()).hasSize(1);
+	}
+
+	@Test
+	void isSilentIfTheStepsStay() {
+		handle("order", (text, job) -> chargeAndShip(job));
+		recordStepsOnFailure();
+		enqueueAndRun("order");
+		assertThat(this.effects).containsExactly("charged", "undo [charge]");
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void isSilentWithoutAFailureHandler() {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> chargeAndShip(job)).inTransaction());
+		enqueueAndRun("order");
+		assertThat(this.effects).containsExactly("charged");
+		assertThat(warnings()).isEmpty();
+	}
+
+	private String chargeAndShip(JobContext job) {
+		job.checkpoint("charge", String.class, () -> effect("charged"));
+		return job.checkpoint("ship", String.class, () -> call("shipped"));
+	}
+
+	private void recordStepsOnFailure() {
+		onFailure("order", (failure) -> effect("undo " + failure.steps()));
+	}
+
+	private List<String> warnings() {
+		return this.logs.containing("was rolled back with");
+	}
+
+}
