@@ -304,6 +304,31 @@
 					</configuration>
 				</plugin>
 				<plugin>
+					<!--
+						Gradle reads a starter's module.json only if its POM has this comment. The flatten plugin can keep comments, but
+						then drops the POM's namespace.
+					-->
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-antrun-plugin</artifactId>
+					<version>3.2.0</version>
+					<executions>
+						<execution>
+							<id>gradle-metadata</id>
+							<phase>process-classes</phase>
+							<goals>
+								<goal>run</goal>
+							</goals>
+							<configuration>
+								<target>
+									<replace file="${project.build.directory}/.flattened-pom.xml" encoding="UTF-8" failOnNoReplacements="true"
+										token="&lt;modelVersion&gt;"
+										value="&lt;!-- do_not_remove: published-with-gradle-metadata --&gt;&lt;modelVersion&gt;"/>
+								</target>
+							</configuration>
+						</execution>
+					</executions>
+				</plugin>
+				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>versions-maven-plugin</artifactId>
 					<version>2.21.0</version>

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,19 +21,21 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GradleMetadataTests {
 
-	private static final String REQUIRED = "/*/dependencies/dependency"
-			+ "[not(optional = 'true' or scope = 'provided')]/artifactId";
+	private static final String REQUIRED = "/pom:project/pom:dependencies/pom:dependency"
+			+ "[not(pom:optional = 'true' or pom:scope = 'provided')]/pom:artifactId";
 
 	@ParameterizedTest
 	@ValueSource(strings = { "workhorse-spring-boot-starter", "workhorse-spring-boot-starter-test" })
 	void gradleGetsTheDependenciesOfThePom(String starter) throws IOException {
 		Path target = Path.of("../..", starter, "target");
 		String pom = Files.readString(target.resolve(".flattened-pom.xml"));
-		assertThat(pom).contains("<!-- do_not_remove: published-with-gradle-metadata -->");
+		assertThat(pom).containsOnlyOnce("<!-- do_not_remove: published-with-gradle-metadata -->");
 		JsonNode dependencies = new ObjectMapper().readTree(target.resolve("module.json").toFile())
 			.at("/variants/0/dependencies");
 		List<String> modules = dependencies.valueStream().map((module) -> module.path("module").asText()).toList();
-		assertThat(new JAXPXPathEngine().selectNodes(REQUIRED, Input.fromString(pom).build())).map(Node::getTextContent)
+		JAXPXPathEngine xpath = new JAXPXPathEngine();
+		xpath.setNamespaceContext(Map.of("pom", "http://maven.apache.org/POM/4.0.0"));
+		assertThat(xpath.selectNodes(REQUIRED, Input.fromString(pom).build())).map(Node::getTextContent)
 			.isNotEmpty()
 			.containsExactlyElementsOf(modules);
 	}
