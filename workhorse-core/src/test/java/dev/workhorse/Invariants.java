@@ -1,12 +1,13 @@
 package dev.workhorse;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 import javax.sql.DataSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -258,9 +259,10 @@ public final class Invariants {
 	 */
 	public static void check(DataSource dataSource) {
 		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
-		VIOLATIONS.forEach((rule, query) -> {
-			List<String> violations = jdbc.queryForList(query, String.class);
-			assertThat(violations).as(rule).isEmpty();
+		new TransactionTemplate(new JdbcTransactionManager(dataSource)).executeWithoutResult((status) -> {
+			// Tables that were analyzed while empty would be joined in quadratic time.
+			jdbc.execute("set local enable_nestloop = off; set local enable_seqscan = off; set local jit = off");
+			VIOLATIONS.forEach((rule, query) -> assertThat(jdbc.queryForList(query, String.class)).as(rule).isEmpty());
 		});
 		Boolean unique = jdbc.queryForObject("""
 				select exists (

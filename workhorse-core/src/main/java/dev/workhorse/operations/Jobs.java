@@ -393,7 +393,7 @@ public interface Jobs {
 	/**
 	 * Cancel a job, and any children started with {@code cancelWithParent}. A waiting or
 	 * suspended job is cancelled at once; if it never started, its key is freed, unless
-	 * that is a dedupe key. A running handler sees {@code JobContext.isCancelled()} by
+	 * that is a dedupe key or the key of a group. A running handler sees {@code JobContext.isCancelled()} by
 	 * the next heartbeat. The first stored result wins, and repeated calls keep the first
 	 * reason.
 	 * @param jobId the job
