@@ -393,9 +393,9 @@ public interface Jobs {
 	/**
 	 * Cancel a job, and any children started with {@code cancelWithParent}. A waiting or
 	 * suspended job is cancelled at once; if it never started, its key is freed, unless
-	 * that is a dedupe key or the key of a group. A running handler sees {@code JobContext.isCancelled()} by
-	 * the next heartbeat. The first stored result wins, and repeated calls keep the first
-	 * reason.
+	 * that is a dedupe key or the key of a group. A running handler sees
+	 * {@code JobContext.isCancelled()} by the next heartbeat. The first stored result
+	 * wins, and repeated calls keep the first reason.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
 	 * @return the outcome

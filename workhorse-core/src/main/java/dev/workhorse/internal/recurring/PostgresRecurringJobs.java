@@ -52,6 +52,9 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	private static final SqlStatement STORE_RECURRING_JOBS = SqlStatement.load(PostgresRecurringJobs.class,
 			"store-recurring-jobs.sql");
 
+	private static final SqlStatement RESTORE_LAST_JOBS = SqlStatement.load(PostgresRecurringJobs.class,
+			"restore-last-jobs.sql");
+
 	private static final ZoneId UTC = ZoneId.of("UTC");
 
 	/** How long a declaration holds that its node does not renew. */
@@ -141,6 +144,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 
 	/**
 	 * Store recurring jobs as far as no declaration of another node is in the way.
+	 * @param jdbc is in a transaction
 	 * @param declaredBy the node that declares them, {@code null} for those made at run
 	 * time
 	 * @param newest whether to replace the declarations of other nodes
@@ -167,7 +171,9 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 			.addValue("overlap", SqlArrays.of("boolean", times, Recurrence::overlap))
 			.addValue("catch_up", SqlArrays.of("boolean", times, Recurrence::catchUp))
 			.addValue("next_at", SqlArrays.of("text", times, (time) -> time.next(now).toString()));
-		return jdbc.update(STORE_RECURRING_JOBS, values);
+		int stored = jdbc.update(STORE_RECURRING_JOBS, values);
+		jdbc.update(RESTORE_LAST_JOBS, values);
+		return stored;
 	}
 
 	@Override
@@ -178,8 +184,10 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		}
 		RecurringDefinition definition = read(name, type, payload, recurrence);
 		this.warnings.checkUnlessRepeated(name, definition.recurrence());
-		boolean stored = this.transaction.write("put a recurring job",
-				(session) -> store(session.jdbc(), List.of(definition), null, false) == 1);
+		boolean stored = this.transaction.write("put a recurring job", (session) -> {
+			session.begin();
+			return store(session.jdbc(), List.of(definition), null, false) == 1;
+		});
 		if (!stored) {
 			throw new InvalidRequestException("name", "different from the names that handlers declare",
 					"'" + name + "'");

@@ -98,7 +98,7 @@ public final class RecurringDispatcher extends Loop {
 		if (!this.definitions.isEmpty()) {
 			this.undeclared = newest;
 			this.declaredAt = System.nanoTime();
-			PostgresRecurringJobs.store(this.jdbc, this.definitions, this.id, newest);
+			this.jdbc.inTransaction(() -> PostgresRecurringJobs.store(this.jdbc, this.definitions, this.id, newest));
 			this.undeclared = false;
 		}
 	}

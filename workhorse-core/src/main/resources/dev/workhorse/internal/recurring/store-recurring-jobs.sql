@@ -4,12 +4,13 @@
 --   declarer, or one whose declaration has lapsed.
 -- - The next planned time changes only with the schedule, and never while it is due or paused, so a deployment misses
 --   no run.
--- - A recurring job that was removed earlier gets its last job back.
+-- - Above read committed, it fails if one was removed since the snapshot, which would hide its last job from
+--   restore-last-jobs.sql.
 -- Locks: the recurring jobs, in name order.
--- Indexes: recurring_job_pk, removed_recurring_job_pk, job_pk.
+-- Index: recurring_job_pk.
 insert into workhorse.recurring_job (
   name, type, queue, payload, priority, concurrency_key, tags, options,
-  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at, last_job_id, last_at
+  cron, every_s, zone, overlap, catch_up, declared_by, declared_until, next_at
 )
 select
   given.name, given.type, given.queue, cast(given.payload as jsonb), given.priority, given.concurrency_key,
@@ -17,7 +18,7 @@ select
   given.cron, extract(epoch from given.every), given.zone, given.overlap, given.catch_up,
   cast(:declared_by as uuid),
   case when cast(:declared_by as uuid) is not null then workhorse.clock() + make_interval(secs => :lease_s) end,
-  given.next_at, last_job.id, last_job.planned
+  given.next_at
 from unnest(
   cast(:name as text[]), cast(:type as text[]), cast(:queue as text[]), cast(:payload as text[]),
   cast(:priority as integer[]), cast(:concurrency_key as text[]), cast(:tags as text[]), cast(:options as text[]),
@@ -27,13 +28,8 @@ from unnest(
   name, type, queue, payload, priority, concurrency_key, tags, options, cron, every, zone, overlap, catch_up, next_at
 )
 left join lateral (
-  select job.id, cast(job.occurrence ->> 'planned' as timestamptz) as planned
-  from workhorse.job
-  where job.id = (
-    select removed.last_job_id from workhorse.removed_recurring_job as removed where removed.name = given.name
-  )
-  limit 1
-) as last_job on true
+  select from workhorse.recurring_job as stored where stored.name = given.name for key share
+) as stored on true
 order by given.name
 on conflict (name) do update
 set type = excluded.type,

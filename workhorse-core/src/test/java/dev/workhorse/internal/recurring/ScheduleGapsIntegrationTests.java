@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
@@ -18,8 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Schedules that are replaced while a job runs, or are due while no node can run them.
@@ -53,6 +62,38 @@ class ScheduleGapsIntegrationTests {
 		assertThat(runAfter(Duration.ofHours(1))).hasSize(2);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void newScheduleThatWaitedForTheRemovalSkipsWhileTheOldJobRuns(boolean declared) throws Exception {
+		put(HOURLY);
+		runAfter(Duration.ofHours(1));
+		UUID running = this.dispatchers.last(this.name);
+		this.dispatchers.begin(running);
+		CompletableFuture<Void> stored = transaction().execute((status) -> {
+			this.dispatchers.api().remove(this.name);
+			CompletableFuture<Void> waiting = CompletableFuture
+				.runAsync((declared) ? () -> this.dispatchers.declare(this.name, HOURLY) : () -> put(HOURLY));
+			database.awaitLockWaiters(1);
+			return waiting;
+		});
+		stored.get(1, TimeUnit.MINUTES);
+		assertThat(this.dispatchers.last(this.name)).isEqualTo(running);
+		assertThat(runAfter(Duration.ofHours(1))).hasSize(1);
+	}
+
+	@Test
+	void snapshotThatMissesTheRemovalCannotPutTheScheduleAgain() {
+		put(HOURLY);
+		TransactionTemplate repeatableRead = transaction();
+		repeatableRead.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+		assertThatExceptionOfType(ConcurrencyFailureException.class)
+			.isThrownBy(() -> repeatableRead.executeWithoutResult((status) -> {
+				assertThat(this.dispatchers.api().find(this.name)).isPresent();
+				CompletableFuture.runAsync(() -> this.dispatchers.api().remove(this.name)).join();
+				put(HOURLY);
+			}));
+	}
+
 	@Test
 	void newScheduleOfTheSameNameShowsTheOldLastJob() {
 		put(HOURLY);
@@ -79,6 +120,10 @@ class ScheduleGapsIntegrationTests {
 		signOn("other");
 		put(HOURLY);
 		assertThat(runAfter(Duration.ofHours(1))).extracting(Occurrence::isLate).containsExactly(true);
+	}
+
+	private static TransactionTemplate transaction() {
+		return new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
 	}
 
 	private void put(Recurrence recurrence) {
