@@ -75,7 +75,6 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 		"org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration" })
 @ConditionalOnBean(DataSource.class)
 @ConditionalOnBooleanProperty(name = "workhorse.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(WorkhorseProperties.class)
 @Import({ DatabaseInitializationDependencyConfigurer.class, PayloadCodecConfigurations.Jackson3.class,
 		PayloadCodecConfigurations.Jackson2.class })
 @ImportRuntimeHints(WorkhorseRuntimeHints.class)
@@ -284,6 +283,16 @@ public final class WorkhorseAutoConfiguration {
 		private static ThreadFactory virtualThreads() {
 			return new VirtualThreadTaskExecutor("workhorse-handler-").getVirtualThreadFactory();
 		}
+
+	}
+
+	/**
+	 * Binds the properties. On the public class, this annotation crashes the Javadoc tool
+	 * of JDK 17, because it names an undocumented record that has nested types.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties(WorkhorseProperties.class)
+	static class PropertiesConfiguration {
 
 	}
 
