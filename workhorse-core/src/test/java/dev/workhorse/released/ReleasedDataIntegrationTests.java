@@ -59,19 +59,30 @@ class ReleasedDataIntegrationTests {
 	@EnumSource
 	void everyKeyAnswersAndEveryJobFinishesWithItsSteps(ReleasedDump dump) throws Exception {
 		upgrade(dump);
-		assertJobsAreReadable();
-		assertThat(this.jdbc.queryForObject("select upgraded from workhorse.key_secret", Boolean.class)).isTrue();
+		assertJobsAreReadable(dump);
+		assertThat(this.jdbc.queryForObject("select upgraded from workhorse.key_secret", Boolean.class))
+			.isEqualTo(dump.version() < 3);
 		assertKeysAnswer(dump);
 		Version2Checks version2 = new Version2Checks(this.node, this::answer);
 		if (dump.version() >= 2) {
 			version2.assertReadable();
 			version2.assertSignalsAndRetriesAreRepeats();
-			version2.unblockJobs(this.jdbc.queryForObject("select id from workhorse.bulk_action", UUID.class));
+			version2.unblockJobs(this.jdbc.queryForObject("select id from workhorse.bulk_action where kind = 'run-now'",
+					UUID.class));
+		}
+		Version3Checks version3 = new Version3Checks(this.node, this::answer);
+		if (dump.version() >= 3) {
+			version3.assertReadable();
+			version3.assertErasedJobStaysErased();
+			version3.unblockJobs();
 		}
 		finishJobs();
 		assertResults(dump);
 		if (dump.version() >= 2) {
 			version2.assertResults();
+		}
+		if (dump.version() >= 3) {
+			version3.assertResults();
 		}
 	}
 
@@ -94,14 +105,14 @@ class ReleasedDataIntegrationTests {
 		}).all().forEach(builder::handler);
 		Version2Handlers.addTo(builder, "today", () -> {
 		});
-		this.node = builder.build();
+		this.node = Version3Handlers.addTo(builder, "today").build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
 		this.clock.freezeAt(this.jdbc.queryForObject("select max(created_at) from workhorse.job", OffsetDateTime.class)
 			.toInstant());
 	}
 
-	private void assertJobsAreReadable() {
+	private void assertJobsAreReadable(ReleasedDump dump) {
 		Jobs jobs = this.node.jobs();
 		assertThat(this.storedJobs).allSatisfy((id) -> assertThat(jobs.timeline(id)).isNotEmpty())
 			.extracting((id) -> job(id).state())
@@ -110,14 +121,17 @@ class ReleasedDataIntegrationTests {
 			.filteredOn((job) -> job.state() == JobState.FAILED)
 			.extracting(JobDetails::newerJob)
 			.contains(answer("superseding"));
-		assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).extracting(DeadLetter::id)
+		assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items())
+			.filteredOn((letter) -> !letter.type().equals("booking"))
+			.extracting(DeadLetter::id)
 			.contains(answer("dead"))
 			.isSubsetOf(answer("dead"), answer("redriven"));
 		assertThat(jobs.steps(answer("sleeping"))).extracting(JobStep::name).containsExactly("first", "nap");
 		assertThat(job(answer("retrying")).errors()).singleElement().asString().contains("The bank is closed");
 		assertThat(jobs.statistics(Duration.ofHours(1))).isNotNull();
 		assertThat(jobs.workers()).hasSize(1);
-		assertThat(jobs.workerVersions()).containsExactly(Map.entry(jobs.workers().get(0).id(), "0.3.0 or earlier"));
+		assertThat(jobs.workerVersions()).containsExactly(
+				Map.entry(jobs.workers().get(0).id(), (dump.version() >= 3) ? dump.release() : "0.3.0 or earlier"));
 		assertThat(jobs.subscriptions()).hasSize(1);
 	}
 
@@ -130,6 +144,10 @@ class ReleasedDataIntegrationTests {
 		if (dump.version() >= 2) {
 			answers.putAll(Version2Requests.started().sendTo(this.node));
 			answers.putAll(Version2Requests.accepted(this::answer).sendTo(this.node));
+		}
+		if (dump.version() >= 3) {
+			answers.putAll(Version3Requests.started().sendTo(this.node));
+			answers.putAll(Version3Requests.accepted().sendTo(this.node));
 		}
 		answers.put("redrive", this.node.jobs().redrive(answer("redriven"), "again", AUDIT).jobId());
 		assertThat(answers).containsOnlyKeys(this.jdbc.queryForList("select request from answer", String.class))

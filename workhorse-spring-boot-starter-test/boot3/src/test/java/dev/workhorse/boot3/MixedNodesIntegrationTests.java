@@ -52,7 +52,8 @@ class MixedNodesIntegrationTests {
 		boot3 = new Node(context);
 		// every library of this JVM has a name that starts with the empty string
 		ChildJvmLaunch launch = ChildJvm.of(Shop.class).without("").classPath(Path.of("target/test-classes"));
-		for (String library : Files.readString(Path.of("../boot4/target/class-path.txt")).split(File.pathSeparator, -1)) {
+		for (String library : Files.readString(Path.of("../boot4/target/class-path.txt"))
+			.split(File.pathSeparator, -1)) {
 			launch.classPath(Path.of(library));
 		}
 		jvm = launch

@@ -1,0 +1,42 @@
+package dev.workhorse.released;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+
+/**
+ * The calls of {@link FillDatabase} that are particular to this release.
+ */
+final class Release {
+
+	private static final Audit AUDIT = new Audit("operator", "test");
+
+	private Release() {
+	}
+
+	static WorkhorseBuilder configure(WorkhorseBuilder builder) {
+		return Version3Handlers.addTo(Version2Calls.configure(builder), "release");
+	}
+
+	static void work(Workhorse node) {
+		Version2Calls.work(node);
+		Version3Requests.started().sendTo(node);
+	}
+
+	static Map<String, UUID> accept(Workhorse node, Function<String, UUID> jobs) {
+		Map<String, UUID> answers = Version2Calls.accept(node, jobs);
+		answers.putAll(Version3Requests.started().sendTo(node));
+		answers.putAll(Version3Requests.accepted().sendTo(node));
+		node.jobs().erase(JobSearch.all().among(List.of(answers.get("erased"))), AUDIT);
+		node.jobs().pause("maintained", Instant.now().plus(StoredRequests.HOUR), AUDIT);
+		return answers;
+	}
+
+}
