@@ -93,17 +93,18 @@ public final class WorkflowGraphs {
 			.describe(folds.stream().flatMap((fold) -> byState(fold).stream()).map((part) -> part.get(0).id).toList());
 		List<WorkflowGraph.Node> nodes = new ArrayList<>();
 		for (Fold fold : folds) {
-			List<WorkflowGraph.Part> parts = byState(fold).stream().<WorkflowGraph
-					.Part>map(
-							(part) -> new Part(part.get(0).state,
-									part.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(part.get(0).id)))
-				.toList();
+			List<WorkflowGraph.Part> parts = byState(fold).stream().map((part) -> part(part, firsts)).toList();
 			nodes.add(new Node(fold.stage(), edges(fold, nodes.size(), indexes), parts,
 					fold.common((vertex) -> vertex.type), fold.common((vertex) -> vertex.groupId),
 					fold.common((vertex) -> vertex.parentId), fold.steps(),
 					fold.vertices().stream().anyMatch((vertex) -> vertex.hasStart)));
 		}
 		return List.copyOf(nodes);
+	}
+
+	private static WorkflowGraph.Part part(List<Vertex> vertices, Map<UUID, WorkflowJob> firsts) {
+		Vertex first = vertices.get(0);
+		return new Part(first.state, vertices.stream().mapToLong((vertex) -> vertex.jobs).sum(), firsts.get(first.id));
 	}
 
 	private static List<List<Vertex>> byState(Fold fold) {
@@ -117,15 +118,15 @@ public final class WorkflowGraphs {
 	}
 
 	private static List<WorkflowGraph.Edge> edges(Fold fold, int index, Map<Vertex, Integer> indexes) {
-		return fold.vertices()
+		List<Edge> edges = fold.vertices()
 			.stream()
 			.flatMap((vertex) -> vertex.incoming.stream())
-			.map((edge) -> Map.entry(indexes.getOrDefault(edge.from(), index), edge.kind()))
-			.filter((edge) -> edge.getKey() != index)
+			.map((edge) -> new Edge(indexes.getOrDefault(edge.from(), index), edge.kind()))
+			.filter((edge) -> edge.from() != index)
 			.distinct()
-			.sorted(Map.Entry
-				.comparingByKey()).<WorkflowGraph.Edge>map((edge) -> new Edge(edge.getKey(), edge.getValue()))
+			.sorted(Comparator.comparingInt(Edge::from))
 			.toList();
+		return List.copyOf(edges);
 	}
 
 	private record Graph(List<WorkflowGraph.Node> nodes, boolean isCapped) implements WorkflowGraph {
