@@ -12,13 +12,13 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
-import static dev.workhorse.released.StoredRequests.HOUR;
-
 /**
  * The handlers that only dumps of schema version 3 and later need. This class is also
  * compiled against those releases.
  */
 final class Version3Handlers {
+
+	private static final Duration HOUR = StoredRequests.HOUR;
 
 	private Version3Handlers() {
 	}
