@@ -74,6 +74,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 
 /**
  * One job store on this node: its API, its worker and its background loops.
@@ -314,7 +315,7 @@ final class StoreRuntime {
 		try {
 			worker.declare();
 		}
-		catch (DataAccessException ex) {
+		catch (DataAccessException | TransactionException ex) {
 			if (this.schemaMode != SchemaMode.NONE || this.manual) {
 				throw ex;
 			}
