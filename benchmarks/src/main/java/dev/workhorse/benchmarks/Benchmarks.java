@@ -11,10 +11,10 @@ public final class Benchmarks {
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
 			new EnqueueWorkload(), new SingleRequestWorkload(), new EventsWorkload(), DrainWorkload.noOp(),
 			DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(), new GroupWorkload(),
-			BulkWorkload.all(), BulkWorkload.erase(), new LatencyWorkload(), new RecurringWorkload(),
-			new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(), new LimitsWorkload(),
-			new ViewsWorkload(), new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(),
-			new MemoryWorkload(), new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
+			new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(), new BacklogWorkload(),
+			new OldTransactionWorkload(), new OldSnapshotWorkload(), new LimitsWorkload(), new ViewsWorkload(),
+			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
+			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}

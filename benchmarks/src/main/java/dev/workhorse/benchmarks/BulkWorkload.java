@@ -4,10 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -23,7 +20,6 @@ import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -38,29 +34,9 @@ final class BulkWorkload implements Workload {
 	/** Logs a stack trace for each job that fails on purpose. */
 	private static final Logger WORKER_LOG = (Logger) LoggerFactory.getLogger("dev.workhorse.internal");
 
-	private final String name;
-
-	private final Set<BulkAction.Kind> kinds;
-
-	private BulkWorkload(String name, Set<BulkAction.Kind> kinds) {
-		this.name = name;
-		this.kinds = kinds;
-	}
-
-	static BulkWorkload all() {
-		return new BulkWorkload("bulk", EnumSet.allOf(BulkAction.Kind.class));
-	}
-
-	/**
-	 * Compares only erasing with cancelling, which needs no dead letters.
-	 */
-	static BulkWorkload erase() {
-		return new BulkWorkload("erase", EnumSet.of(BulkAction.Kind.CANCEL, BulkAction.Kind.ERASE));
-	}
-
 	@Override
 	public String name() {
-		return this.name;
+		return "bulk";
 	}
 
 	@Override
@@ -77,10 +53,7 @@ final class BulkWorkload implements Workload {
 			int size = arguments.jobs(shape.jobs);
 			Setup small = setUp(database, node, shape, size / 10);
 			Setup large = setUp(database, node, shape, size);
-			shape.actions()
-				.stream()
-				.filter((action) -> this.kinds.contains(action.kind()))
-				.forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
+			shape.actions().forEach((action) -> rows.add(new Row(action, small, large, new Figures(), new Figures())));
 		}
 		// warm-up
 		rows.forEach((row) -> row.small().microsPerJob(node, row.action()));
@@ -114,9 +87,6 @@ final class BulkWorkload implements Workload {
 		String name = shape.label() + "_" + size;
 		enqueue(database, node, shape, size);
 		SavedJobs live = SavedJobs.save(database, "live_" + name);
-		if (!this.kinds.contains(BulkAction.Kind.RETRY)) {
-			return new Setup(shape, size, live, null);
-		}
 		failAll(node);
 		return new Setup(shape, size, live, SavedJobs.save(database, "failed_" + name));
 	}
@@ -182,11 +152,11 @@ final class BulkWorkload implements Workload {
 
 	}
 
-	private record Setup(Shape shape, int size, SavedJobs live, @Nullable SavedJobs failed) {
+	private record Setup(Shape shape, int size, SavedJobs live, SavedJobs failed) {
 
 		double microsPerJob(Workhorse node, BulkAction action) {
 			switch (action.kind()) {
-				case RETRY, REDRIVE, DISMISS -> Objects.requireNonNull(this.failed).restore();
+				case RETRY, REDRIVE, DISMISS -> this.failed.restore();
 				default -> this.live.restore();
 			}
 			if (action.kind() == BulkAction.Kind.RUN_NOW) {
