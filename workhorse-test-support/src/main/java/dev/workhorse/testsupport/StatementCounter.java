@@ -10,8 +10,10 @@ import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
@@ -31,7 +33,10 @@ public final class StatementCounter {
 
 	private final AtomicInteger rollbacks = new AtomicInteger();
 
-	private StatementCounter(DataSource target) {
+	private final Consumer<String> observer;
+
+	private StatementCounter(DataSource target, Consumer<String> observer) {
+		this.observer = observer;
 		this.dataSource = proxy(DataSource.class, (proxy, method, args) -> {
 			Object result = call(target, proxy, method, args);
 			return (result instanceof Connection connection) ? wrap(connection) : result;
@@ -39,7 +44,19 @@ public final class StatementCounter {
 	}
 
 	public static StatementCounter on(DataSource target) {
-		return new StatementCounter(target);
+		return on(target, (sql) -> {
+		});
+	}
+
+	/**
+	 * Also shows each statement to an observer before it runs, so that a test can act
+	 * between two statements.
+	 * @param target the original data source
+	 * @param observer called on the thread that executes the statement
+	 * @return the counter
+	 */
+	public static StatementCounter on(DataSource target, Consumer<String> observer) {
+		return new StatementCounter(target, observer);
 	}
 
 	/**
@@ -162,8 +179,9 @@ public final class StatementCounter {
 		}
 
 		private void record(@Nullable String text) {
-			String executed = (text != null) ? text : this.prepared;
-			StatementCounter.this.sql.add((executed != null) ? executed : "");
+			String executed = (text != null) ? text : Objects.requireNonNullElse(this.prepared, "");
+			StatementCounter.this.sql.add(executed);
+			StatementCounter.this.observer.accept(executed);
 		}
 
 	}

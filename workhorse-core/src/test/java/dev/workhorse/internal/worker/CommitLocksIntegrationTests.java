@@ -6,12 +6,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,15 +37,27 @@ class CommitLocksIntegrationTests {
 	@Test
 	void batchHoldsNoRunWhileACallerHasOneOfThem() {
 		List<UUID> jobs = List.of(invoke("batch", "a"), invoke("batch", "b"));
-		start(HandlerDefinition.ofBatch("batch", String.class, 2, (items) -> awaitCaller()));
-		database.transaction().executeWithoutResult((status) -> {
-			invoke("batch", "a");
-			this.callerHasRun.countDown();
-			// longer than deadlock_timeout, after which only the caller could be the
-			// victim
-			Nodes.pass(Duration.ofMillis(1_200));
-			invoke("batch", "b");
-		});
+		CompletableFuture<Void> batchAsksWhoWaits = new CompletableFuture<>();
+		CompletableFuture<Void> callerHasBoth = new CompletableFuture<>();
+		DataSource observed = StatementCounter.on(database.dataSource(), (sql) -> {
+			if (sql.contains("pg_blocking_pids")) {
+				batchAsksWhoWaits.complete(null);
+				callerHasBoth.join();
+			}
+		}).dataSource();
+		start(observed, HandlerDefinition.ofBatch("batch", String.class, 2, (items) -> awaitCaller()));
+		try {
+			database.transaction().executeWithoutResult((status) -> {
+				database.jdbc().execute("set local lock_timeout = '10s'");
+				invoke("batch", "a");
+				this.callerHasRun.countDown();
+				assertThat(batchAsksWhoWaits).succeedsWithin(Polling.TIMEOUT);
+				invoke("batch", "b");
+			});
+		}
+		finally {
+			callerHasBoth.complete(null);
+		}
 		jobs.forEach((job) -> assertThat(this.nodes.await(job, JobState.SUCCEEDED).errors()).isEmpty());
 	}
 
@@ -87,7 +102,11 @@ class CommitLocksIntegrationTests {
 	}
 
 	private void start(HandlerDefinition handler) {
-		this.nodes.start((node) -> node.lease(Duration.ofMinutes(1)).handler(handler.inTransaction()));
+		start(database.dataSource(), handler);
+	}
+
+	private void start(DataSource dataSource, HandlerDefinition handler) {
+		this.nodes.start(dataSource, (node) -> node.lease(Duration.ofMinutes(1)).handler(handler.inTransaction()));
 		Polling.await("the handler runs").until(() -> this.started.getCount() == 0);
 	}
 

@@ -9,6 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
@@ -43,7 +45,11 @@ final class Nodes implements AutoCloseable {
 	 * Start a node with a lease of two seconds that polls every 50 ms.
 	 */
 	Workhorse start(UnaryOperator<WorkhorseBuilder> customizer) {
-		WorkhorseBuilder builder = this.database.builder().lease(LEASE).pollInterval(Duration.ofMillis(50));
+		return start(this.database.dataSource(), customizer);
+	}
+
+	Workhorse start(DataSource dataSource, UnaryOperator<WorkhorseBuilder> customizer) {
+		WorkhorseBuilder builder = Workhorse.builder(dataSource).lease(LEASE).pollInterval(Duration.ofMillis(50));
 		Workhorse node = customizer.apply(builder).build();
 		node.start();
 		this.running.add(node);

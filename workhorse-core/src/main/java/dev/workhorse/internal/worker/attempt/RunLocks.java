@@ -46,11 +46,12 @@ final class RunLocks {
 			if (missed.isEmpty()) {
 				return;
 			}
+			// first, or a caller that waits for a run of this try would count as blocked
+			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
 			if (!lost.isEmpty() || (System.nanoTime() - start > PATIENCE.toNanos() && blocksOthers())) {
 				throw new AttemptsRollback(lost);
 			}
-			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			TimeUnit.MILLISECONDS.sleep(pause);
 		}
 	}
