@@ -43,18 +43,7 @@ public final class JsonEquivalence {
 	 * Whether stored JSON is the given payload, once both have been rewritten.
 	 */
 	public boolean matches(@Nullable Object payload, String written, String stored, UnaryOperator<String> rewrite) {
-		try {
-			return payload != null
-					&& this.codec.writeEquivalents(payload)
-						.stream()
-						.distinct()
-						.anyMatch((form) -> matches(rewrite.apply(form), rewrite.apply(stored)))
-					&& isRepeatable(payload, written);
-		}
-		catch (PayloadException ex) {
-			// a stream can be written only once, so the difference stands
-			return false;
-		}
+		return forms(payload, written).stream().anyMatch((form) -> matches(rewrite.apply(form), rewrite.apply(stored)));
 	}
 
 	/**
@@ -73,18 +62,18 @@ public final class JsonEquivalence {
 
 	private List<String> forms(@Nullable Object payload, String written) {
 		try {
-			return (payload != null && isRepeatable(payload, written))
+			return (payload != null && isUnchanged(this.codec.write(payload), written))
 					? this.codec.writeEquivalents(payload).stream().distinct().toList() : List.of();
 		}
 		catch (PayloadException ex) {
-			// a stream can be written only once
+			// a stream can be written only once, so a difference stands
 			return List.of();
 		}
 	}
 
 	// An iterator is empty after its first use.
-	private boolean isRepeatable(Object payload, String written) {
-		return TypeIds.remove(this.codec.write(payload)).equals(TypeIds.remove(written));
+	private static boolean isUnchanged(String again, String written) {
+		return TypeIds.remove(again).equals(TypeIds.remove(written));
 	}
 
 	/**
@@ -110,7 +99,7 @@ public final class JsonEquivalence {
 	private String marked(Object payload, String written) {
 		try {
 			String again = this.codec.write(payload);
-			if (!TypeIds.remove(again).equals(TypeIds.remove(written))) {
+			if (!isUnchanged(again, written)) {
 				return written;
 			}
 			return (again.contains("[")) ? this.codec.writeEquivalents(payload).stream().findFirst().orElse(again)
