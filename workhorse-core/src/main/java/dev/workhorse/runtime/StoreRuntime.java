@@ -203,7 +203,7 @@ final class StoreRuntime {
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events,
-				(type) -> this.handlers.values().stream().anyMatch((handler) -> type.equals(handler.failedType())));
+				(type) -> FailureHandlers.existsFor(type, this.handlers.values()));
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;

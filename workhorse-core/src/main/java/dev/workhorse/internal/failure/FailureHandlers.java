@@ -81,6 +81,13 @@ public final class FailureHandlers {
 	}
 
 	/**
+	 * Return whether one of the handlers is the failure handler of a job type.
+	 */
+	public static boolean existsFor(String type, Collection<HandlerDefinition> handlers) {
+		return handlers.stream().anyMatch((handler) -> type.equals(handler.failedType()));
+	}
+
+	/**
 	 * Declare the failure handlers of a node before it runs its first job.
 	 */
 	public void declare(Collection<HandlerDefinition> handlers) {
