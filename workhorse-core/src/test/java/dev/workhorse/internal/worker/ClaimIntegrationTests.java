@@ -90,6 +90,14 @@ class ClaimIntegrationTests {
 	}
 
 	@Test
+	void nodeListsItsQueuesByName() {
+		Workhorse node = this.nodes
+			.start((builder) -> builder.workOn("sms", 1).workOn("billing", 1).workOn("mail", 1).workOn("audit", 1));
+		Polling.await("it is alive").until(() -> database.count("worker") == 1);
+		assertThat(node.jobs().workers().get(0).queues()).containsExactly("audit", "billing", "default", "mail", "sms");
+	}
+
+	@Test
 	void fourNodesRunEveryJobOnce() {
 		// seen elsewhere: quartz-scheduler/quartz#29
 		int jobs = 2_000;

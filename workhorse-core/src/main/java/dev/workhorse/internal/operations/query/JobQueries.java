@@ -162,9 +162,13 @@ public abstract class JobQueries implements Jobs {
 	public List<WorkerNode> workers() {
 		return this.transaction.query(LIST_WORKERS, new MapSqlParameterSource(),
 				(row, index) -> new WorkerNode(row.getObject("id", UUID.class), row.getString("name"),
-						SqlValues.texts(row, "queues"), SqlValues.texts(row, "types"), row.getInt("slots"),
+						sorted(row, "queues"), sorted(row, "types"), row.getInt("slots"),
 						SqlValues.instant(row, "started_at"), SqlValues.instant(row, "alive_until"),
 						row.getBoolean("alive")));
+	}
+
+	private static List<String> sorted(ResultSet row, String column) throws SQLException {
+		return SqlValues.texts(row, column).stream().sorted().toList();
 	}
 
 	@Override
