@@ -5,6 +5,8 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.sql.SqlStatement;
+
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -231,6 +233,15 @@ public final class Invariants {
 				   or (state = 'succeeded' and attempt < 1)
 				   or finished_at < started_at
 				""");
+		VIOLATIONS.put("counts of dead letters agree with successor", """
+				with letter as materialized (
+				  select job.id, job.parent_id, job.redrive_of, job.newer_id
+				  from workhorse.job
+				  join workhorse.job_outcome on job_outcome.job_id = job.id
+				  where job_outcome.state = 'failed'
+				)
+				select id from letter where (workhorse.successor(id) is not null) <> (id in (%s))
+				""".formatted(SqlStatement.read("dev/workhorse/internal/operations/query/taken-over.part.sql").text()));
 	}
 
 	private Invariants() {

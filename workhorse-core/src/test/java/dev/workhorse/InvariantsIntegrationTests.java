@@ -56,4 +56,14 @@ class InvariantsIntegrationTests {
 			.withMessageContaining(rule);
 	}
 
+	@Test
+	void ruleOfSuccessorThatTheCountsLackIsNamed() {
+		brokenRuleIsNamed("agree with successor", """
+				delete from workhorse.job_run;
+				insert into workhorse.job_outcome (job_id, state, attempt, error, finished_at)
+				select id, 'failed', 1, '{}', created_at from workhorse.job;
+				create or replace function workhorse.successor(of_job uuid) returns uuid
+				language sql as 'select of_job'""");
+	}
+
 }

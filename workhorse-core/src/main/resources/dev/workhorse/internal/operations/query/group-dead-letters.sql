@@ -14,42 +14,48 @@ with scanned as materialized (
   order by job_outcome.finished_at desc, job_outcome.job_id desc
   limit :max_scanned
 ),
-grouped as (
-  select
-    dead.type, scanned.error_type, case when :by_cause then workhorse.error_cause(scanned.error) end as cause,
-    count(*) as jobs, max(scanned.attempt) as highest_attempt, min(scanned.finished_at) as first_at,
-    max(scanned.finished_at) as latest_at,
-    (array_agg(scanned.job_id order by scanned.finished_at desc))[1] as latest_id,
-    count(
-      case when (select true from workhorse.job_failure limit 1) then coalesce(
-        workhorse.failure_state(scanned.job_id),
-        case when dead.parent_id is not null then workhorse.failure_obstacle(scanned.job_id) end
-      ) end
-    ) as held_by_failure_handler
+letter as materialized (
+  select job.*, scanned.finished_at, scanned.error_type, scanned.error, scanned.attempt
   from scanned
   cross join lateral (
-    select job.type, job.parent_id
+    select job.id, job.type, job.parent_id, job.redrive_of, job.newer_id
     from workhorse.job
     where job.id = scanned.job_id
       and (cast(:queue as text) is null or job.queue = :queue)
       and (cast(:type as text) is null or job.type = :type)
-      and workhorse.successor(job.id) is null
     limit 1
-  ) as dead
-  where (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type))
+  ) as job
+),
+dead as materialized (
+  select *
+  from letter
+  where id not in (
+    \ir taken-over.part.sql
+  )
+),
+grouped as (
+  select
+    dead.type, dead.error_type, case when :by_cause then workhorse.error_cause(dead.error) end as cause,
+    count(*) as jobs, max(dead.attempt) as highest_attempt, min(dead.finished_at) as first_at,
+    max(dead.finished_at) as latest_at, (array_agg(dead.id order by dead.finished_at desc))[1] as latest_id,
+    count(
+      case when (select true from workhorse.job_failure limit 1) then coalesce(
+        workhorse.failure_state(dead.id),
+        case when dead.parent_id is not null then workhorse.failure_obstacle(dead.id) end
+      ) end
+    ) as held_by_failure_handler
+  from dead
+  where (cast(:error_type as text) is null or workhorse.error_matches(dead.error, :error_type))
     and case
       when not :only_causes then false
-      when scanned.error_type = 'prerequisite-failed' then (
+      when dead.error_type = 'prerequisite-failed' then (
         select true
-        from (select * from workhorse.job_link where waiter_id = scanned.job_id and ended is not null offset 0) as link
+        from (select * from workhorse.job_link where waiter_id = dead.id and ended is not null offset 0) as link
         where workhorse.link_verdict(link.kind, link.ended) = 'failed'
           and workhorse.stand_in(link.job_id) in (select job_id from scanned)
         limit 1
       )
-      when workhorse.failed_at_child(scanned.error) then scanned.job_id in (
-        select (select parent_id from workhorse.job where id = child.job_id and workhorse.successor(id) is null)
-        from scanned as child
-      )
+      when workhorse.failed_at_child(dead.error) then dead.id in (select child.parent_id from dead as child)
     end is not true
   group by 1, 2, 3
 )

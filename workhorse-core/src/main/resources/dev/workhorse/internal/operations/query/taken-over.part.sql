@@ -1,0 +1,17 @@
+-- The ids of the jobs in letter (id, parent_id, redrive_of, newer_id) that have a successor. A call of successor is
+-- slow, so it is made once for all children that can only have their parent's, and not for such a job without a parent.
+-- The "offset 0" keeps the planner from calling it before grouping.
+select unnest(alike.ids)
+from (
+  select
+    case
+      when coalesce(letter.newer_id, letter.redrive_of) is not null then letter.id
+      when (select true from workhorse.taken_over_by(letter.id) limit 1) then letter.id
+      else letter.parent_id
+    end as deciding_id,
+    array_agg(letter.id) as ids
+  from letter
+  group by 1
+  offset 0
+) as alike
+where workhorse.successor(alike.deciding_id) is not null
