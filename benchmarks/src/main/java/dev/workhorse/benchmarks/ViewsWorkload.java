@@ -63,11 +63,11 @@ final class ViewsWorkload implements Workload {
 
 	private static Map<String, Runnable> views(Jobs jobs, UUID parent) {
 		DeadLetterFilter letters = DeadLetterFilter.all();
-		Runnable queues = all(jobs::pausedQueues, jobs::unhandledTypes, jobs::workers, jobs::oldestReady,
-				jobs::countLive);
+		Runnable queues = all(jobs::pauses, jobs::unhandledTypes, jobs::workers, jobs::oldestReady, jobs::countLive,
+				jobs::countAwaitingRetry);
 		Map<String, Runnable> views = new LinkedHashMap<>();
-		views.put("overview", all(queues, jobs::lingeringHandlers, jobs::lastHour, jobs::retryingByError,
-				() -> jobs.deadLettersByError(letters)));
+		views.put("overview", all(jobs::issues, queues, () -> jobs.deadLettersByError(letters), jobs::lastHour,
+				jobs::overriddenQueues));
 		views.put("queue", all(queues, () -> jobs.limits("mail")));
 		views.put("jobs", () -> jobs.search(JobSearch.all(), null, PAGE));
 		views.put("jobs by state", () -> jobs.search(JobSearch.of(JobFilter.all().in(JobState.FAILED)), null, PAGE));
