@@ -73,11 +73,10 @@ CREATE FUNCTION workhorse.blocks_parent(of_job uuid, parent_error jsonb DEFAULT 
 begin
   return exists (
     select
-    from workhorse.job
+    from (select id, parent_id, child_name from workhorse.job where id = of_job offset 0) as job
     join workhorse.job_outcome as child on child.job_id = job.id
     join workhorse.job_outcome as parent on parent.job_id = job.parent_id
-    where job.id = of_job
-      and concat(child.state) = 'failed'
+    where concat(child.state) = 'failed'
       and concat(parent.state) = 'failed'
       and (
         workhorse.failed_at_child(coalesce(parent_error, parent.error))
@@ -1038,7 +1037,8 @@ begin
       when job.abandoned or parent.state in ('cancelled', 'superseded') then true
       when parent.state = 'succeeded' then false
       when (select cancel_request is not null from workhorse.job_run where job_id = job.parent_id) then true
-      when (select true from workhorse.job_event where job_id = job.parent_id and kind = 'purged' limit 1) then true
+      when (select true from workhorse.job_event where job_id = job.parent_id and concat(kind) = 'purged' limit 1)
+        then true
       else workhorse.is_abandoned(job.parent_id)
     end
     from workhorse.job
@@ -2238,7 +2238,7 @@ CREATE FUNCTION workhorse.taken_over_by(of_job uuid) RETURNS TABLE(id uuid, redr
   from (
     select job.newer_id, false, 9223372036854775807
     from workhorse.job
-    where job.id = of_job and job.newer_id is not null and job.parent_id is null
+    where job.id = of_job and num_nulls(job.newer_id) = 0 and job.parent_id is null
     union all
     select cast(job_event.details ->> 'as' as uuid), job_event.kind = 'redriven', job_event.id
     from workhorse.job_event

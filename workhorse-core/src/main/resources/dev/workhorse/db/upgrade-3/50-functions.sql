@@ -736,6 +736,29 @@ begin
 end
 $$;
 
+create or replace function ${schema}.blocks_parent(of_job uuid, parent_error jsonb default null) returns boolean
+language plpgsql stable
+set enable_seqscan = off
+as $$
+begin
+  return exists (
+    select
+    from (select id, parent_id, child_name from ${schema}.job where id = of_job offset 0) as job
+    join ${schema}.job_outcome as child on child.job_id = job.id
+    join ${schema}.job_outcome as parent on parent.job_id = job.parent_id
+    where concat(child.state) = 'failed'
+      and concat(parent.state) = 'failed'
+      and (
+        ${schema}.failed_at_child(coalesce(parent_error, parent.error))
+        or (select true from ${schema}.job_wait where job_id = job.parent_id and name = job.child_name)
+      )
+      and not ${schema}.wait_was_caught(
+        job.parent_id, coalesce(parent_error, parent.error), job.child_name, child.finished_at
+      )
+  );
+end
+$$;
+
 create or replace function ${schema}.child_obstacle(of_job uuid, named_job uuid, with_dismissed boolean) returns text
 language plpgsql stable strict
 set enable_seqscan = off
@@ -793,6 +816,28 @@ begin
     where child.obstacle is not null
     limit 1
   );
+end
+$$;
+
+create or replace function ${schema}.is_abandoned(of_job uuid) returns boolean
+language plpgsql stable strict
+set enable_seqscan = off
+as $$
+begin
+  return coalesce((
+    select case
+      when job.abandoned or parent.state in ('cancelled', 'superseded') then true
+      when parent.state = 'succeeded' then false
+      when (select cancel_request is not null from ${schema}.job_run where job_id = job.parent_id) then true
+      when (select true from ${schema}.job_event where job_id = job.parent_id and concat(kind) = 'purged' limit 1)
+        then true
+      else ${schema}.is_abandoned(job.parent_id)
+    end
+    from ${schema}.job
+    left join ${schema}.job_outcome as parent on parent.job_id = job.parent_id
+    where job.id = of_job
+      and job.cancel_with_parent
+  ), false);
 end
 $$;
 
@@ -922,7 +967,7 @@ as $$
   from (
     select job.newer_id, false, 9223372036854775807
     from ${schema}.job
-    where job.id = of_job and job.newer_id is not null and job.parent_id is null
+    where job.id = of_job and num_nulls(job.newer_id) = 0 and job.parent_id is null
     union all
     select cast(job_event.details ->> 'as' as uuid), job_event.kind = 'redriven', job_event.id
     from ${schema}.job_event

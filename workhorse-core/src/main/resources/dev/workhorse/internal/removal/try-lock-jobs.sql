@@ -1,7 +1,7 @@
 -- Tries to lock the given jobs in order, each with the started job that it waits behind, as lock-job.sql does. Stops at
 -- the first for which another transaction holds a lock. Returns that job, and how many of the given jobs are locked.
 -- Locks: each job, then its run. Never waits.
--- Indexes: job_pk, job_run_pk.
+-- Indexes: job_pk, job_run_pk. With "<>" instead of nullif, the planner could read all of job_run_after_uq.
 select needed.id, needed.deletes, needed.ord - 1 as locked
 from (
   select pair.id, pair.deletes, given.ord
@@ -9,7 +9,7 @@ from (
   cross join lateral (
     select given.id, :deletes as deletes
     union all
-    select after_id, false from workhorse.job_run where job_id = given.id and after_id <> job_id
+    select after_id, false from workhorse.job_run where job_id = given.id and nullif(after_id, job_id) is not null
     offset 0
   ) as pair
   order by given.ord

@@ -10,11 +10,11 @@ as $$
 begin
   return exists (
     select
-    from workhorse.job
+    -- Without the offset, the join on parent_id would let the planner read all of job_child_uq.
+    from (select id, parent_id, child_name from workhorse.job where id = of_job offset 0) as job
     join workhorse.job_outcome as child on child.job_id = job.id
     join workhorse.job_outcome as parent on parent.job_id = job.parent_id
-    where job.id = of_job
-      and concat(child.state) = 'failed'
+    where concat(child.state) = 'failed'
       and concat(parent.state) = 'failed'
       and (
         workhorse.failed_at_child(coalesce(parent_error, parent.error))

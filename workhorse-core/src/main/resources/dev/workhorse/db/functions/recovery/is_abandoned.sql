@@ -12,7 +12,8 @@ begin
       when job.abandoned or parent.state in ('cancelled', 'superseded') then true
       when parent.state = 'succeeded' then false
       when (select cancel_request is not null from workhorse.job_run where job_id = job.parent_id) then true
-      when (select true from workhorse.job_event where job_id = job.parent_id and kind = 'purged' limit 1) then true
+      when (select true from workhorse.job_event where job_id = job.parent_id and concat(kind) = 'purged' limit 1)
+        then true
       else workhorse.is_abandoned(job.parent_id)
     end
     from workhorse.job

@@ -10,7 +10,8 @@ as $$
     -- The newer_id of a child is the successor of its removed parent, which does other work.
     select job.newer_id, false, 9223372036854775807
     from workhorse.job
-    where job.id = of_job and job.newer_id is not null and job.parent_id is null
+    -- "is not null" would let the planner read all of job_newer_idx.
+    where job.id = of_job and num_nulls(job.newer_id) = 0 and job.parent_id is null
     union all
     select cast(job_event.details ->> 'as' as uuid), job_event.kind = 'redriven', job_event.id
     from workhorse.job_event

@@ -68,7 +68,7 @@ with entry as (
   select cast(9223372036854775805 as bigint), job_run.started_at, 'running', job_run.attempt, null, null
   from workhorse.job_run
   where job_run.job_id = :id
-    and job_run.state = 'running'
+    and job_run.worker is not null
   union all
   select
     cast(9223372036854775806 as bigint), job_outcome.finished_at,
