@@ -28,7 +28,8 @@ const ACTIONS = {
   retry: {
     label: 'Run again…', command: 'Run # again', result: '# retried.', states: ['failed'],
     text: 'Applies to failed jobs that were not dismissed or replaced. They continue at the failed step, oldest first. '
-      + 'A job is skipped until its failure job has finished. If a failure handler has undone steps, use “Start over”.',
+      + 'Jobs that cannot continue are skipped, for example after a cancelled parent, a changed schedule or a failure handler. '
+      + 'Open such a job and choose “Run again” to see the reason and the next step.',
   },
   redrive: {
     label: 'Start over…', command: 'Start # over', result: '# started over.', states: ['failed'], danger: true,
