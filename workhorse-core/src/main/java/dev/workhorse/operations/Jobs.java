@@ -86,7 +86,8 @@ public interface Jobs {
 	/**
 	 * List what needs attention, {@linkplain Issue#WORST_FIRST worst first}. The page,
 	 * the health details and the meters show this list.
-	 * @return up to 1,000 issues of each kind
+	 * @return up to 1,000 issues of each kind; also capped if there were too many failed,
+	 * retrying or waiting jobs to check them all
 	 */
 	default Excerpt<Issue> issues() {
 		throw notImplemented("issues");

@@ -288,6 +288,18 @@ class IncidentPageIntegrationTests {
 		assertThat(browser.awaitText("10,000+ × mail are being retried")).contains("10,000+ × sms failed");
 		browser.click("Failed");
 		browser.awaitText("There are more failed jobs than these numbers show");
+
+		// The one letter that the counts no longer reach is still open.
+		this.jdbc.execute("""
+				delete from workhorse.job_event;
+				delete from workhorse.job_run;
+				delete from workhorse.job where type = 'mail';
+				update workhorse.job set newer_id = gen_random_uuid()
+				where id <> (select id from workhorse.job order by id limit 1)""");
+		browser.click("Overview");
+		assertThat(browser.awaitText("No issues were found")).contains("issues may be missing");
+		browser.click("Failed");
+		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");
 	}
 
 	@Test

@@ -52,16 +52,8 @@ public final class Issues {
 	public Excerpt<Issue> find() {
 		Signs signs = Signs.find(this.transaction);
 		List<Issue> issues = new ArrayList<>(new QueueIssues(this.transaction, this.jobs).find(signs));
-		Instant recent = signs.now().minus(RECENT_FAILURE);
-		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
-			issues.addAll(failed(recent));
-		}
-		if (signs.retrying()) {
-			issues.addAll(retrying());
-		}
-		if (signs.workflows()) {
-			issues.addAll(stuckWorkflows());
-		}
+		List<Excerpt<Issue>> scans = scans(signs);
+		scans.forEach((scan) -> issues.addAll(scan.items()));
 		if (signs.recurring()) {
 			this.troubledRecurringJobs.apply(MAX_OF_A_KIND).forEach((job) -> issues.add(FoundIssue.recurring(job)));
 		}
@@ -71,31 +63,53 @@ public final class Issues {
 		if (signs.oldSnapshot()) {
 			this.jobs.vacuumBlocker().map(FoundIssue::vacuum).ifPresent(issues::add);
 		}
-		return ranked(issues);
+		return ranked(issues, scans.stream().anyMatch(Excerpt::capped));
 	}
 
-	private List<Issue> failed(Instant recent) {
+	/**
+	 * Run the queries that stop after a number of jobs, and may then have missed an
+	 * issue.
+	 */
+	private List<Excerpt<Issue>> scans(Signs signs) {
+		List<Excerpt<Issue>> scans = new ArrayList<>();
+		Instant recent = signs.now().minus(RECENT_FAILURE);
+		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
+			scans.add(failed(recent));
+		}
+		if (signs.retrying()) {
+			scans.add(retrying());
+		}
+		if (signs.workflows()) {
+			scans.add(stuckWorkflows());
+		}
+		return scans;
+	}
+
+	private Excerpt<Issue> failed(Instant recent) {
 		Excerpt<ErrorGroup> groups = new DeadLetters(this.transaction).causes();
-		return groups.items()
+		List<Issue> issues = groups.items()
 			.stream()
 			.filter((group) -> group.latestAt().isAfter(recent))
 			.map((group) -> FoundIssue.failed(group, groups.capped()))
 			.toList();
+		return new Excerpt<>(issues, groups.capped());
 	}
 
-	private List<Issue> retrying() {
+	private Excerpt<Issue> retrying() {
 		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
-		return groups.items()
+		List<Issue> issues = groups.items()
 			.stream()
 			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || group.highestAttempt() >= JobHolds.MANY_ATTEMPTS)
 			.map((group) -> FoundIssue.retrying(group, groups.capped()))
 			.toList();
+		return new Excerpt<>(issues, groups.capped());
 	}
 
-	private List<Issue> stuckWorkflows() {
+	private Excerpt<Issue> stuckWorkflows() {
 		Excerpt<UUID> stuck = new OpenWorkflows(this.transaction, this.jobs::holds).stuck();
-		return (stuck.items().isEmpty()) ? List.of()
+		List<Issue> issues = (stuck.items().isEmpty()) ? List.of()
 				: List.of(FoundIssue.stuckWorkflows(stuck.items().size(), stuck.capped()));
+		return new Excerpt<>(issues, stuck.capped());
 	}
 
 	private List<Issue> lingering(Instant before) {
@@ -106,11 +120,12 @@ public final class Issues {
 			.toList();
 	}
 
-	private static Excerpt<Issue> ranked(List<Issue> issues) {
+	private static Excerpt<Issue> ranked(List<Issue> issues, boolean incomplete) {
 		issues.sort(Issue.WORST_FIRST.thenComparing(Issue::summary));
 		Map<String, Integer> ofKind = new HashMap<>();
 		issues.removeIf((issue) -> ofKind.merge(issue.kind(), 1, Integer::sum) > MAX_OF_A_KIND);
-		return new Excerpt<>(List.copyOf(issues), ofKind.values().stream().anyMatch((count) -> count >= MAX_OF_A_KIND));
+		boolean tooMany = ofKind.values().stream().anyMatch((count) -> count >= MAX_OF_A_KIND);
+		return new Excerpt<>(List.copyOf(issues), incomplete || tooMany);
 	}
 
 }

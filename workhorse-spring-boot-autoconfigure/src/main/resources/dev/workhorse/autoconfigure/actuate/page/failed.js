@@ -69,8 +69,9 @@ export function View({ route: { filter }, data: { failures, capped, letters } })
       <${TimeField} name="until" label="Failed until" filter=${filter} />
     <//>
     <h2>By error</h2>
-    ${capped && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
-    <${Table} label="Failed jobs by error" columns=${groupColumns(group)} empty="No failures need attention."
+    ${capped && failures.length > 0 && html`<p>There are more failed jobs than these numbers show. An action on a group includes its older jobs.</p>`}
+    <${Table} label="Failed jobs by error" columns=${groupColumns(group)}
+      empty=${capped ? 'The latest failures need no attention. To check older ones, set “Failed until”.' : 'No failures need attention.'}
       rows=${failures.map((failure) => ({ key: `${failure.type}/${failure.errorName}`, ...failure }))} />
     <${HowToAct} />
     <h2>Latest</h2>

@@ -30,10 +30,10 @@ export function View({ data: { issues, queues, queuesCapped, activity } }) {
   const retrying = issues.items.some(({ kind }) => kind === 'retrying') ? 0 : sum(queues.map(({ jobs }) => jobs.retrying.count));
   const finished = sum(activity.total.succeeded);
   return html`
-    <h1 aria-live="polite">${verdict(found.length, queues.length)}</h1>
+    <h1 aria-live="polite">${verdict(found.length, issues.capped, queues.length)}</h1>
     <p class="lead">
       ${finished ? `${many(finished, 'job')} succeeded in the last hour.` : 'No jobs succeeded in the last hour.'}
-      ${found.length > 0 && (issues.capped ? ' There may be more issues than these.' : ' Everything else is on time.')}
+      ${issues.capped ? ' There are too many jobs to check them all, so issues may be missing.' : found.length > 0 && ' Everything else is on time.'}
       ${retrying > 0 && html` <a href=${link('jobs', null, { retrying: 'true' })}>${many(retrying, 'job is', 'jobs are')} waiting for a retry</a>.`}
     </p>
     <${Concerns} items=${found} />
@@ -50,9 +50,12 @@ export function View({ data: { issues, queues, queuesCapped, activity } }) {
 
 const sum = (values) => values.reduce((total, value) => total + value, 0);
 
-function verdict(concerned, queues) {
+function verdict(concerned, capped, queues) {
   if (concerned) {
     return `${inWords(concerned)} issue${concerned === 1 ? ' needs' : 's need'} attention`;
+  }
+  if (capped) {
+    return 'No issues were found';
   }
   return queues ? 'Everything is on time' : 'There are no jobs yet';
 }
