@@ -1,6 +1,6 @@
--- The ids of the jobs in letter (id, parent_id, redrive_of, newer_id) that have a successor. A call of successor is
--- slow, so it is made once for all children that can only have their parent's, and not for such a job without a parent.
--- The "offset 0" keeps the planner from calling it before grouping.
+-- The ids of the jobs in letter (id, parent_id, redrive_of, newer_id) that have a successor. A job that was not taken
+-- over itself, and is not a redrive, has the successor of its parent. So that slow function is called once for such
+-- siblings, and not at all if they have no parent. The "offset 0" keeps the planner from calling it before grouping.
 select unnest(alike.ids)
 from (
   select
