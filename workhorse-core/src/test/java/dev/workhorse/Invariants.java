@@ -21,6 +21,16 @@ public final class Invariants {
 
 	private static final Map<String, String> VIOLATIONS = new LinkedHashMap<>();
 
+	private static final String MISCOUNTED_LETTERS = """
+			with letter as materialized (
+			  select job.id, job.parent_id, job.redrive_of, job.newer_id
+			  from workhorse.job
+			  join workhorse.job_outcome on job_outcome.job_id = job.id
+			  where job_outcome.state = 'failed'
+			)
+			select id from letter where (workhorse.successor(id) is not null) <> (id in (%s))
+			""".formatted(SqlStatement.read("dev/workhorse/internal/operations/query/taken-over.part.sql").text());
+
 	static {
 		VIOLATIONS.put("every job has exactly one of job_run and job_outcome", """
 				select coalesce(job.id, job_run.job_id, job_outcome.job_id)
@@ -233,15 +243,6 @@ public final class Invariants {
 				   or (state = 'succeeded' and attempt < 1)
 				   or finished_at < started_at
 				""");
-		VIOLATIONS.put("counts of dead letters agree with successor", """
-				with letter as materialized (
-				  select job.id, job.parent_id, job.redrive_of, job.newer_id
-				  from workhorse.job
-				  join workhorse.job_outcome on job_outcome.job_id = job.id
-				  where job_outcome.state = 'failed'
-				)
-				select id from letter where (workhorse.successor(id) is not null) <> (id in (%s))
-				""".formatted(SqlStatement.read("dev/workhorse/internal/operations/query/taken-over.part.sql").text()));
 	}
 
 	private Invariants() {
@@ -274,6 +275,12 @@ public final class Invariants {
 			// Tables that were analyzed while empty would be joined in quadratic time.
 			jdbc.execute("set local enable_nestloop = off; set local enable_seqscan = off; set local jit = off");
 			VIOLATIONS.forEach((rule, query) -> assertThat(jdbc.queryForList(query, String.class)).as(rule).isEmpty());
+			// Citus refuses a query of a test that calls a stored function for each row.
+			if (jdbc.queryForList("select from pg_extension where extname = 'citus'").isEmpty()) {
+				assertThat(jdbc.queryForList(MISCOUNTED_LETTERS, String.class))
+					.as("counts of dead letters agree with successor")
+					.isEmpty();
+			}
 		});
 		Boolean unique = jdbc.queryForObject("""
 				select exists (
