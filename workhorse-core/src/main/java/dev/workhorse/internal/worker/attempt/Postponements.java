@@ -44,7 +44,7 @@ final class Postponements {
 	 * Postpone the jobs of a batch that ask for it, within the current transaction.
 	 * @param endings receives the attempts that were postponed
 	 * @return the results that are still to be recorded, except those whose runs are
-	 * locked or whose leases are lost
+	 * locked or have just changed, or whose leases are lost
 	 */
 	List<AttemptResult> postpone(List<AttemptResult> batch, Map<Lease, String> endings) {
 		List<AttemptResult> left = new ArrayList<>();

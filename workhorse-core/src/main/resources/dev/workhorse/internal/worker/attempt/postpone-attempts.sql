@@ -1,9 +1,9 @@
 -- Postpones jobs without counting their attempts, and counts the postponement in one entry of each job's history.
--- Returns the runs that it locked, and whether it postponed each. The caller records the others as failed attempts in
--- the same transaction: those that are to be cancelled, have a newer job behind them, or have been postponed for
--- :max_ms without storing a step.
+-- Returns the runs that it postponed or declined. The caller records the declined ones as failed attempts in the same
+-- transaction: those that are to be cancelled, have a newer job behind them, or have been postponed for :max_ms
+-- without storing a step.
 -- After ten postponements a job waits at least a second, so that a delay of zero cannot spin.
--- Locks: the runs; skips locked ones.
+-- Locks: the runs. Skips one that is locked or has just changed, which the caller records later.
 -- Indexes: job_run_pk, job_event_pk, checkpoint_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -33,26 +33,28 @@ held as materialized (
     from workhorse.postponement(given.job_id) as last
   ) as earlier on true
 ),
+judged as materialized (
+  select held.*, held.cancel_request is not null or held.next_id is not null or held.exhausted as declined
+  from held
+),
 putting_back as materialized (
   select
-    held.*, 'postponed' as reason,
-    held.at + greatest(held.delay_ms, case when held.times >= 10 then 1000 end) * interval '1 millisecond' as run_at
-  from held
-  where held.cancel_request is null
-    and held.next_id is null
-    and not held.exhausted
+    judged.*, 'postponed' as reason,
+    at + greatest(delay_ms, case when times >= 10 then 1000 end) * interval '1 millisecond' as run_at
+  from judged
+  where not declined
 ),
 postponed as (
   \ir ../../state/put-back.part.sql
   from putting_back
   where job_run.ctid = putting_back.row_id
-  returning job_run.job_id, job_run.watched
+  returning putting_back.*, job_run.watched
 ),
 replaced as (
   delete from workhorse.job_event
   where job_event.ctid = any (array(
     select (select entry.ctid from workhorse.job_event as entry where (job_id, id) = (given.job_id, given.event_id))
-    from putting_back as given
+    from postponed as given
   ))
 ),
 event as (
@@ -62,9 +64,8 @@ event as (
     jsonb_build_object(
       'times', coalesce(times, 0) + 1, 'since', since, 'fence', fence, 'message', cast(error as jsonb) -> 'message'
     )
-  from putting_back
+  from postponed
 )
-select held.job_id, held.fence, held.exhausted, postponed.job_id is not null as postponed, postponed.watched
-from held
--- A full join is never a nested loop.
-full join postponed on postponed.job_id = held.job_id
+select job_id, fence, exhausted, true as postponed, watched from postponed
+union all
+select job_id, fence, exhausted, false, null from judged where declined
