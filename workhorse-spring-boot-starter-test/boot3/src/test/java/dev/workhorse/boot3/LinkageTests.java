@@ -4,6 +4,7 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.core.domain.AccessTarget.MethodCallTarget;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaAnnotation;
@@ -60,7 +61,7 @@ class LinkageTests {
 	@Test
 	void everyMethodAndFieldExists() {
 		assertThat(accesses().filter((access) -> hasLibraryMembers(access.getTargetOwner()))
-			.filter((access) -> access.getTarget().resolveMember().isEmpty())
+			.filter((access) -> access.getTarget().resolveMember().isEmpty() && !isOfObject(access))
 			.map(JavaAccess::getDescription)).isEmpty();
 	}
 
@@ -107,6 +108,13 @@ class LinkageTests {
 	// A call of an inherited method names our class as its owner.
 	private static boolean hasLibraryMembers(JavaClass type) {
 		return type.getAllClassesSelfIsAssignableTo().stream().anyMatch(LinkageTests::isLibrary);
+	}
+
+	// Since JDK 18, javac names an interface as the owner of equals and the like.
+	private static boolean isOfObject(JavaAccess<?> access) {
+		return access.getTarget() instanceof MethodCallTarget method && Stream.of(Object.class.getMethods())
+			.anyMatch((own) -> own.getName().equals(method.getName())
+					&& own.getParameterCount() == method.getParameterTypes().size());
 	}
 
 	private static boolean isLibrary(JavaClass type) {
