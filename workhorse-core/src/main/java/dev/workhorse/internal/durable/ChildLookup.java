@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.operations.JobState;
 
@@ -45,7 +46,12 @@ final class ChildLookup {
 		if (this.succeeded.keySet().containsAll(names)) {
 			return names.stream().map(this.succeeded::get).toList();
 		}
-		return this.durable.findChildren(this.jobId, names, HeapShare.STATEMENT);
+		List<AwaitedChild> found = this.durable.findChildren(this.jobId, names, HeapShare.STATEMENT);
+		if (found.size() < names.size()) {
+			// the job has lost its steps, as when it was erased
+			throw new LeaseLostException("the wait for child '%s'".formatted(names.iterator().next()));
+		}
+		return found;
 	}
 
 }

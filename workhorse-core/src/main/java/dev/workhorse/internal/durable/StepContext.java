@@ -252,7 +252,7 @@ public abstract class StepContext implements JobContext {
 						"No child named '%s' was started; call invokeChild first".formatted(name));
 			}
 		}
-		List<AwaitedChild> children = this.children.find(names);
+		List<AwaitedChild> children = underLease(() -> this.children.find(names));
 		List<String> late = children.stream().filter(AwaitedChild::late).map((child) -> child.child().name()).toList();
 		if (!late.isEmpty()) {
 			this.durable.endWaits(this.lease, late);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
@@ -19,6 +20,7 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
@@ -202,6 +204,19 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 		erase(this.jobs.steps(parent).get(0).jobId());
 		this.jobs.dismiss(parent, GRACE);
 		assertObstacle(() -> Recovery.RETRY.one(this.jobs, parent), RecoveryObstacle.CHILD_LOST);
+	}
+
+	@Test
+	void runningParentDoesNotGoOnWithoutItsErasedChildren() {
+		handle("parent", (text, job) -> {
+			job.invokeChild("charge", "call", "ada");
+			CompletableFuture.runAsync(() -> erase(job.jobId())).join();
+			assertThatExceptionOfType(LeaseLostException.class)
+				.isThrownBy(() -> job.awaitAll(List.of("charge"), String.class));
+			return effect("stopped");
+		});
+		enqueueAndRun("parent");
+		assertThat(this.effects).containsExactly("stopped");
 	}
 
 	@Test
