@@ -50,6 +50,8 @@ class LostAnswerIntegrationTests {
 
 	private final LostAnswers link = new LostAnswers(database.dataSource(), "watched from ended");
 
+	private final CountDownLatch begun = new CountDownLatch(1);
+
 	private final CountDownLatch go = new CountDownLatch(1);
 
 	private final List<String> told = new CopyOnWriteArrayList<>();
@@ -74,7 +76,8 @@ class LostAnswerIntegrationTests {
 	void storedReleaseIsReportedAsStored() {
 		Workhorse node = start();
 		UUID job = enqueue(node, "succeed");
-		this.nodes.await(job, JobState.RUNNING);
+		// A job that is only claimed is released by another statement.
+		Polling.await("the handler runs").until(() -> this.begun.getCount() == 0);
 		this.link.lose(1);
 		node.stop(Duration.ZERO);
 		assertThat(this.link.left()).isZero();
@@ -170,6 +173,7 @@ class LostAnswerIntegrationTests {
 			.workerDataSource(this.link)
 			.listener(listener())
 			.handler(HandlerDefinition.of("lost", String.class, (payload, context) -> {
+				this.begun.countDown();
 				this.go.await();
 				if (!payload.equals("succeed")) {
 					throw new IllegalStateException(payload.toString());
