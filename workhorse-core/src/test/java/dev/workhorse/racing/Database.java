@@ -108,6 +108,21 @@ final class Database implements AutoCloseable {
 						String.class));
 	}
 
+	/** What the held jobs wait for, and what is to wake them. */
+	String waiters() {
+		return String.join("\n", this.jdbc.queryForList("""
+				select concat_ws(' ', 'waiter', to_jsonb(waiter), 'run', to_jsonb(run), 'links', (
+				  select jsonb_agg(to_jsonb(link) || to_jsonb(target))
+				  from workhorse.job_link as link, workhorse.link_target(link.job_id) as target
+				  where link.waiter_id = waiter.job_id
+				))
+				from workhorse.job_waiter as waiter
+				join workhorse.job_run as run using (job_id)
+				union all
+				select concat('notice ', to_jsonb(notice)) from workhorse.link_notice as notice
+				""", String.class));
+	}
+
 	/** The deadlocks that the server has logged since the last call. */
 	List<String> deadlocks() {
 		byte[] log = this.jdbc.queryForObject("select pg_read_binary_file('log/server.log', ?, 100000000)",

@@ -168,7 +168,8 @@ final class Round {
 				lastChange = Instant.now();
 			}
 			else if (Instant.now().isAfter(lastChange.plus(PATIENCE))) {
-				this.verdict.violation("Nothing waits for ever", this.database.busySessions(), live);
+				this.verdict.violation("Nothing waits for ever",
+						this.database.busySessions() + "\n" + this.database.waiters(), live);
 				return false;
 			}
 			this.features.forEach((feature) -> feature.unblock(caller));
