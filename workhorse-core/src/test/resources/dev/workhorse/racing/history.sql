@@ -69,13 +69,14 @@ for each row execute function public.note_run();
 create trigger note after insert or update or delete on workhorse.job_outcome
 for each row execute function public.note_outcome();
 
--- Makes the slices of the link checker small, so that a few jobs cross their boundaries.
+-- Makes the slices of the link checker small, so that a few jobs cross their boundaries. The notices keep their budget,
+-- which must exceed the number of waiters that one call checks.
 do $$
 begin
   execute regexp_replace(
     pg_get_functiondef('workhorse.check_waiters(timestamptz, integer, integer)'::regprocedure),
-    '\mbegin\n',
-    'begin max_links := least(max_links, 5);'
+    'return query',
+    'max_links := least(max_links, 5); return query'
   );
 end
 $$;

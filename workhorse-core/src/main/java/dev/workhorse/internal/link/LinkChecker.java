@@ -29,6 +29,10 @@ public final class LinkChecker {
 
 	private static final int MAX_WAITERS = 200;
 
+	/**
+	 * Also the number of waiters that a call wakes. It must exceed {@link #MAX_WAITERS},
+	 * or waiters that are blocked again could keep their notice ahead of all others.
+	 */
 	private static final int MAX_LINKS = 1_000;
 
 	private static final long MAX_BACK_OFF_MILLIS = 500;
