@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 
 import dev.workhorse.JobStoreException;
 import dev.workhorse.WorkhorseException;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.worker.NodeWorker;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class ServedStore {
 	/** Why its declaration is refused. A corrected one gets a new instance. */
 	final @Nullable String conflict;
 
-	private final long addedAt = System.nanoTime();
+	private final long addedAt = NodeClock.nanos();
 
 	private final CountDownLatch tried = new CountDownLatch(1);
 
@@ -195,7 +196,7 @@ final class ServedStore {
 		if (failed != null) {
 			return describe(failed);
 		}
-		return (System.nanoTime() - this.addedAt > MAX_START.toNanos()) ? "still starting after a minute" : null;
+		return (NodeClock.nanos() - this.addedAt > MAX_START.toNanos()) ? "still starting after a minute" : null;
 	}
 
 }

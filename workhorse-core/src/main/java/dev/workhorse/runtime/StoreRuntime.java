@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -54,6 +55,7 @@ import dev.workhorse.internal.transaction.StoreAccess;
 import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.HandlerSupport;
+import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.StoreLoops;
 import dev.workhorse.internal.worker.WorkerPool;
@@ -218,7 +220,9 @@ final class StoreRuntime {
 					transaction);
 			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
 					occurrences, listeners);
-			return new WorkerPool(node, new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners),
+			return new WorkerPool(node,
+					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners,
+							List.of(this.maintenance, this.activity, database.notifications.notifier())),
 					new HandlerSupport(transactions, codec, durable,
 							new Interceptors(interceptor, new ReceivedTimes(hasher))));
 		};
@@ -333,6 +337,10 @@ final class StoreRuntime {
 		// a job must not find an event that a worker would have removed by now
 		this.maintenance.removeOldEvents();
 		return current.manualRuns().run(jobId).map((attempt) -> new JobRun(attempt.jobId(), attempt.error()));
+	}
+
+	NodeParts parts() {
+		return Objects.requireNonNull(this.pool, "The node is not running").parts();
 	}
 
 	synchronized void stopWorker(Duration grace) {

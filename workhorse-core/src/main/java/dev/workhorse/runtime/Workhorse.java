@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -15,9 +16,11 @@ import dev.workhorse.JobStoreException;
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.WorkerSettings;
 import dev.workhorse.operations.Jobs;
@@ -172,6 +175,10 @@ public final class Workhorse {
 	 * @throws IllegalStateException if two handlers have the same type
 	 */
 	public void start() {
+		start(() -> SharedThreads.create("timeouts", 1));
+	}
+
+	void start(Supplier<ScheduledExecutorService> timer) {
 		synchronized (this.lifecycle) {
 			if (this.workerStopped) {
 				stop(Duration.ZERO);
@@ -179,7 +186,8 @@ public final class Workhorse {
 			if (this.node == null) {
 				logger.info("Starting Workhorse {} with schema version {}", Release.VERSION, JobSchema.VERSION);
 				this.handlers = this.allHandlers.get();
-				NodeWorker started = new NodeWorker(this.worker.apply(this.handlers.values()), this.handlers);
+				NodeWorker started = new NodeWorker(this.worker.apply(this.handlers.values()), this.handlers,
+						timer.get());
 				this.stores.start(started);
 				this.node = started;
 			}
@@ -315,6 +323,13 @@ public final class Workhorse {
 	 */
 	public void refreshStores() {
 		declaredStores().refresh(isRunning());
+	}
+
+	/**
+	 * The seam through which tests step the loops of the current store.
+	 */
+	NodeParts parts() {
+		return this.stores.current().parts();
 	}
 
 	private DeclaredStores declaredStores() {

@@ -1,6 +1,5 @@
 package dev.workhorse.growth;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.function.IntToLongFunction;
 import java.util.function.UnaryOperator;
@@ -9,10 +8,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.maintenance.Maintenance;
-import dev.workhorse.internal.worker.WorkerPool;
-import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.StatementCounter;
@@ -22,9 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,6 +37,8 @@ abstract class AbstractGrowthTests {
 	StatementCounter counter;
 
 	Workhorse node;
+
+	Loops loops;
 
 	private HikariDataSource session;
 
@@ -98,32 +95,15 @@ abstract class AbstractGrowthTests {
 				.handler(HandlerDefinition.of("work", String.class, handler)))
 			.build();
 		this.node.start();
-	}
-
-	final <T extends Loop> T loop(Class<T> type) {
-		WorkerPool pool = (WorkerPool) field(store(), "pool");
-		return pool.loops().stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+		this.loops = Loops.of(this.node);
 	}
 
 	final void poll() {
-		JobPromoter promoter = loop(JobPromoter.class);
-		new DirectFieldAccessor(promoter).setPropertyValue("polls.nextPoll", System.nanoTime());
-		promoter.runOnce();
+		this.loops.poll();
 	}
 
 	final Maintenance.Removed maintain() {
-		return ((Maintenance) field(store(), "maintenance")).run();
-	}
-
-	final Object store() {
-		Object stores = field(this.node, "stores");
-		Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
-		current.setAccessible(true);
-		return ReflectionUtils.invokeMethod(current, stores);
-	}
-
-	static Object field(Object owner, String name) {
-		return new DirectFieldAccessor(owner).getPropertyValue(name);
+		return this.loops.maintain();
 	}
 
 	final void sql(String statement, Object... values) {

@@ -3,7 +3,6 @@ package dev.workhorse.growth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
@@ -11,8 +10,6 @@ import dev.workhorse.testsupport.Nightly;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
-
-import org.springframework.beans.DirectFieldAccessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,12 +79,8 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 		poll();
 	}
 
-	/** The claims of a limited queue note when they are told of a ready job. */
 	private boolean pollFindsJob() {
-		DirectFieldAccessor claims = new DirectFieldAccessor(field(dispatcher(), "limits.claimer.limited"));
-		claims.setPropertyValue("outdated", false);
-		poll();
-		return (boolean) claims.getPropertyValue("outdated");
+		return this.loops.queue("default").isToldOfAJobBy(this::poll);
 	}
 
 	private void seedUsedUpKeys(int count) {
@@ -114,7 +107,7 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private QueueDispatcher dispatcher() {
-		return (QueueDispatcher) ((Map<?, ?>) field(store(), "pool.dispatchers")).get("default");
+		return this.loops.parts().dispatchers().get("default");
 	}
 
 }

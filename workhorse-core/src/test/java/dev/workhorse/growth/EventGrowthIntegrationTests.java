@@ -21,7 +21,7 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 		assertFlat("blocks for an event among waits", TestSize.of(1_000, 5_000), (size) -> {
 			seedWaits(size);
 			this.node.conductor().emit("paid", Map.of("order", 7, "currency", "EUR"));
-			long blocks = blocks(loop(EventDispatcher.class)::runOnce);
+			long blocks = blocks(() -> this.loops.step(EventDispatcher.class));
 			poll();
 			assertThat(count("job_run where state = 'ready'")).isOne();
 			return blocks;

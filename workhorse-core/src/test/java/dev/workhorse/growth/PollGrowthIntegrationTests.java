@@ -6,7 +6,6 @@ import java.util.function.LongSupplier;
 
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.ChildOptions;
-import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.testsupport.TestSize;
@@ -42,7 +41,7 @@ class PollGrowthIntegrationTests extends AbstractGrowthTests {
 		assertFlatAfterPlanning("starting a recurring job", () -> {
 			this.node.recurringJobs().put("report", "work", "", Recurrence.cron("0 0 7 1 * *"));
 			sql("update workhorse.recurring_job set next_at = now()");
-			long blocks = blocks(loop(RecurringDispatcher.class)::runOnce);
+			long blocks = blocks(this.loops::fireSchedules);
 			assertThat(count("recurring_job where next_at > now()")).isOne();
 			return blocks;
 		});

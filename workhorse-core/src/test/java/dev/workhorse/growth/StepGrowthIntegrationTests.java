@@ -1,17 +1,11 @@
 package dev.workhorse.growth;
 
-import java.util.AbstractMap;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
-import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.durable.CountedSteps;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Test;
-
-import org.springframework.beans.DirectFieldAccessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,7 +63,7 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 			CountedSteps steps = new CountedSteps(0);
 			assertThat(runCheckpoints(size, steps)).isNull();
 			assertThat(count("checkpoint where name = 'step-' || seq")).isEqualTo(size);
-			return steps.visited / size;
+			return steps.visited() / size;
 		});
 	}
 
@@ -108,47 +102,6 @@ class StepGrowthIntegrationTests extends AbstractGrowthTests {
 				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
 				select md5(n::text)::uuid, 'children', 'child', 'ready', 0, now() from unnest(?) as n""",
 				(Object) numbers);
-	}
-
-	/** Holds the steps of an attempt, to count work that never reaches the database. */
-	private static final class CountedSteps extends AbstractMap<String, Object> {
-
-		private final Map<String, Object> steps = new HashMap<>();
-
-		private final int earlierSteps;
-
-		private long visited;
-
-		CountedSteps(int earlierSteps) {
-			this.earlierSteps = earlierSteps;
-		}
-
-		void install(JobContext job) {
-			new DirectFieldAccessor(field(job, "record")).setPropertyValue("steps", this);
-		}
-
-		@Override
-		public Object get(Object name) {
-			this.visited++;
-			return this.steps.get(name);
-		}
-
-		@Override
-		public Object put(String name, Object step) {
-			return this.steps.put(name, step);
-		}
-
-		@Override
-		public int size() {
-			return this.earlierSteps + this.steps.size();
-		}
-
-		@Override
-		public Set<Entry<String, Object>> entrySet() {
-			this.visited += this.steps.size();
-			return this.steps.entrySet();
-		}
-
 	}
 
 }

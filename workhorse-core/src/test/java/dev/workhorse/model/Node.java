@@ -41,7 +41,6 @@ final class Node {
 			builder.handler(program.definition().executionTimeout(Duration.ofHours(1)));
 		}
 		this.workhorse = builder.build();
-		this.workhorse.start();
 		this.worker = new SteppedWorker(this.workhorse);
 		world.configured.keySet().forEach((queue) -> this.worker.readOverride(queue, this.workhorse.jobs()));
 		this.aliveUntil = world.now + Time.minutes(LEASE_MINUTES);

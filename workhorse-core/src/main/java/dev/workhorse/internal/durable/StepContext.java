@@ -116,6 +116,10 @@ public abstract class StepContext implements JobContext {
 		this.record.shareMemoryWith(attempts);
 	}
 
+	final StepRecord stepRecord() {
+		return this.record;
+	}
+
 	@Override
 	public final @Nullable String store() {
 		return this.durable.store();

@@ -23,7 +23,7 @@ final class StepRecord {
 
 	private final Lease lease;
 
-	private final Map<String, Step> steps = new HashMap<>();
+	private Map<String, Step> steps = new HashMap<>();
 
 	private boolean loaded;
 
@@ -41,6 +41,13 @@ final class StepRecord {
 
 	void shareMemoryWith(int attempts) {
 		this.sharers = attempts;
+	}
+
+	/**
+	 * Replace the map before the first step, so that a test can count its lookups.
+	 */
+	void keepIn(Map<String, Step> steps) {
+		this.steps = steps;
 	}
 
 	private int maxValueBytes() {

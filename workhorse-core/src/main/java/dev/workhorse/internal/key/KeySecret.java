@@ -5,6 +5,7 @@ import java.sql.Types;
 import java.time.Duration;
 import java.util.Arrays;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SchemaName;
@@ -151,7 +152,7 @@ public final class KeySecret {
 		SecretTags.requireKnown(this.transaction, SecretTags.of(checkValue));
 		SecretCheck check = (bound) ? new SecretCheck(checkValue, (jdbc) -> verify(jdbc, checkValue))
 				: SecretCheck.NONE;
-		Known loaded = new Known(scheme, SecretTags.of(checkValue), check, bound, stored.upgraded(), System.nanoTime());
+		Known loaded = new Known(scheme, SecretTags.of(checkValue), check, bound, stored.upgraded(), NodeClock.nanos());
 		this.known = loaded;
 		return loaded;
 	}
@@ -223,14 +224,14 @@ public final class KeySecret {
 	 * @param check lets statements notice another secret
 	 * @param bound whether the schema has its check value
 	 * @param upgraded whether an earlier release has used the schema
-	 * @param since when the schema was read, in terms of {@link System#nanoTime()}
+	 * @param since when the schema was read, in terms of {@link NodeClock}
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
 	private record Known(HashScheme scheme, byte[] tag, SecretCheck check, boolean bound, boolean upgraded,
 			long since) {
 
 		boolean isFresh() {
-			return System.nanoTime() - this.since < FRESH.toNanos();
+			return NodeClock.nanos() - this.since < FRESH.toNanos();
 		}
 
 	}

@@ -64,6 +64,9 @@ public abstract class Loop {
 
 	private volatile @Nullable String persistentFailure;
 
+	/** Guarded by this object's monitor. */
+	private long rounds;
+
 	protected Loop(String name) {
 		this.name = name;
 	}
@@ -153,6 +156,13 @@ public abstract class Loop {
 
 	public final boolean isRunning() {
 		return this.running;
+	}
+
+	/**
+	 * How many rounds the started loop has finished, whether or not they failed.
+	 */
+	public final synchronized long rounds() {
+		return this.rounds;
 	}
 
 	/**
@@ -246,7 +256,7 @@ public abstract class Loop {
 		boolean continues = this.running;
 		try {
 			if (continues) {
-				wake(once());
+				endRound(once());
 			}
 			else {
 				finish();
@@ -284,7 +294,7 @@ public abstract class Loop {
 	private void run() {
 		try {
 			while (awaitNext()) {
-				wake(once());
+				endRound(once());
 			}
 			finish();
 		}
@@ -316,6 +326,11 @@ public abstract class Loop {
 		return this.running;
 	}
 
+	private synchronized void endRound(Duration wait) {
+		this.rounds++;
+		wake(wait);
+	}
+
 	private Duration once() {
 		try {
 			Duration wait = this.waits.apply(round());
@@ -331,9 +346,9 @@ public abstract class Loop {
 				DatabaseFailure.log(this.logger, title() + " failed; retrying until it succeeds", ex);
 			}
 			if (!isFailing()) {
-				this.failingSince = System.nanoTime();
+				this.failingSince = NodeClock.nanos();
 			}
-			else if (System.nanoTime() - this.failingSince >= PERSISTENT.toNanos()) {
+			else if (NodeClock.nanos() - this.failingSince >= PERSISTENT.toNanos()) {
 				this.persistentFailure = DatabaseFailure.cause(ex);
 			}
 			Duration longer = (isFailing()) ? this.backOff.multipliedBy(2) : FIRST_BACK_OFF;

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import dev.workhorse.internal.loop.NodeClock;
+
 /**
  * Counts repeated messages, so that each is logged in full only once an hour.
  */
@@ -13,7 +15,7 @@ public final class Repeats {
 
 	private static final int MAX_MESSAGES = 1_000;
 
-	/** When each message was last logged in full, as {@code nanoTime}. */
+	/** When each message was last logged in full, by the {@link NodeClock}. */
 	private final Map<String, Repeat> repeats = new LinkedHashMap<>() {
 
 		@Override
@@ -29,7 +31,7 @@ public final class Repeats {
 	 * this is one
 	 */
 	public synchronized int count(String name) {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		Repeat last = this.repeats.get(name);
 		if (last != null && now - last.since() < SILENCE.toNanos()) {
 			this.repeats.put(name, new Repeat(last.since(), last.times() + 1));

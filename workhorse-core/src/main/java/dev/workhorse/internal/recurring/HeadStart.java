@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ final class HeadStart {
 	/** A head start keeps a connection, so only one store at a time gets it. */
 	private static final Semaphore TURN = new Semaphore(1);
 
-	/** When the next occurrence is due, in terms of {@link System#nanoTime()}. */
+	/** When the next occurrence is due, in terms of {@link NodeClock}. */
 	private @Nullable Long dueAt;
 
 	/**
@@ -30,7 +31,7 @@ final class HeadStart {
 	 * @return how long until the dispatcher should begin
 	 */
 	synchronized Duration expect(Duration delay) {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		if (this.dueAt == null || delay.toNanos() < this.dueAt - now) {
 			this.dueAt = now + delay.toNanos();
 		}
@@ -43,7 +44,7 @@ final class HeadStart {
 	synchronized @Nullable Duration take() {
 		Long at = this.dueAt;
 		this.dueAt = null;
-		return (at != null) ? Duration.ofNanos(Math.max(0, at - System.nanoTime())) : null;
+		return (at != null) ? Duration.ofNanos(Math.max(0, at - NodeClock.nanos())) : null;
 	}
 
 	/**

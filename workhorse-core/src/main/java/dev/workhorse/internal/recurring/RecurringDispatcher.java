@@ -14,6 +14,7 @@ import java.util.UUID;
 import dev.workhorse.internal.accept.Occurrences;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs.RecurringDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -97,7 +98,7 @@ public final class RecurringDispatcher extends Loop {
 	public void declare(boolean newest) {
 		if (!this.definitions.isEmpty()) {
 			this.undeclared = newest;
-			this.declaredAt = System.nanoTime();
+			this.declaredAt = NodeClock.nanos();
 			this.jdbc.inTransaction(() -> PostgresRecurringJobs.store(this.jdbc, this.definitions, this.id, newest));
 			this.undeclared = false;
 		}
@@ -112,7 +113,7 @@ public final class RecurringDispatcher extends Loop {
 
 	@Override
 	protected Duration round() {
-		if (this.undeclared || System.nanoTime() - this.declaredAt >= RENEWAL.toNanos()) {
+		if (this.undeclared || NodeClock.nanos() - this.declaredAt >= RENEWAL.toNanos()) {
 			declare(this.undeclared);
 		}
 		Duration untilDue = this.headStart.take();

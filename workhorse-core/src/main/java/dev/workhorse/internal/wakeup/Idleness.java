@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.workhorse.internal.loop.NodeClock;
+
 /**
  * Tracks whether one of several job stores has had no work for a while, so that its loops
  * can run less often.
@@ -23,9 +25,9 @@ public final class Idleness implements WakeUps.Listener {
 
 	private final List<Runnable> alarms = new CopyOnWriteArrayList<>();
 
-	private volatile long activeAt = System.nanoTime();
+	private volatile long activeAt = NodeClock.nanos();
 
-	private volatile long nextAnnouncement = System.nanoTime();
+	private volatile long nextAnnouncement = NodeClock.nanos();
 
 	private final WakeUps wakeUps;
 
@@ -37,7 +39,7 @@ public final class Idleness implements WakeUps.Listener {
 	 * Notify all nodes of a committed change that has no hint of its own.
 	 */
 	public void announceChange() {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		if (now - this.nextAnnouncement >= 0) {
 			this.nextAnnouncement = now + ANNOUNCE_INTERVAL.toNanos();
 			this.wakeUps.tell(WakeUps.Listener::onChange);
@@ -64,12 +66,12 @@ public final class Idleness implements WakeUps.Listener {
 	}
 
 	public Duration duration() {
-		return Duration.ofNanos(System.nanoTime() - this.activeAt);
+		return Duration.ofNanos(NodeClock.nanos() - this.activeAt);
 	}
 
 	@Override
 	public void onChange() {
-		this.activeAt = System.nanoTime();
+		this.activeAt = NodeClock.nanos();
 		if (this.resting.compareAndSet(true, false)) {
 			this.alarms.forEach(Runnable::run);
 		}

@@ -17,7 +17,7 @@ import dev.workhorse.internal.transaction.OwnConnections;
  * Workhorse's own connection, because a notification inside the caller's transaction
  * would serialize commits. Equal hints are sent once.
  */
-final class Notifier extends Loop {
+public final class Notifier extends Loop {
 
 	private static final Duration COALESCE = Duration.ofMillis(5);
 

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueSlots;
 
 /**
@@ -19,13 +18,15 @@ public final class NodeWorker {
 
 	private final Map<String, HandlerDefinition> handlers;
 
-	private final ScheduledExecutorService timer = SharedThreads.create("timeouts", 1);
+	private final ScheduledExecutorService timer;
 
 	private final Map<String, QueueSlots> slots = new HashMap<>();
 
-	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers) {
+	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers,
+			ScheduledExecutorService timer) {
 		this.settings = settings;
 		this.handlers = handlers;
+		this.timer = timer;
 		settings.queues()
 			.forEach((queue, limits) -> this.slots.put(queue,
 					new QueueSlots(limits.concurrency(), settings.handlerThreads(), this.timer)));

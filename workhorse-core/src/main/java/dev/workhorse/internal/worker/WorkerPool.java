@@ -99,6 +99,8 @@ public final class WorkerPool {
 
 	private final List<WakeUps.Listener> woken;
 
+	private final NodeParts parts;
+
 	private volatile boolean running;
 
 	/**
@@ -158,6 +160,9 @@ public final class WorkerPool {
 				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
+		List<Loop> loops = new ArrayList<>(loops());
+		loops.addAll(store.loops());
+		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer());
 	}
 
 	/**
@@ -230,6 +235,10 @@ public final class WorkerPool {
 	 */
 	public void startManually() {
 		this.wakeUps.addListener(this.held);
+	}
+
+	public NodeParts parts() {
+		return this.parts;
 	}
 
 	public ManualRuns manualRuns() {

@@ -1,5 +1,8 @@
 package dev.workhorse.internal.worker;
 
+import java.util.List;
+
+import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -12,6 +15,8 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * @param recurring creates the jobs of recurring jobs
  * @param wakeUps announces new work
  * @param listeners notified of what happens
+ * @param loops the store's loops that do not belong to the worker
  */
-public record WorkerStore(SchemaJdbc jdbc, RecurringDispatcher recurring, WakeUps wakeUps, Listeners listeners) {
+public record WorkerStore(SchemaJdbc jdbc, RecurringDispatcher recurring, WakeUps wakeUps, Listeners listeners,
+		List<Loop> loops) {
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.LoopHost;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.observation.WorkhorseListener;
 import org.jspecify.annotations.Nullable;
@@ -202,7 +203,7 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	private final class Poller extends Loop {
 
-		private long nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
+		private long nextPoll = NodeClock.nanos() + POLL_INTERVAL.toNanos();
 
 		private int idlePolls;
 
@@ -213,20 +214,20 @@ public final class AwaitedJobs implements WorkhorseListener {
 		@Override
 		protected Duration round() {
 			List<UUID> urgentJobs = takeUrgent();
-			if (System.nanoTime() - this.nextPoll < 0) {
+			if (NodeClock.nanos() - this.nextPoll < 0) {
 				read(urgentJobs);
 			}
 			else {
 				poll();
 			}
-			return Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
+			return Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));
 		}
 
 		private void poll() {
 			Set<UUID> all = AwaitedJobs.this.waiters.keySet();
 			this.idlePolls = (all.isEmpty()) ? this.idlePolls + 1 : 0;
 			read(all);
-			this.nextPoll = System.nanoTime() + POLL_INTERVAL.toNanos();
+			this.nextPoll = NodeClock.nanos() + POLL_INTERVAL.toNanos();
 			if (this.idlePolls >= MAX_IDLE_POLLS) {
 				stopIfIdle();
 			}

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.link;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -18,6 +16,7 @@ import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
@@ -25,9 +24,6 @@ import dev.workhorse.testsupport.TestSize;
 import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-
-import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -111,13 +107,12 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		worker.start();
 		try {
 			// Polls depend on the time that passes. The chain must not need them.
-			Object pool = poolOf(worker);
-			JobPromoter promoter = (JobPromoter) field(pool, "promoter");
-			Polling.await("the first poll").until(() -> promoter.sincePoll() != null);
-			promoter.stop(System.nanoTime() + Duration.ofMinutes(1).toNanos());
+			Loops loops = Loops.of(worker);
+			loops.poll();
+			loops.loop(JobPromoter.class).stop(System.nanoTime() + Duration.ofMinutes(1).toNanos());
 			counter.reset();
 			this.jobs.runNow(first, AUDIT);
-			((Loop) field(pool, "dispatchers[default]")).wake();
+			loops.parts().dispatchers().get("default").wake();
 			Polling.await("the chain").until(() -> this.ran.size() > links);
 			// the first job, and a few statements with which the other loops start
 			assertThat(counter.statements()).isBetween(3 * links, 3 * links + 12);
@@ -140,17 +135,6 @@ class LinkCostIntegrationTests extends AbstractLinkTests {
 		});
 		runDue();
 		assertThat(database.count("job_waiter where not released")).isZero();
-	}
-
-	private static Object poolOf(Workhorse worker) {
-		Object stores = field(worker, "stores");
-		Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
-		current.setAccessible(true);
-		return field(ReflectionUtils.invokeMethod(current, stores), "pool");
-	}
-
-	private static Object field(Object owner, String name) {
-		return new DirectFieldAccessor(owner).getPropertyValue(name);
 	}
 
 	/** Check until nothing is due, and return how many rows that read. */

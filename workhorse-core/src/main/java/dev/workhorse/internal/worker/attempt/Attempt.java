@@ -20,6 +20,7 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class Attempt extends StepContext {
 
 	private final Consumer<AttemptResult> recorder;
 
-	private final long claimedAt = System.nanoTime();
+	private final long claimedAt = NodeClock.nanos();
 
 	private final AttemptStage stage = new AttemptStage();
 
@@ -372,7 +373,7 @@ public final class Attempt extends StepContext {
 	}
 
 	public Duration sinceClaim() {
-		return Duration.ofNanos(System.nanoTime() - this.claimedAt);
+		return Duration.ofNanos(NodeClock.nanos() - this.claimedAt);
 	}
 
 	/**

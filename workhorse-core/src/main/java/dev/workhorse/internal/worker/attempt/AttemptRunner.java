@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
 import dev.workhorse.internal.worker.pause.QueuePauses;
@@ -106,7 +107,7 @@ public final class AttemptRunner {
 		if (!attempt.stage().begin()) {
 			return false;
 		}
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		AttemptResult result = call(attempt);
 		boolean ended = attempt.stage().end();
 		if (ended || attempt.stage().isCommitted()) {
@@ -121,7 +122,7 @@ public final class AttemptRunner {
 			this.recorder.wake();
 		}
 		if (attempt.stage().hasTimedOut()) {
-			returnedLate(attempt, Duration.ofNanos(System.nanoTime() - start));
+			returnedLate(attempt, Duration.ofNanos(NodeClock.nanos() - start));
 		}
 		else if (!attempt.stage().isCommitted()) {
 			logger.info("The handler returned after {}, when its attempt had already ended; result discarded: {}",

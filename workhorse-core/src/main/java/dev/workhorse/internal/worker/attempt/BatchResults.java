@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.loop.NodeClock;
 
 /**
  * Bounds the results that one call of a batch handler keeps in memory.
@@ -16,7 +17,7 @@ final class BatchResults {
 
 	private final ResultRecorder recorder;
 
-	private final long start = System.nanoTime();
+	private final long start = NodeClock.nanos();
 
 	private long keptBytes;
 
@@ -78,7 +79,7 @@ final class BatchResults {
 	 * How long the call has taken so far.
 	 */
 	Duration duration() {
-		return Duration.ofNanos(System.nanoTime() - this.start);
+		return Duration.ofNanos(NodeClock.nanos() - this.start);
 	}
 
 }

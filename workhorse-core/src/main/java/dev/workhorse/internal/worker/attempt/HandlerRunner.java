@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.durable.Suspension;
 import dev.workhorse.internal.legacy.ReceivedTimes;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.PayloadCodec;
@@ -49,7 +50,7 @@ public final class HandlerRunner {
 	}
 
 	AttemptResult run(Attempt attempt) {
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		try {
 			AttemptResult refused = refuse(attempt);
 			return (refused != null) ? refused
@@ -150,7 +151,7 @@ public final class HandlerRunner {
 	}
 
 	private static Duration since(long start) {
-		return Duration.ofNanos(System.nanoTime() - start);
+		return Duration.ofNanos(NodeClock.nanos() - start);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.AttemptOutcome;
@@ -85,12 +86,12 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 * Pass a committed request on to the attempt of a job, if this node holds it.
 	 */
 	public void request(UUID jobId, Consumer<Attempt> action) {
-		this.requests.put(jobId, new Request(action, System.nanoTime()));
+		this.requests.put(jobId, new Request(action, NodeClock.nanos()));
 		this.attempts.values().stream().filter((attempt) -> attempt.jobId().equals(jobId)).forEach(action);
 	}
 
 	public void forgetOldRequests() {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		this.requests.values().removeIf((old) -> now - old.time() > this.remembered.toNanos());
 	}
 

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import dev.workhorse.handler.Batching;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 
 /**
@@ -28,7 +29,7 @@ final class BatchLinger {
 
 	private final List<HandlerDefinition> lingering;
 
-	private long restsUntil = System.nanoTime();
+	private long restsUntil = NodeClock.nanos();
 
 	BatchLinger(SchemaJdbc jdbc, String queue, Map<String, HandlerDefinition> handlers) {
 		this.jdbc = jdbc;
@@ -41,7 +42,7 @@ final class BatchLinger {
 	}
 
 	Claimable check() {
-		if (this.lingering.isEmpty() || System.nanoTime() - this.restsUntil < 0) {
+		if (this.lingering.isEmpty() || NodeClock.nanos() - this.restsUntil < 0) {
 			return this.everything;
 		}
 		Set<String> types = new HashSet<>(this.everything.types());
@@ -50,7 +51,7 @@ final class BatchLinger {
 		for (HandlerDefinition handler : this.lingering) {
 			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.everything.types(), handler);
 			if (ready.cutShort()) {
-				this.restsUntil = System.nanoTime() + REST_DURING_BACKLOG.toNanos();
+				this.restsUntil = NodeClock.nanos() + REST_DURING_BACKLOG.toNanos();
 				return this.everything;
 			}
 			Batching batching = Objects.requireNonNull(handler.batching());

@@ -9,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class DispatchedJobs {
 	private final AtomicInteger inFlight = new AtomicInteger();
 
 	/** Jobs that were claimed ahead before this time must not begin. */
-	private volatile long recalledAt = System.nanoTime();
+	private volatile long recalledAt = NodeClock.nanos();
 
 	DispatchedJobs(QueueDispatcher dispatcher, AttemptRunner runner, QueueSlots nodeSlots, HandlerSpeed speed) {
 		this.dispatcher = dispatcher;
@@ -82,7 +83,7 @@ final class DispatchedJobs {
 	}
 
 	void recall() {
-		this.recalledAt = System.nanoTime();
+		this.recalledAt = NodeClock.nanos();
 	}
 
 	void interrupt() {
@@ -133,7 +134,7 @@ final class DispatchedJobs {
 			task.release();
 		}
 		this.dispatcher.watchStarts(task.attempts(), task.sentAt);
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		boolean ran = false;
 		try {
 			synchronized (this.busy) {
@@ -147,7 +148,7 @@ final class DispatchedJobs {
 				this.busy.remove(Thread.currentThread());
 			}
 			if (ran) {
-				this.speed.record(System.nanoTime() - start);
+				this.speed.record(NodeClock.nanos() - start);
 			}
 			this.dispatcher.onSlotFreed(releaseSlot());
 		}
@@ -168,7 +169,7 @@ final class DispatchedJobs {
 		/** When its claim was sent. */
 		private final long sentAt;
 
-		private final long queuedAt = System.nanoTime();
+		private final long queuedAt = NodeClock.nanos();
 
 		Task(Attempt attempt, @Nullable Batch batch, boolean ahead, long sentAt) {
 			this.attempt = attempt;
@@ -190,7 +191,7 @@ final class DispatchedJobs {
 		}
 
 		Duration untilStale() {
-			return MAX_WAIT_AHEAD.minusNanos(System.nanoTime() - this.queuedAt);
+			return MAX_WAIT_AHEAD.minusNanos(NodeClock.nanos() - this.queuedAt);
 		}
 
 		boolean isStale() {

@@ -131,6 +131,10 @@ public final class JobClaimer {
 		return this.limited == null && this.types.containsAll(types);
 	}
 
+	@Nullable LimitedClaims limited() {
+		return this.limited;
+	}
+
 	BatchClaims batches() {
 		return this.batches;
 	}

@@ -7,6 +7,7 @@ import java.util.UUID;
 import dev.workhorse.internal.durable.CancelChildren;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.recurring.RecoveredOccurrences;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.wakeup.Idleness;
@@ -70,6 +71,13 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 	}
 
 	/**
+	 * Let the next round poll, even if the interval has not passed.
+	 */
+	public void makePollDue() {
+		this.polls.makeDue();
+	}
+
+	/**
 	 * How long ago a poll last succeeded, {@code null} if none has.
 	 */
 	public @Nullable Duration sincePoll() {
@@ -78,7 +86,7 @@ public final class JobPromoter extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected Duration round() {
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		Promotion promotion = this.promotions.promote(this.polls.isDue(start));
 		Duration nextPauseCheck = this.dispatchers.checkPauses(promotion.pausesToCheck());
 		if (nextPauseCheck != null) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.LimitedClaim;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
@@ -59,7 +60,7 @@ final class LimitedClaims {
 
 	private @Nullable OpenKeys openKeys;
 
-	private long mayTrackAt = System.nanoTime();
+	private long mayTrackAt = NodeClock.nanos();
 
 	LimitedClaims(PostgresClaims claims, QueueSettings settings) {
 		this.claims = claims;
@@ -72,6 +73,22 @@ final class LimitedClaims {
 
 	void onFreed(String key) {
 		this.freedKeys.add(key);
+	}
+
+	/**
+	 * Whether the last claim left keys for the next one.
+	 */
+	boolean resumes() {
+		return this.resumes;
+	}
+
+	/**
+	 * Whether a job may have become ready since the round began, or since the last call.
+	 */
+	boolean takeOutdated() {
+		boolean was = this.outdated;
+		this.outdated = false;
+		return was;
 	}
 
 	/**
@@ -105,14 +122,14 @@ final class LimitedClaims {
 
 	private @Nullable OpenKeys trackOpenKeys(ClaimRequest request) {
 		Rate rate = this.settings.ofKey().rate();
-		if (rate != null && this.skippedKeys >= OpenKeys.MIN_KEYS && System.nanoTime() - this.mayTrackAt >= 0) {
+		if (rate != null && this.skippedKeys >= OpenKeys.MIN_KEYS && NodeClock.nanos() - this.mayTrackAt >= 0) {
 			this.skippedKeys = 0;
 			this.openKeys = this.claims.openKeys(rate);
 		}
 		if (this.openKeys != null && !this.openKeys.refresh(request.queue())) {
 			this.openKeys = null;
 			this.outdated = true;
-			this.mayTrackAt = System.nanoTime() + TRACKING_BACKOFF.toNanos();
+			this.mayTrackAt = NodeClock.nanos() + TRACKING_BACKOFF.toNanos();
 		}
 		return this.openKeys;
 	}
@@ -137,7 +154,7 @@ final class LimitedClaims {
 		List<String> freed = this.freedKeys.stream().limit(MAX_FREED).toList();
 		if (!this.resumes) {
 			this.outdated = false;
-			this.rateAllowsAt = System.nanoTime() + SlotClaim.UNTIL_WOKEN.toNanos();
+			this.rateAllowsAt = NodeClock.nanos() + SlotClaim.UNTIL_WOKEN.toNanos();
 		}
 		else if (!freed.isEmpty()) {
 			// this round may have passed them before
@@ -170,11 +187,11 @@ final class LimitedClaims {
 		this.turn = (this.resumes) ? claim.stop() : Turn.behind(claim.stop().key());
 		// if there are more, the next claim finds out how long they have to wait
 		return new SlotClaim(claim.jobs(), (enough) ? Duration.ZERO : (this.resumes || this.outdated) ? PAUSE
-				: atLeast(PAUSE, Duration.ofNanos(this.rateAllowsAt - System.nanoTime())));
+				: atLeast(PAUSE, Duration.ofNanos(this.rateAllowsAt - NodeClock.nanos())));
 	}
 
 	private void awaitRate(Duration wait) {
-		long time = System.nanoTime() + wait.toNanos();
+		long time = NodeClock.nanos() + wait.toNanos();
 		if (time - this.rateAllowsAt < 0) {
 			this.rateAllowsAt = time;
 		}

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
 
+import dev.workhorse.internal.loop.NodeClock;
+
 /**
  * Decides how far back a repeated scan of a time-ordered index begins. A sweep begins at
  * the start, and without an old snapshot nearly every scan is one. Any other scan
@@ -29,9 +31,9 @@ final class Lookback {
 
 	private Instant nextLong = START;
 
-	private long longAt = System.nanoTime();
+	private long longAt = NodeClock.nanos();
 
-	private long sweptAt = System.nanoTime();
+	private long sweptAt = NodeClock.nanos();
 
 	Lookback(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
@@ -59,7 +61,7 @@ final class Lookback {
 	 * @return the time from which it must read
 	 */
 	synchronized Instant begin(Duration minSweepInterval) {
-		long nanos = System.nanoTime();
+		long nanos = NodeClock.nanos();
 		Instant now = this.snapshot.now();
 		if (nanos - this.sweptAt >= Math.max(minSweepInterval.toNanos(), this.snapshot.sweepInterval().toNanos())) {
 			moveBack(START);

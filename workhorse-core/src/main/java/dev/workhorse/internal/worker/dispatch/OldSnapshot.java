@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
+import dev.workhorse.internal.loop.NodeClock;
+
 /**
  * What the polls of one job store have learned about an old snapshot. It keeps the index
  * entries of ended jobs, which a scan from the start has to read one by one.
@@ -21,14 +23,14 @@ public final class OldSnapshot {
 
 	private volatile long deadAttempts;
 
-	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, System.nanoTime());
+	private volatile ClockReading clock = new ClockReading(Instant.EPOCH, NodeClock.nanos());
 
 	void onCount(long deadAttempts) {
 		this.deadAttempts = deadAttempts;
 	}
 
 	void onClock(Instant databaseTime) {
-		this.clock = new ClockReading(databaseTime, System.nanoTime());
+		this.clock = new ClockReading(databaseTime, NodeClock.nanos());
 	}
 
 	boolean exists() {
@@ -48,7 +50,7 @@ public final class OldSnapshot {
 	 */
 	Instant now() {
 		ClockReading last = this.clock;
-		return last.time().plusNanos(System.nanoTime() - last.receivedAt());
+		return last.time().plusNanos(NodeClock.nanos() - last.receivedAt());
 	}
 
 	private record ClockReading(Instant time, long receivedAt) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -50,7 +51,7 @@ final class OpenKeys {
 
 	private boolean passedAll;
 
-	private long nextSlice = System.nanoTime();
+	private long nextSlice = NodeClock.nanos();
 
 	private Duration untilNext = Duration.ZERO;
 
@@ -76,7 +77,7 @@ final class OpenKeys {
 	 * left
 	 */
 	boolean refresh(String queue) {
-		boolean slices = !this.passedAll || System.nanoTime() - this.nextSlice >= 0;
+		boolean slices = !this.passedAll || NodeClock.nanos() - this.nextSlice >= 0;
 		Found found = find(queue, (slices) ? SLICE : 0);
 		this.keys = found.keys();
 		this.since = found.at();
@@ -86,9 +87,9 @@ final class OpenKeys {
 			}
 			this.afterKey = found.lastKey();
 			this.passedAll |= this.afterKey == null;
-			this.nextSlice = System.nanoTime() + SLICE_INTERVAL.toNanos();
+			this.nextSlice = NodeClock.nanos() + SLICE_INTERVAL.toNanos();
 		}
-		Duration untilSlice = (this.passedAll) ? Duration.ofNanos(this.nextSlice - System.nanoTime()) : Duration.ZERO;
+		Duration untilSlice = (this.passedAll) ? Duration.ofNanos(this.nextSlice - NodeClock.nanos()) : Duration.ZERO;
 		this.untilNext = Collections.min(List.of(untilSlice, found.untilExpiry()));
 		return this.keys.size() <= MAX_OPEN;
 	}

@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.Idleness;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a node polls a job store: at a fixed interval, and less often while one of
- * several stores is idle. Times are in terms of {@link System#nanoTime()}.
+ * several stores is idle. Times are in terms of {@link NodeClock}.
  */
 final class PollSchedule {
 
@@ -18,7 +19,7 @@ final class PollSchedule {
 	/** When the last poll that succeeded began. */
 	private volatile @Nullable Long polledAt;
 
-	private long nextPoll = System.nanoTime();
+	private volatile long nextPoll = NodeClock.nanos();
 
 	private @Nullable Idleness idleness;
 
@@ -41,6 +42,10 @@ final class PollSchedule {
 		return now - this.nextPoll >= 0;
 	}
 
+	void makeDue() {
+		this.nextPoll = NodeClock.nanos();
+	}
+
 	void onPolled(long began) {
 		this.polledAt = began;
 		this.nextPoll = began + this.interval.toNanos();
@@ -56,7 +61,7 @@ final class PollSchedule {
 
 	@Nullable Duration sincePoll() {
 		Long last = this.polledAt;
-		return (last != null) ? Duration.ofNanos(System.nanoTime() - last) : null;
+		return (last != null) ? Duration.ofNanos(NodeClock.nanos() - last) : null;
 	}
 
 	/**
@@ -64,7 +69,7 @@ final class PollSchedule {
 	 * @param nextOccurrence how long until a recurring job is due, which ends a rest
 	 */
 	Duration untilPoll(@Nullable Duration nextOccurrence) {
-		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - System.nanoTime()));
+		Duration regular = Duration.ofNanos(Math.max(0, this.nextPoll - NodeClock.nanos()));
 		if (this.idleness == null || !this.idleness.mayRest()) {
 			return regular;
 		}

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptRunner;
@@ -180,7 +181,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return this.limits.slots();
 	}
 
-	private JobClaimer claimer() {
+	JobClaimer claimer() {
 		return this.limits.claimer();
 	}
 
@@ -203,10 +204,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (!this.limits.areKnown()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		if (this.limits.apply()) {
-			this.dispatched.recall();
-			this.nodeSlots.resize();
-		}
+		applyLimits();
 		this.pauses.storeOpening(this.queue);
 		this.dispatched.releaseStale();
 		claimer().lateStarts().store(this.queue);
@@ -216,6 +214,13 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			wake(Breaker.STEP);
 		}
 		return claimer().limit(untilNext);
+	}
+
+	void applyLimits() {
+		if (this.limits.apply()) {
+			this.dispatched.recall();
+			this.nodeSlots.resize();
+		}
 	}
 
 	private Duration claimInTurn() {
@@ -251,7 +256,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	private Duration probe() {
 		this.moreToClaim = false;
 		if (this.breaker.isProbeDue() && free() > 0) {
-			long sentAt = System.nanoTime();
+			long sentAt = NodeClock.nanos();
 			claimer().probe(this.breaker).ifPresent((job) -> {
 				Attempt attempt = this.runner.acceptProbe(job);
 				if (attempt.definition().batching() != null) {
@@ -273,7 +278,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 		int free = freeInTurn();
 		if (free > 0) {
-			long sentAt = System.nanoTime();
+			long sentAt = NodeClock.nanos();
 			SlotClaim claimed = claimer().forFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
 			int taken = execute(claimed.jobs(), false, sentAt);
@@ -292,7 +297,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (ahead == 0 || spareThreads || capacity <= ahead / 2 || !claimer().mayGoAhead()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		long sentAt = System.nanoTime();
+		long sentAt = NodeClock.nanos();
 		execute(claimer().ahead(capacity), true, sentAt);
 		return (claimer().mayGoAhead()) ? Duration.ZERO : SlotClaim.UNTIL_WOKEN;
 	}
@@ -345,7 +350,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	private void checkStart(Attempt started, long sentAt) {
-		Duration sinceClaim = Duration.ofNanos(System.nanoTime() - sentAt);
+		Duration sinceClaim = Duration.ofNanos(NodeClock.nanos() - sentAt);
 		if (claimer().lateStarts().onHandlerCall(Objects.requireNonNull(started.job().limited()), sinceClaim)) {
 			wake();
 		}

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.workhorse.internal.loop.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,7 +174,7 @@ public final class QueueSlots {
 	synchronized int share() {
 		int stores = this.waiting.size();
 		for (long since : this.invited.values()) {
-			if (System.nanoTime() - since < MAX_RESERVATION.toNanos()) {
+			if (NodeClock.nanos() - since < MAX_RESERVATION.toNanos()) {
 				stores++;
 			}
 		}
@@ -182,7 +183,7 @@ public final class QueueSlots {
 
 	private void invite(QueueDispatcher dispatcher) {
 		this.waiting.remove(dispatcher);
-		this.invited.put(dispatcher, System.nanoTime());
+		this.invited.put(dispatcher, NodeClock.nanos());
 		this.current = dispatcher;
 		this.expiry = this.timer.schedule(() -> passTurn(dispatcher), MAX_TURN.toNanos(), TimeUnit.NANOSECONDS);
 	}

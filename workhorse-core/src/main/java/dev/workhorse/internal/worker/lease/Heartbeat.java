@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.HeldAttempts;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
@@ -50,10 +51,16 @@ public final class Heartbeat extends Loop {
 
 	@Override
 	public void start() {
-		this.last = System.nanoTime();
-		// a node that starts recovers the jobs of others without a delay
-		this.steadySince = this.last - this.lease.toNanos();
+		assumeSteady();
 		super.start();
+	}
+
+	/**
+	 * Let a node that starts recover the jobs of others without a delay.
+	 */
+	public void assumeSteady() {
+		this.last = NodeClock.nanos();
+		this.steadySince = this.last - this.lease.toNanos();
 	}
 
 	@Override
@@ -66,7 +73,7 @@ public final class Heartbeat extends Loop {
 	 * moment. After an outage every lease looks expired until its node has renewed it.
 	 */
 	boolean isSteady() {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		return !isFailing() && now - this.last < this.lease.toNanos() && now - this.steadySince >= this.lease.toNanos();
 	}
 
@@ -80,7 +87,7 @@ public final class Heartbeat extends Loop {
 
 	@Override
 	protected Duration round() {
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		List<String> paused = this.leases.recordHeartbeat(this.node, this.held.known());
 		this.held.forgetOldRequests();
 		// and those that got no thread
@@ -90,8 +97,8 @@ public final class Heartbeat extends Loop {
 					|| attempt.sinceClaim().compareTo(this.interval) > 0)
 			.forEach(Attempt::release);
 		renew();
-		if (System.nanoTime() - this.last > this.lease.toNanos()) {
-			this.steadySince = System.nanoTime();
+		if (NodeClock.nanos() - this.last > this.lease.toNanos()) {
+			this.steadySince = NodeClock.nanos();
 		}
 		this.last = start;
 		return this.interval;

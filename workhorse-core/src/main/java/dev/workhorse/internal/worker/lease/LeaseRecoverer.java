@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,7 @@ public final class LeaseRecoverer {
 	 * @return the queues of the jobs
 	 */
 	public Set<String> recover(boolean anyExpired) {
-		long now = System.nanoTime();
+		long now = NodeClock.nanos();
 		List<ExpiredLease> found = (anyExpired && this.heartbeat.isSteady()) ? this.leases.findExpired() : List.of();
 		if (!this.heartbeat.isSteady()) {
 			// the search waited for a database that was away

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import dev.workhorse.internal.loop.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public final class Breaker {
 
 	private volatile boolean recovering;
 
-	private volatile long closedAt = System.nanoTime();
+	private volatile long closedAt = NodeClock.nanos();
 
 	/**
 	 * Create a closed breaker.
@@ -97,7 +98,7 @@ public final class Breaker {
 	 */
 	void update(boolean open, boolean probeDue) {
 		if (this.open && !open) {
-			this.closedAt = System.nanoTime();
+			this.closedAt = NodeClock.nanos();
 			this.failures.set(0);
 			this.successesSinceClosing.set(0);
 			this.recovering = true;
@@ -136,7 +137,7 @@ public final class Breaker {
 	}
 
 	private Duration sinceClosing() {
-		return Duration.ofNanos(System.nanoTime() - this.closedAt);
+		return Duration.ofNanos(NodeClock.nanos() - this.closedAt);
 	}
 
 }

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.worker.dispatch;
 
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,12 +17,11 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.accept.Acceptance;
-import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.worker.WorkerPool;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
@@ -33,10 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -262,20 +258,12 @@ class OldSnapshotIntegrationTests {
 			.handler(HandlerDefinition.of("work", Integer.class, (payload, context) -> null))
 			.build();
 
-		private final List<Loop> loops;
+		private final Loops loops;
 
 		Node() {
 			this.workhorse.start();
-			Object stores = field(this.workhorse, "stores");
-			Method current = ReflectionUtils.findMethod(stores.getClass(), "current");
-			current.setAccessible(true);
-			Object pool = field(ReflectionUtils.invokeMethod(current, stores), "pool");
-			this.loops = ((WorkerPool) pool).loops();
-			Loop heartbeat = (Loop) field(pool, "heartbeat");
-			heartbeat.runOnce();
-			// as after a real start, the node may recover leases at once
-			new DirectFieldAccessor(heartbeat).setPropertyValue("steadySince",
-					System.nanoTime() - Duration.ofDays(1).toNanos());
+			this.loops = Loops.of(this.workhorse);
+			this.loops.heartbeat();
 			// until it knows the database's time, a node reads from the start
 			snapshot().onClock(Instant.now());
 			poll();
@@ -290,18 +278,15 @@ class OldSnapshotIntegrationTests {
 		}
 
 		OldSnapshot snapshot() {
-			return (OldSnapshot) field(loop(JobPromoter.class), "promotions.snapshot");
+			return this.loops.parts().snapshot();
 		}
 
 		void poll() {
-			JobPromoter promoter = loop(JobPromoter.class);
-			new DirectFieldAccessor(promoter).setPropertyValue("polls.nextPoll", System.nanoTime());
-			promoter.runOnce();
+			this.loops.poll();
 		}
 
 		List<UUID> claim(int slots) {
-			JobClaimer claimer = (JobClaimer) field(loop(QueueDispatcher.class), "limits.claimer");
-			return claimer.forFreeSlots(slots).jobs().stream().map((job) -> job.lease().jobId()).toList();
+			return this.loops.claim("default", slots);
 		}
 
 		void awaitClaim(UUID job) {
@@ -327,14 +312,6 @@ class OldSnapshotIntegrationTests {
 			jdbc.execute("select pg_stat_force_next_flush()");
 			return jdbc.queryForObject("select sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read)"
 					+ " from pg_statio_user_tables", Long.class);
-		}
-
-		private <T extends Loop> T loop(Class<T> type) {
-			return this.loops.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
-		}
-
-		private static Object field(Object owner, String name) {
-			return new DirectFieldAccessor(owner).getPropertyValue(name);
 		}
 
 		@Override

@@ -1,0 +1,27 @@
+package dev.workhorse.internal.worker;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.worker.attempt.AttemptRunner;
+import dev.workhorse.internal.worker.attempt.HeldAttempts;
+import dev.workhorse.internal.worker.dispatch.OldSnapshot;
+import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.pause.QueuePauses;
+
+/**
+ * The parts of a started node through which tests step its loops for one job store.
+ *
+ * @param loops all loops of the store, whether or not they run
+ * @param dispatchers the loops that claim, by queue
+ * @param runner runs the attempts of claimed jobs
+ * @param held the attempts whose results are not recorded yet
+ * @param pauses the pauses and breakers
+ * @param snapshot what polls have learned about an old snapshot
+ * @param timer runs the timeouts of handlers
+ */
+public record NodeParts(List<Loop> loops, Map<String, QueueDispatcher> dispatchers, AttemptRunner runner,
+		HeldAttempts held, QueuePauses pauses, OldSnapshot snapshot, ScheduledExecutorService timer) {
+}

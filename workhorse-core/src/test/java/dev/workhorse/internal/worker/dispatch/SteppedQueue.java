@@ -1,0 +1,88 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.internal.worker.NodeParts;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptRunner;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.operations.QueueLimits;
+
+/**
+ * Makes the claims of a manual node's dispatcher one at a time. The node holds the
+ * claimed attempts, and the test runs them.
+ */
+public final class SteppedQueue {
+
+	private final NodeParts parts;
+
+	private final String name;
+
+	private final QueueDispatcher dispatcher;
+
+	public SteppedQueue(NodeParts parts, String name) {
+		this.parts = parts;
+		this.name = name;
+		this.dispatcher = Objects.requireNonNull(parts.dispatchers().get(name), () -> "No queue " + name);
+	}
+
+	public List<Attempt> claim(int slots) {
+		return hold(claimer().forFreeSlots(slots).jobs());
+	}
+
+	/** Claim jobs that the node then neither runs nor renews nor releases. */
+	public List<UUID> claimAndForget(int slots) {
+		return claimer().forFreeSlots(slots).jobs().stream().map((job) -> job.lease().jobId()).toList();
+	}
+
+	public List<Attempt> claimAhead(int max) {
+		return hold(claimer().ahead(max));
+	}
+
+	public List<Attempt> probe() {
+		return claimer().probe(this.parts.pauses().breaker(this.name))
+			.stream()
+			.map(this.parts.runner()::acceptProbe)
+			.toList();
+	}
+
+	/** Fill batches that begin with the given attempts, and run them on this thread. */
+	public void runBatches(List<Attempt> first) {
+		AttemptRunner runner = this.parts.runner();
+		BatchClaims claims = claimer().batches();
+		List<Batch> batches = (first.get(0).isProbe()) ? List.of(claims.newBatch(first.get(0)))
+				: claims.form(first, first.size(), runner);
+		batches.forEach((batch) -> runner.batches().run(batch.attempts(), batch.budget()));
+	}
+
+	/** Learn an override without the other effects of a poll. */
+	public void override(QueueLimits limits) {
+		this.dispatcher.override(limits);
+	}
+
+	/** Whether the last claim left some keys for the next one, which follows at once. */
+	public boolean isWithinRound() {
+		LimitedClaims limited = claimer().limited();
+		return limited != null && limited.resumes();
+	}
+
+	/** Whether some work tells this limited queue of a ready job. */
+	public boolean isToldOfAJobBy(Runnable work) {
+		LimitedClaims limited = Objects.requireNonNull(claimer().limited());
+		limited.takeOutdated();
+		work.run();
+		return limited.takeOutdated();
+	}
+
+	private JobClaimer claimer() {
+		this.dispatcher.applyLimits();
+		return this.dispatcher.claimer();
+	}
+
+	private List<Attempt> hold(List<ClaimedJob> jobs) {
+		return this.parts.runner().accept(this.name, jobs);
+	}
+
+}
