@@ -25,13 +25,13 @@ class InvoiceService {
 
 	@Transactional
 	public UUID approve(long invoiceId) {
-		this.jdbc.update("update invoice set state = 'approved' where id = ?", invoiceId);
+		this.jdbc.update("update invoice set state = 'approved' where id = ? and state = 'new'", invoiceId);
 		return this.queue.enqueue("invoice.capture", invoiceId, EnqueueOptions.idempotencyKey("invoice-" + invoiceId));
 	}
 
 	@JobHandler("invoice.capture")
 	public void capture(long invoiceId) {
-		this.jdbc.update("update invoice set state = 'captured' where id = ?", invoiceId);
+		this.jdbc.update("update invoice set state = 'captured' where id = ? and state = 'approved'", invoiceId);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -133,7 +134,7 @@ class SpringDocsIntegrationTests {
 	}
 
 	@Test
-	void jobOfAServiceCommitsWithItsTransaction() {
+	void jobOfAServiceCommitsWithItsTransactionAndNoRepeatUndoesIt() {
 		JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
 		jdbc.execute("create table invoice (id bigint primary key, state text not null)");
 		jdbc.update("insert into invoice values (1, 'new')");
@@ -142,10 +143,17 @@ class SpringDocsIntegrationTests {
 			.withUserConfiguration(ServiceApplication.class)
 			.run((service) -> {
 				InvoiceService invoices = service.getBean(InvoiceService.class);
-				assertThat(invoices.approve(1)).isEqualTo(invoices.approve(1));
-				Polling.await("the capture")
-					.until(() -> "captured"
-						.equals(jdbc.queryForObject("select state from invoice where id = 1", String.class)));
+				UUID job = invoices.approve(1);
+				assertThat(invoices.approve(1)).isEqualTo(job);
+				Callable<String> state = () -> jdbc.queryForObject("select state from invoice where id = 1",
+						String.class);
+				Polling.await("the capture").until(state, "captured"::equals);
+				assertThat(invoices.approve(1)).isEqualTo(job);
+				assertThat(state.call()).as("after a repeat that follows the job").isEqualTo("captured");
+				jdbc.update("update invoice set state = 'refunded'");
+				invoices.approve(1);
+				invoices.capture(1);
+				assertThat(state.call()).as("after a repeat of the call and of the job").isEqualTo("refunded");
 			});
 	}
 
