@@ -90,10 +90,18 @@
 		<!-- Reproducible jars -->
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-		<!-- Test JVMs per module; each has its own PostgreSQL -->
-		<forkCount>2</forkCount>
-		<!-- Further options of Error Prone for tests -->
-		<error-prone.tests/>
+		<!-- Test JVMs per module. Each takes seconds to start, with its own PostgreSQL, so only large modules have more. -->
+		<forkCount>1</forkCount>
+		<!-- The tests without a tag run, and those of each kind whose profile is active -->
+		<groups>none() | ${kind.cost} | ${kind.schema} | ${kind.process} | ${kind.browser} | ${kind.compatibility}</groups>
+		<kind.cost>none()</kind.cost>
+		<kind.schema>none()</kind.schema>
+		<kind.process>none()</kind.process>
+		<kind.browser>none()</kind.browser>
+		<kind.compatibility>none()</kind.compatibility>
+		<linted>false</linted>
+		<!-- For modules whose tests are all of that kind -->
+		<compatibility.skip>true</compatibility.skip>
 
 		<!-- A module that is published sets this one to false -->
 		<internal>true</internal>
@@ -329,6 +337,11 @@
 					</executions>
 				</plugin>
 				<plugin>
+					<groupId>io.spring.javaformat</groupId>
+					<artifactId>spring-javaformat-maven-plugin</artifactId>
+					<version>${spring-javaformat.version}</version>
+				</plugin>
+				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>versions-maven-plugin</artifactId>
 					<version>2.21.0</version>
@@ -413,6 +426,7 @@
 				<module>workhorse-spring-boot-starter-test/boot3</module>
 				<module>workhorse-spring-boot-starter-test/boot4</module>
 				<module>benchmarks</module>
+				<module>workhorse-test-support/summary</module>
 			</modules>
 			<build>
 				<plugins>
@@ -442,10 +456,50 @@
 							</execution>
 						</executions>
 					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- The formatter, Checkstyle, Error Prone and NullAway -->
+			<id>lint</id>
+			<activation>
+				<property>
+					<name>all</name>
+				</property>
+			</activation>
+			<properties>
+				<linted>true</linted>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<!-- Error Prone sees only what is compiled. Without its notes, the compiler starts afresh. -->
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-clean-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>compile-again</id>
+								<phase>initialize</phase>
+								<goals>
+									<goal>clean</goal>
+								</goals>
+								<configuration>
+									<excludeDefaultDirectories>true</excludeDefaultDirectories>
+									<filesets>
+										<fileset>
+											<directory>${project.build.directory}/maven-status</directory>
+											<includes>
+												<include>**/inputFiles.lst</include>
+											</includes>
+										</fileset>
+									</filesets>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>io.spring.javaformat</groupId>
 						<artifactId>spring-javaformat-maven-plugin</artifactId>
-						<version>${spring-javaformat.version}</version>
 						<executions>
 							<execution>
 								<id>format</id>
@@ -503,18 +557,6 @@
 						</executions>
 					</plugin>
 				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<!-- Takes most of the compiler's time. -P '!error-prone' leaves it out. -->
-			<id>error-prone</id>
-			<activation>
-				<property>
-					<name>maven.test.skip</name>
-					<value>!true</value>
-				</property>
-			</activation>
-			<build>
 				<pluginManagement>
 					<plugins>
 						<plugin>
@@ -552,7 +594,7 @@
 									<id>default-testCompile</id>
 									<configuration>
 										<compilerArgs combine.children="append">
-											<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${error-prone.tests} -Xep:MissingSummary:OFF -Xep:UnnecessaryParentheses:OFF -Xep:NullAway:OFF</arg>
+											<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:UnnecessaryParentheses:OFF -Xep:NullAway:OFF</arg>
 										</compilerArgs>
 									</configuration>
 								</execution>
@@ -562,23 +604,53 @@
 				</pluginManagement>
 			</build>
 		</profile>
+		<!-- One profile for each kind of test: dev.workhorse.testsupport.Kind -->
 		<profile>
-			<!-- Leaves slow tests and most of Error Prone's checks of tests to the nightly build -->
-			<id>quick</id>
-			<activation>
-				<property>
-					<name>workhorse.test.full</name>
-					<value>!true</value>
-				</property>
-			</activation>
+			<id>cost</id>
 			<properties>
-				<excludedGroups>nightly</excludedGroups>
-				<!-- These find tests that check less than they seem to, and dead code -->
-				<error-prone.tests>-XepDisableAllChecks -Xep:AssertionFailureIgnored -Xep:CheckReturnValue -Xep:DeadException -Xep:FutureReturnValueIgnored -Xep:MissingFail -Xep:ReturnValueIgnored -Xep:SelfAssertion -Xep:UnusedMethod -Xep:UnusedVariable</error-prone.tests>
+				<kind.cost>cost</kind.cost>
 			</properties>
 		</profile>
 		<profile>
-			<!-- A test that -Dtest names runs even if it is slow -->
+			<id>schema</id>
+			<properties>
+				<kind.schema>schema</kind.schema>
+			</properties>
+		</profile>
+		<profile>
+			<id>process</id>
+			<properties>
+				<kind.process>process</kind.process>
+			</properties>
+		</profile>
+		<profile>
+			<id>browser</id>
+			<properties>
+				<kind.browser>browser</kind.browser>
+			</properties>
+		</profile>
+		<profile>
+			<id>compatibility</id>
+			<properties>
+				<kind.compatibility>compatibility</kind.compatibility>
+				<compatibility.skip>false</compatibility.skip>
+			</properties>
+		</profile>
+		<profile>
+			<!-- -Dall runs every test, whatever its tags, and the linters -->
+			<id>all</id>
+			<activation>
+				<property>
+					<name>all</name>
+				</property>
+			</activation>
+			<properties>
+				<groups/>
+				<compatibility.skip>false</compatibility.skip>
+			</properties>
+		</profile>
+		<profile>
+			<!-- A test that -Dtest names runs whatever its kind -->
 			<id>named-tests</id>
 			<activation>
 				<property>
@@ -586,7 +658,8 @@
 				</property>
 			</activation>
 			<properties>
-				<excludedGroups/>
+				<groups/>
+				<compatibility.skip>false</compatibility.skip>
 			</properties>
 		</profile>
 		<profile>

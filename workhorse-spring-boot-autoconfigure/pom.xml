@@ -17,6 +17,7 @@
 	<properties>
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
+		<forkCount>2</forkCount>
 	</properties>
 
 	<dependencies>

@@ -11,7 +11,7 @@
 	<module name="io.spring.javaformat.checkstyle.SpringChecks">
 		<property name="headerType" value="none"/>
 		<property name="avoidStaticImportExcludes"
-			value="com.tngtech.archunit.lang.syntax.ArchRuleDefinition.*, com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.*, org.assertj.core.api.InstanceOfAssertFactories.*, org.awaitility.Awaitility.*"/>
+			value="com.tngtech.archunit.lang.syntax.ArchRuleDefinition.*, com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.*, org.assertj.core.api.InstanceOfAssertFactories.*"/>
 		<property name="excludes"
 			value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck, com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck, io.spring.javaformat.checkstyle.check.SpringJavadocCheck"/>
 	</module>

@@ -20,6 +20,7 @@
 		<api.doclint>all/protected</api.doclint>
 		<!-- Crash tests must have the cluster to themselves -->
 		<forkCount>1</forkCount>
+		<skipTests>${compatibility.skip}</skipTests>
 	</properties>
 
 	<dependencies>

@@ -18,7 +18,7 @@
 	<properties>
 		<!-- As Spring Boot 3.5 manages it -->
 		<liquibase.version>4.31.1</liquibase.version>
-		<forkCount>1</forkCount>
+		<skipTests>${compatibility.skip}</skipTests>
 	</properties>
 
 	<dependencyManagement>

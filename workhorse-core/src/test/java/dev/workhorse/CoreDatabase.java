@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * A migrated database for one test class, which registers it in a static field. Before
  * each test its clock goes back to where it started; after the class it is checked and
- * dropped.
+ * passed on to the next class.
  */
 public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback, AutoCloseable {
 
@@ -42,26 +42,44 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 
 	private @Nullable DatabaseClock clock;
 
-	private CoreDatabase(@Nullable Instant start) {
-		this.database = DatabaseVariant.CURRENT.create(CoreDatabase::migrate);
+	private CoreDatabase(TestDatabase database, @Nullable Instant start) {
+		this.database = database;
 		this.start = start;
 	}
 
 	/**
-	 * Copies the migrated template.
+	 * Borrows an empty database.
 	 * @return a database that shows the real time
 	 */
 	public static CoreDatabase create() {
-		return new CoreDatabase(null);
+		return new CoreDatabase(DatabaseVariant.CURRENT.borrow(CoreDatabase::migrate), null);
 	}
 
 	/**
-	 * Copies the migrated template.
+	 * Borrows an empty database.
 	 * @param start the time at which the clock stands when a test begins
 	 * @return the database
 	 */
 	public static CoreDatabase frozenAt(Instant start) {
-		return new CoreDatabase(start);
+		return new CoreDatabase(DatabaseVariant.CURRENT.borrow(CoreDatabase::migrate), start);
+	}
+
+	/**
+	 * Copies the migrated template, for a class that depends on statistics, dead rows,
+	 * plans or the original {@code clock()}.
+	 * @return a database that shows the real time
+	 */
+	public static CoreDatabase unused() {
+		return new CoreDatabase(DatabaseVariant.CURRENT.create(CoreDatabase::migrate), null);
+	}
+
+	/**
+	 * Copies the migrated template, as {@link #unused()} does.
+	 * @param start the time at which the clock stands when a test begins
+	 * @return the database
+	 */
+	public static CoreDatabase unusedAndFrozenAt(Instant start) {
+		return new CoreDatabase(DatabaseVariant.CURRENT.create(CoreDatabase::migrate), start);
 	}
 
 	private static void migrate(DataSource dataSource) {

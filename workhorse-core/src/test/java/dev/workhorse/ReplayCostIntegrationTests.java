@@ -9,9 +9,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.WalMeter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
@@ -25,10 +27,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * What a decision costs: one statement, and for a repeat not a byte of WAL.
  */
+@Tag(Kind.COST)
 class ReplayCostIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static final StatementCounter counter = StatementCounter.on(database.dataSource());
 

@@ -17,10 +17,11 @@ import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +34,7 @@ class StatisticsIntegrationTests {
 	private static final Audit AUDIT = new Audit("test", "test");
 
 	@AutoClose
-	private final CoreDatabase database = CoreDatabase.create();
+	private final CoreDatabase database = CoreDatabase.unused();
 
 	private final Queue queue = this.database.queue();
 
@@ -91,7 +92,7 @@ class StatisticsIntegrationTests {
 	}
 
 	@Test
-	@Nightly
+	@Tag(Kind.COST)
 	void manyKeysAreEstimated() {
 		this.queue.enqueue("b", 1, EnqueueOptions.debounce(Debounce.reset("another key", MINUTE)));
 		this.database.jdbc().update("""

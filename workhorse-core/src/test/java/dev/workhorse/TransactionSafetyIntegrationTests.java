@@ -22,8 +22,8 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -92,7 +92,7 @@ class TransactionSafetyIntegrationTests {
 			return finish.get();
 		}), (node) -> {
 			UUID job = invoke(node).jobId();
-			Awaitility.await().until(running::isDone);
+			Polling.await().until(running::isDone);
 			this.transaction.executeWithoutResult((outer) -> {
 				assertThat(this.second.execute((inner) -> invoke(node)).outcome()).isEqualTo(InvokeOutcome.SUPERSEDED);
 				outer.setRollbackOnly();
@@ -242,9 +242,7 @@ class TransactionSafetyIntegrationTests {
 	}
 
 	private void awaitSuccess(UUID job) {
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
-			.until(() -> this.workhorse.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
+		Polling.await().until(() -> this.workhorse.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
 	}
 
 	private static JdbcTransactionManager reporting(DataSource dataSource) {

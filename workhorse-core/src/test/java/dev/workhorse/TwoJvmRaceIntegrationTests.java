@@ -1,14 +1,15 @@
 package dev.workhorse;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,9 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Callers in several JVMs, one of which dies.
  */
+@Tag(Kind.PROCESS)
 class TwoJvmRaceIntegrationTests {
-
-	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -28,8 +28,8 @@ class TwoJvmRaceIntegrationTests {
 	void callersInTwoJvmsGetOneJobPerKeyInEachMode() {
 		// seen elsewhere: corda/corda-runtime-os#5821, lobu-ai/lobu#1286
 		try (ChildJvm one = start("race", ""); ChildJvm other = start("race", "")) {
-			one.awaitLine("done", TIMEOUT);
-			other.awaitLine("done", TIMEOUT);
+			one.awaitLine("done");
+			other.awaitLine("done");
 			Map<String, List<String[]>> decisions = Stream.concat(one.lines().stream(), other.lines().stream())
 				.filter((line) -> line.startsWith("decided "))
 				.map((line) -> line.split(" "))
@@ -54,7 +54,7 @@ class TwoJvmRaceIntegrationTests {
 		// a crash is a rollback
 		Queue queue = database.queue();
 		try (ChildJvm owner = start("hold", "killed")) {
-			String holding = owner.awaitLine("holding ", TIMEOUT).substring("holding ".length());
+			String holding = owner.awaitLine("holding ").substring("holding ".length());
 			Outcomes<EnqueueResult> outcomes = Race.of(3).run((thread) -> {
 				if (thread == 0) {
 					database.awaitLockWaiters(2);

@@ -22,8 +22,6 @@ import org.springframework.jdbc.core.RowCallbackHandler;
  */
 final class DrainNodes {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(5);
-
 	private static final Duration SAMPLE = Duration.ofMillis(50);
 
 	private static final String WAITS = """
@@ -54,7 +52,7 @@ final class DrainNodes {
 			for (int i = 0; i < nodes; i++) {
 				workers.add(ChildJvm.of(DrainNode.class).jvmArgs(jvmArgs).args(this.database.jdbcUrl()).start());
 			}
-			workers.forEach((worker) -> worker.awaitLine("prepared", PATIENCE));
+			workers.forEach((worker) -> worker.awaitLine("prepared"));
 			this.database.truncate();
 			enqueue.run();
 			this.database.settle();
@@ -73,7 +71,7 @@ final class DrainNodes {
 			Duration spent = ProcessorTime.ofNodes().minus(before);
 			Duration spentByServer = server.get();
 			statement.execute("select pg_advisory_unlock(" + (DrainNode.LOCK + 1) + ")");
-			List<String> peaks = workers.stream().map((worker) -> worker.awaitLine("peak", PATIENCE)).toList();
+			List<String> peaks = workers.stream().map((worker) -> worker.awaitLine("peak")).toList();
 			return new Drained(seconds, waits, peaks, spent, spentByServer);
 		}
 		finally {

@@ -161,10 +161,10 @@ final class LatencyWorkload implements Workload {
 	private static List<Double> otherJvm(BenchmarkDatabase database, Contender contender, int counted,
 			Runnable enqueue) {
 		try (ChildJvm worker = ChildJvm.of(LatencyNode.class).args(database.jdbcUrl()).start()) {
-			worker.awaitLine("working", PATIENCE);
+			worker.awaitLine("working");
 			enqueue.run();
 			contender.enqueue("last-" + LatencyNode.micros(), Payload.small(LatencyNode.LAST));
-			String line = worker.awaitLine("micros", PATIENCE);
+			String line = worker.awaitLine("micros");
 			List<Double> millis = new ArrayList<>();
 			for (String micros : line.substring(line.indexOf(' ') + 1).split(",", -1)) {
 				millis.add(Long.parseLong(micros) / 1e3);

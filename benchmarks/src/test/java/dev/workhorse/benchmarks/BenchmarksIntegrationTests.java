@@ -2,7 +2,8 @@ package dev.workhorse.benchmarks;
 
 import java.nio.file.Path;
 
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs a few workloads for a moment, so that they cannot rot. What they measure means
  * nothing here.
  */
-@Nightly
+@Tag(Kind.COST)
 class BenchmarksIntegrationTests {
 
 	@Test

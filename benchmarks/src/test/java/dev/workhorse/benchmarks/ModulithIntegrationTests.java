@@ -5,9 +5,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Spring Modulith's listeners and durable ones in one application.
  */
+@Tag(Kind.COMPATIBILITY)
 class ModulithIntegrationTests {
 
 	private static final List<String> SEEN = new CopyOnWriteArrayList<>();

@@ -15,9 +15,11 @@ import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
 import com.github.kagkarlsson.scheduler.testhelper.ManualScheduler;
 import com.github.kagkarlsson.scheduler.testhelper.SettableClock;
 import com.github.kagkarlsson.scheduler.testhelper.TestHelper;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.core.io.ClassPathResource;
@@ -32,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Holds what <em>Move from another scheduler</em> says about db-scheduler to
  * db-scheduler.
  */
+@Tag(Kind.COMPATIBILITY)
 class DbSchedulerIntegrationTests {
 
 	@AutoClose

@@ -9,10 +9,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The settings that replace Quartz's {@code @DisallowConcurrentExecution} behave as
  * {@link QuartzTests} finds that it does.
  */
-@Nightly
+@Tag(Kind.COMPATIBILITY)
 class DelayedRunsIntegrationTests {
 
 	@AutoClose

@@ -15,10 +15,12 @@ import com.github.kagkarlsson.scheduler.task.schedule.Schedule;
 import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
 import org.jobrunr.scheduling.JobScheduler;
 import org.jobrunr.storage.InMemoryStorageProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * Holds what <em>Move from another scheduler</em> says about cron expressions to the
  * times that each scheduler computes.
  */
+@Tag(Kind.COMPATIBILITY)
 class PeerCronTests {
 
 	private static final Instant START = Instant.parse("2027-01-01T00:00:00Z").minusSeconds(1);

@@ -12,10 +12,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -43,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Holds what <em>Move from another scheduler</em> says about Quartz to Quartz.
  */
-@Nightly
+@Tag(Kind.COMPATIBILITY)
 class QuartzTests {
 
 	private final List<JobExecutionContext> runs = new CopyOnWriteArrayList<>();

@@ -3,6 +3,8 @@ package dev.workhorse.docs;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * Holds what <em>Move from another scheduler</em> says about the two {@code @Retryable}
  * annotations to Spring Retry and Spring Framework.
  */
+@Tag(Kind.COMPATIBILITY)
 class SpringRetriesTests {
 
 	private final List<Thread> calls = new CopyOnWriteArrayList<>();

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Holds what <em>Move from another scheduler</em> says about {@code @Scheduled} to
  * Spring.
  */
+@Tag(Kind.COMPATIBILITY)
 class SpringSchedulingTests {
 
 	@Test

@@ -15,11 +15,13 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.JobRun;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the queries and the examples of <em>Finish the jobs of your old scheduler</em>
  * against the tables of JobRunr, db-scheduler and Quartz.
  */
+@Tag(Kind.COMPATIBILITY)
 class StoredJobsIntegrationTests {
 
 	@AutoClose

@@ -14,11 +14,13 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
@@ -41,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The same work with {@code @Async} and as a job, in one application.
  */
+@Tag(Kind.COMPATIBILITY)
 class WelcomesIntegrationTests {
 
 	@AutoClose

@@ -3,7 +3,6 @@ package dev.workhorse.sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,8 +10,9 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,10 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The application, processed ahead of time as for a native image, but run by a JVM.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class AotIntegrationTests {
-
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	@TempDir
 	private Path directory;
@@ -53,7 +51,7 @@ class AotIntegrationTests {
 				.jvmArgs("-Xmx256m", "-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true")
 				.args(arguments.toArray(String[]::new))
 				.start()) {
-				sample.awaitLine("Still serving on ", PATIENCE);
+				sample.awaitLine("Still serving on ");
 				assertThat(sample.lines()).anyMatch((line) -> line.matches(".* ran exactly once +72 .*"));
 			}
 		}
@@ -68,7 +66,7 @@ class AotIntegrationTests {
 			.jvmArgs("-Xmx256m", "-XX:TieredStopAtLevel=1")
 			.args(all.toArray(String[]::new))
 			.start()) {
-			assertThat(processor.exitCode(PATIENCE)).as(() -> String.join("\n", processor.lines())).isZero();
+			assertThat(processor.exitCode()).as(() -> String.join("\n", processor.lines())).isZero();
 		}
 	}
 

@@ -1,6 +1,5 @@
 package dev.workhorse.sample;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -8,21 +7,20 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Nightly
+@Tag(Kind.PROCESS)
 class CrashIntegrationTests {
 
 	private static final int DELIVERIES = 72;
-
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	private static final String ACCEPTED = "select id from workhorse.job where type = 'github.delivery'";
 
@@ -42,7 +40,7 @@ class CrashIntegrationTests {
 			assertThat(ids(jdbc, HANDLED)).as("killed while handling").hasSizeLessThan(DELIVERIES);
 			assertThat(acceptedBefore).containsAll(acceptedFirst);
 			try (ChildJvm last = start(database)) {
-				String serving = last.awaitLine("Still serving on ", PATIENCE);
+				String serving = last.awaitLine("Still serving on ");
 				Set<UUID> accepted = ids(jdbc, ACCEPTED);
 				assertThat(accepted).as("one job for each delivery").hasSize(DELIVERIES).containsAll(acceptedBefore);
 				assertThat(ids(jdbc, HANDLED)).as("nothing lost").isEqualTo(accepted);
@@ -57,8 +55,8 @@ class CrashIntegrationTests {
 
 	private static Set<UUID> killWhen(String description, TestDatabase database, Callable<Boolean> moment) {
 		try (ChildJvm sample = start(database)) {
-			sample.awaitLine("Sending webhooks", PATIENCE);
-			Polling.await(description).atMost(PATIENCE).until(moment);
+			sample.awaitLine("Sending webhooks");
+			Polling.await(description).until(moment);
 			sample.kill9();
 			assertThat(sample.lines()).noneMatch((line) -> line.contains("What became of them"));
 		}

@@ -17,10 +17,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.dao.DataAccessException;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests what happens when a standby takes over that has not got the latest commits.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class AsynchronousStandbyIntegrationTests {
 
 	private static final String REPLAYED = """

@@ -11,12 +11,16 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.DeadAttempts;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import dev.workhorse.testsupport.TestDatabase;
-import org.junit.jupiter.api.Test;
+import dev.workhorse.testsupport.TestSeed;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -25,16 +29,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that promises are kept whatever breaks: nodes, connections and the database.
  * {@link Traffic} has a class for each feature that is covered. Short by default;
- * {@code -Dworkhorse.chaos.duration=10m} makes it long, and
- * {@code -Dworkhorse.chaos.seed=…} repeats the order of the faults. An even seed also
- * holds an old snapshot.
+ * {@code -Dworkhorse.chaos.duration=10m} makes it long, and {@link TestSeed} decides the
+ * order of the faults.
  */
+@Tag(Kind.PROCESS)
 class ChaosIntegrationTests {
 
 	private static final Duration DURATION = Duration
 		.parse("PT" + System.getProperty("workhorse.chaos.duration", "12s"));
-
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	private static final int REQUESTS = 1_700;
 
@@ -44,10 +46,10 @@ class ChaosIntegrationTests {
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",
 			"max_prepared_transactions", "1");
 
-	private final long seed = Long.getLong("workhorse.chaos.seed", System.nanoTime());
-
-	@Test
-	void everyPromiseIsKeptWhateverBreaks() throws Exception {
+	@ParameterizedTest(name = "old snapshot: {0}")
+	@ValueSource(booleans = { false, true })
+	void everyPromiseIsKeptWhateverBreaks(boolean oldSnapshot) throws Exception {
+		long seed = TestSeed.or(1) + ((oldSnapshot) ? 1 : 0);
 		try (OwnPostgresServer own = PostgresServer.startOwn(CONFIG);
 				TestDatabase database = TestDatabase.createOn(own.server(), "chaos", (dataSource) -> {
 					Workhorse.builder(dataSource).build().prepareSchema();
@@ -55,26 +57,25 @@ class ChaosIntegrationTests {
 				});
 				TcpProxy proxy = TcpProxy.inFrontOf(database.jdbcUrl())) {
 			JdbcTemplate direct = new JdbcTemplate(database.dataSource());
-			System.out.printf("Chaos for %s with seed %d on PostgreSQL %s%n", DURATION, this.seed,
+			System.out.printf("Chaos for %s with seed %d on PostgreSQL %s%n", DURATION, seed,
 					direct.queryForObject("show server_version", String.class));
-			boolean oldSnapshot = this.seed % 2 == 0;
 			if (oldSnapshot) {
 				// unlike a session's snapshot, it outlasts a crash of the server
 				direct.execute("begin; select pg_current_xact_id(); prepare transaction 'report'");
 				DeadAttempts.add(direct, DEAD_ATTEMPTS);
 			}
-			Faults faults = new Faults(new Random(this.seed), own, proxy, database.jdbcUrl(), Pools.values().length);
+			Faults faults = new Faults(new Random(seed), own, proxy, database.jdbcUrl(), Pools.values().length);
 			try {
-				faults.nodes().forEach((node) -> node.awaitLine("working", PATIENCE));
+				faults.nodes().forEach((node) -> node.awaitLine("working"));
 				Callers callers = new Callers(Traffic.all(), Duration.ofMillis(5));
 				for (boolean autoCommit : List.of(true, false)) {
-					callers.start(pool(database, proxy, autoCommit), 4, this.seed);
+					callers.start(pool(database, proxy, autoCommit), 4, seed);
 				}
 				// races need no faults, but many requests
-				Polling.await("many requests").atMost(PATIENCE).until(() -> callers.requests().count() > REQUESTS);
+				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
 				faults.inject(DURATION);
 				callers.stop();
-				Evidence.awaitEnd(direct, PATIENCE);
+				Evidence.awaitEnd(direct);
 				faults.close();
 				report(direct, faults, callers);
 				Invariants.check(database.dataSource());

@@ -21,12 +21,13 @@ import dev.workhorse.Invariants;
 import dev.workhorse.Queue;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * default; {@code -Dworkhorse.day.requests=10000000 -Dworkhorse.day.kept=PT1M
  * -Dworkhorse.day.kill-every=PT1M} makes it a whole day's work.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class DaysWorkIntegrationTests {
 
 	private static final int REQUESTS = Integer.getInteger("workhorse.day.requests", TestSize.of(15_000, 60_000));
@@ -49,8 +50,6 @@ class DaysWorkIntegrationTests {
 	private static final Duration KEPT = Duration.parse(System.getProperty("workhorse.day.kept", "PT3S"));
 
 	private static final Duration KILL_EVERY = Duration.parse(System.getProperty("workhorse.day.kill-every", "PT3S"));
-
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	/** A day in minutes has its vacuums in seconds. */
 	private static final Map<String, String> CONFIG = Map.of("autovacuum_naptime",
@@ -88,7 +87,7 @@ class DaysWorkIntegrationTests {
 				TestDatabase database = TestDatabase.createOn(own.server(), "day",
 						(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 				ChildJvm steady = startNode(database, file)) {
-			steady.awaitLine("working", PATIENCE);
+			steady.awaitLine("working");
 			JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
 			Queue queue = Workhorse.builder(database.dataSource())
 				.workerEnabled(false)
@@ -109,7 +108,7 @@ class DaysWorkIntegrationTests {
 			for (Future<?> call : calls) {
 				call.get();
 			}
-			Polling.await("end of all jobs").atMost(PATIENCE).until(() -> waiting(jdbc) == 0);
+			Polling.await("end of all jobs").until(() -> waiting(jdbc) == 0);
 			assertThat(IntStream.range(0, REQUESTS).filter((request) -> !ledger.hasRun(request))).as("lost").isEmpty();
 			assertThat(ledger.doubled(REQUESTS).filter((request) -> !this.renewed.contains(request))).as("doubled")
 				.isEmpty();
@@ -150,7 +149,7 @@ class DaysWorkIntegrationTests {
 	 */
 	private void call(Queue queue, int together) {
 		for (int first = this.next.getAndAdd(HUNDRED); first < REQUESTS; first = this.next.getAndAdd(HUNDRED)) {
-			Polling.await("nodes keep up").atMost(PATIENCE).until(() -> !this.behind);
+			Polling.await("nodes keep up").until(() -> !this.behind);
 			long start = System.nanoTime();
 			List<EnqueueResult> results = enqueue(queue, first, HUNDRED, together);
 			assertThat(results).extracting(EnqueueResult::outcome).containsOnly(EnqueueOutcome.ACCEPTED);

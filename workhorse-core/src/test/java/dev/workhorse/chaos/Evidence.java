@@ -1,6 +1,5 @@
 package dev.workhorse.chaos;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -202,9 +201,8 @@ final class Evidence {
 	/**
 	 * Wait until nothing is left to do.
 	 */
-	static void awaitEnd(JdbcTemplate jdbc, Duration patience) {
+	static void awaitEnd(JdbcTemplate jdbc) {
 		Polling.await("end of all jobs")
-			.atMost(patience)
 			.untilAsserted(() -> assertThat(jdbc.queryForObject(LEFT_OVER, String.class)).isNull());
 	}
 

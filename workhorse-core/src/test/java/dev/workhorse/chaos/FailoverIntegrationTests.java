@@ -12,10 +12,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.Invariants;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.TestSeed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,10 +27,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Tests that a synchronous standby takes over under load with everything that was
  * acknowledged. {@code -Dworkhorse.failover.rounds=20} repeats it.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class FailoverIntegrationTests {
-
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	private static final int REQUESTS = 1_000;
 
@@ -62,18 +62,18 @@ class FailoverIntegrationTests {
 			try (ChildJvm one = ChaosWorker.start(pool.getJdbcUrl(), "one", Nature.WILD, Pools.SEPARATE);
 					ChildJvm two = ChaosWorker.start(pool.getJdbcUrl(), "two", Nature.WILD,
 							Pools.SHARED_WITHOUT_AUTO_COMMIT)) {
-				List.of(one, two).forEach((node) -> node.awaitLine("working", PATIENCE));
+				List.of(one, two).forEach((node) -> node.awaitLine("working"));
 				Callers callers = new Callers(Traffic.all(), Duration.ofMillis(5));
-				callers.start(pool, 6, round);
+				callers.start(pool, 6, TestSeed.or(0) + round);
 				// each round interrupts other traffic
 				int requests = REQUESTS + 50 * round;
-				Polling.await("many requests").atMost(PATIENCE).until(() -> callers.requests().count() > requests);
+				Polling.await("many requests").until(() -> callers.requests().count() > requests);
 				primary.kill();
 				int before = callers.requests().count();
 				standby.promote();
 				awaitWork(jdbc, "Failover %d after %d requests".formatted(round, before));
 				callers.stop();
-				Evidence.awaitEnd(jdbc, PATIENCE);
+				Evidence.awaitEnd(jdbc);
 				Invariants.check(pool);
 				callers.requests().store(pool);
 				callers.check(pool);
@@ -83,7 +83,7 @@ class FailoverIntegrationTests {
 
 	private static void awaitWork(JdbcTemplate jdbc, String title) {
 		OffsetDateTime promoted = Instant.now().atOffset(ZoneOffset.UTC);
-		Map<String, Object> done = Polling.await("work goes on").atMost(PATIENCE).until(() -> {
+		Map<String, Object> done = Polling.await("work goes on").until(() -> {
 			try {
 				return jdbc.queryForMap(DONE_SINCE, promoted, promoted, promoted);
 			}

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.JobType;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Jobs that fail in the queue of their type, and a transactional failure handler.
@@ -44,7 +44,7 @@ final class FailureTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(HandlerDefinition.of(Charge.class, (charge, job) -> {
 			UUID run = node.runFor(Duration.ZERO, new Work(charge.subject(), charge.version()), job);
-			if (ThreadLocalRandom.current().nextBoolean()) {
+			if (TestSeed.shared().nextBoolean()) {
 				throw new PermanentFailureException("declined");
 			}
 			return run;

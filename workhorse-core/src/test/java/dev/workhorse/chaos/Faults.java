@@ -35,8 +35,6 @@ import org.postgresql.PGConnection;
  */
 final class Faults {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
-
 	/** How long is waited for a node to have jobs in hand. */
 	private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
@@ -121,7 +119,7 @@ final class Faults {
 			this.repairs.remove().action().run();
 		}
 		this.proxy.heal();
-		Polling.await("database answers").atMost(PATIENCE).until(this::answers);
+		Polling.await("database answers").until(this::answers);
 	}
 
 	/**
@@ -243,7 +241,7 @@ final class Faults {
 	}
 
 	private void crash() {
-		Polling.await("database answers").atMost(PATIENCE).until(this::answers);
+		Polling.await("database answers").until(this::answers);
 		try (Connection connection = DriverManager.getConnection(this.directUrl)) {
 			int pid = connection.unwrap(PGConnection.class).getBackendPID();
 			new ProcessBuilder("kill", "-KILL", Integer.toString(pid)).start().waitFor();

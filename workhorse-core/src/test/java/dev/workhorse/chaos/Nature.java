@@ -1,8 +1,9 @@
 package dev.workhorse.chaos;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * How the handlers of a node behave.
@@ -17,7 +18,7 @@ enum Nature {
 
 		@Override
 		void work() {
-			pass(ThreadLocalRandom.current().nextInt(20));
+			pass(TestSeed.shared().nextInt(20));
 		}
 
 		@Override
@@ -31,14 +32,14 @@ enum Nature {
 
 		@Override
 		void work() {
-			int dice = ThreadLocalRandom.current().nextInt(200);
+			int dice = TestSeed.shared().nextInt(200);
 			pass((dice == 0) ? lease().toMillis() * 3 / 2 : dice / 5);
 			mayFail(5);
 		}
 
 		@Override
 		void mayFail(int percent) {
-			if (ThreadLocalRandom.current().nextInt(100) < percent) {
+			if (TestSeed.shared().nextInt(100) < percent) {
 				throw new IllegalStateException("bad luck");
 			}
 		}

@@ -3,12 +3,12 @@ package dev.workhorse.chaos;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Jobs whose provider is down for two seconds of every eleven. Their handlers then fail,
@@ -37,7 +37,7 @@ final class ProviderTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND, (work, job) -> {
 			if (node.nature() == Nature.WILD && Instant.now().getEpochSecond() % 11 < 2) {
-				throw switch (ThreadLocalRandom.current().nextInt(4)) {
+				throw switch (TestSeed.shared().nextInt(4)) {
 					case 0 -> RetryLaterException.withoutAttempt("429", RETRY_AFTER);
 					case 1 -> RetryLaterException.pausingQueue("503", RETRY_AFTER);
 					default -> new IllegalStateException("bad luck");

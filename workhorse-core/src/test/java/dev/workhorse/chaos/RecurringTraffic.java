@@ -2,13 +2,13 @@ package dev.workhorse.chaos;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import org.awaitility.Awaitility;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Recurring jobs whose handlers often outlast their interval.
@@ -40,7 +40,7 @@ final class RecurringTraffic implements Traffic {
 	@Override
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND,
-				(work, job) -> node.runFor(Duration.ofMillis(ThreadLocalRandom.current().nextInt(1_600)), work, job)));
+				(work, job) -> node.runFor(Duration.ofMillis(TestSeed.shared().nextInt(1_600)), work, job)));
 	}
 
 	@Override
@@ -59,8 +59,7 @@ final class RecurringTraffic implements Traffic {
 
 	@Override
 	public void stop(Workhorse workhorse) {
-		Awaitility.await("removal of the recurring jobs")
-			.atMost(Duration.ofMinutes(1))
+		Polling.await("removal of the recurring jobs")
 			.ignoreExceptionsMatching(Outages::explain)
 			.untilAsserted(() -> NAMES.forEach(workhorse.recurringJobs()::remove));
 	}

@@ -1,13 +1,13 @@
 package dev.workhorse.chaos;
 
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Jobs that often end as dead letters, and somebody who runs all dead letters again.
@@ -35,7 +35,7 @@ final class RedriveTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND, (payload, job) -> {
 			Object run = node.run(payload, job);
-			if (ThreadLocalRandom.current().nextBoolean()) {
+			if (TestSeed.shared().nextBoolean()) {
 				throw new PermanentFailureException("broken for good");
 			}
 			return run;

@@ -15,6 +15,7 @@ import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.TestSeed;
 
 /**
  * Workflows that fail after a checkpoint, by themselves or through a transactional child,
@@ -106,7 +107,7 @@ final class RetryTraffic implements Traffic {
 	}
 
 	private static void failHalfTheTime() {
-		if (ThreadLocalRandom.current().nextBoolean()) {
+		if (TestSeed.shared().nextBoolean()) {
 			throw new PermanentFailureException("needs an operator");
 		}
 	}

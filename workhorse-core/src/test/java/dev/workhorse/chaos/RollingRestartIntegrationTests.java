@@ -6,9 +6,11 @@ import java.util.List;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,10 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests with two nodes that are restarted one after the other while jobs come in.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class RollingRestartIntegrationTests {
-
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
 	private static final int RESTARTS = TestSize.of(2, 4);
 
@@ -41,19 +41,19 @@ class RollingRestartIntegrationTests {
 		try {
 			ChildJvm[] nodes = { start(all), start(all) };
 			for (ChildJvm node : nodes) {
-				node.awaitLine("working", PATIENCE);
+				node.awaitLine("working");
 			}
 			Callers callers = new Callers(TRAFFIC, Duration.ofMillis(10));
-			callers.start(database.dataSource(), 2, 1);
+			callers.start(database.dataSource(), 2, TestSeed.or(1));
 			for (int restart = 0; restart < RESTARTS; restart++) {
 				ChildJvm old = nodes[restart % 2];
 				old.terminate();
-				assertThat(old.exitCode(PATIENCE)).isEqualTo(143);
+				assertThat(old.exitCode()).isEqualTo(143);
 				nodes[restart % 2] = start(all);
-				nodes[restart % 2].awaitLine("working", PATIENCE);
+				nodes[restart % 2].awaitLine("working");
 			}
 			callers.stop();
-			Polling.await("end of all jobs").atMost(PATIENCE).until(() -> database.count("job_run") == 0);
+			Polling.await("end of all jobs").until(() -> database.count("job_run") == 0);
 			System.out.println("Rolling restart: " + callers.requests());
 			callers.requests().store(database.dataSource());
 			callers.check(database.dataSource());

@@ -2,10 +2,11 @@ package dev.workhorse.chaos;
 
 import java.sql.Connection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
+
+import dev.workhorse.testsupport.TestSeed;
 
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -37,7 +38,7 @@ final class SecondManager {
 	 */
 	static <T> T rolledBack(Supplier<T> call) {
 		JdbcTransactionManager manager = new JdbcTransactionManager(DATA_SOURCE);
-		if (ThreadLocalRandom.current().nextBoolean()) {
+		if (TestSeed.shared().nextBoolean()) {
 			manager.setTransactionSynchronization(JdbcTransactionManager.SYNCHRONIZATION_NEVER);
 		}
 		TransactionTemplate transaction = new TransactionTemplate(manager);

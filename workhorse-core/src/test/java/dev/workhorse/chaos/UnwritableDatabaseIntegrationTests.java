@@ -22,10 +22,12 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * Tests with a database that answers but cannot write for a while.
  */
+@Tag(Kind.PROCESS)
 class UnwritableDatabaseIntegrationTests {
 
 	/** Does not fit into a page that has room, even compressed. */

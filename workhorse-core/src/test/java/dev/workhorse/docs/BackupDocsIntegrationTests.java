@@ -39,10 +39,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class BackupDocsIntegrationTests {
 
 	@AutoClose
-	private final CoreDatabase original = CoreDatabase.create();
+	private final CoreDatabase original = CoreDatabase.unused();
 
 	@AutoClose
-	private final CoreDatabase restored = CoreDatabase.create();
+	private final CoreDatabase restored = CoreDatabase.unused();
 
 	@Test
 	void jobsAndKeysAreAsTheyWereAtTheBackup() throws Exception {

@@ -20,6 +20,7 @@ import dev.workhorse.Throttle;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.StatementCounter;
@@ -28,6 +29,7 @@ import dev.workhorse.testsupport.WalMeter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +44,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
  * What each operation costs the database: the table in {@code docs/performance.md} is
  * what is measured here, on a quiet server, where it does not depend on the machine.
  */
+@Tag(Kind.COST)
 class CostDocsIntegrationTests {
 
 	private static final Map<String, String> QUIET = Map.of("autovacuum", "off", "full_page_writes", "off",

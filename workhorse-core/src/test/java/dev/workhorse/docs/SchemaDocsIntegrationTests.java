@@ -15,8 +15,10 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -26,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Holds {@code docs/reference/schema.md} to the schema.
  */
+@Tag(Kind.SCHEMA)
 class SchemaDocsIntegrationTests {
 
 	private static final Pattern NAME = Pattern.compile("`([a-z_.]+)`");
@@ -34,7 +37,7 @@ class SchemaDocsIntegrationTests {
 
 	@Test
 	void pageNamesEveryTableAndOnlyColumnsThatExist() {
-		try (CoreDatabase database = CoreDatabase.create()) {
+		try (CoreDatabase database = CoreDatabase.unused()) {
 			List<String> tables = database.jdbc().queryForList("""
 					select tablename from pg_tables
 					where schemaname = 'workhorse' and tablename not like 'databasechangelog%'""", String.class);

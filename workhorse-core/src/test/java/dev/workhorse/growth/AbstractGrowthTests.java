@@ -44,7 +44,7 @@ abstract class AbstractGrowthTests {
 
 	@BeforeAll
 	void createDatabase() {
-		this.database = CoreDatabase.create();
+		this.database = CoreDatabase.unused();
 		// A session can flush only its own statistics, so everything runs in one.
 		this.session = this.database.database().newDataSource((config) -> {
 			config.setMaximumPoolSize(1);

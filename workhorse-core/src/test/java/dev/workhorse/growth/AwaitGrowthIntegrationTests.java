@@ -10,13 +10,16 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.workflow.AwaitedJobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class AwaitGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final SqlStatement FIND_ENDED_JOBS = SqlStatement.load(AwaitedJobs.class, "find-ended-jobs.sql");

@@ -9,14 +9,17 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class BulkGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final Audit AUDIT = new Audit("operator", "test");

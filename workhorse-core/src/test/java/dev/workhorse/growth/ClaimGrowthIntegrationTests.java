@@ -6,13 +6,15 @@ import java.util.List;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
@@ -47,7 +49,6 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
-	@Nightly
 	void keyStartsWhenItsRateAllowsWithoutAVisitToAllOthers() {
 		assertFlat("statements for an expired start among used-up keys", TestSize.of(300, 500), (size) -> {
 			seedUsedUpKeys(size);
@@ -60,7 +61,6 @@ class ClaimGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
-	@Nightly
 	void keysThatBecomeFreeUnnoticedStillStart() {
 		seedUsedUpKeys(300);
 		sql("delete from workhorse.start_log where concurrency_key = 'key-7'");

@@ -6,7 +6,9 @@ import java.util.UUID;
 
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Seeds waits and events with only the columns that earlier releases write.
  */
+@Tag(Kind.COST)
 class EventGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test

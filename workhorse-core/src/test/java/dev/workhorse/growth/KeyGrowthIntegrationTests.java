@@ -7,7 +7,9 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Looks keys up when the planner believes that none is held, as after a quiet weekend.
  */
+@Tag(Kind.COST)
 class KeyGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final Audit AUDIT = new Audit("operator", "routine");

@@ -8,7 +8,9 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the worker's loops with plans that were made while the tables were empty.
  */
+@Tag(Kind.COST)
 class PollGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final Audit AUDIT = new Audit("operator", "routine");

@@ -4,11 +4,14 @@ import java.util.UUID;
 
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class RecoveryGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final Audit AUDIT = new Audit("operator", "the provider is back");

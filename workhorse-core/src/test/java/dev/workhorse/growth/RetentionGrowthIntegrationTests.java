@@ -1,11 +1,14 @@
 package dev.workhorse.growth;
 
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test

@@ -6,7 +6,9 @@ import java.util.stream.IntStream;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeRequest;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * a nearly empty queue. Until the next analyze, a call may read a table a few times, but
  * not once for each row.
  */
+@Tag(Kind.COST)
 class StalePlanGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final int JOBS = 3_000;

@@ -11,6 +11,8 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Fills partial indexes that were empty at the last analyze. The planner still takes them
  * for empty, so it reads all of one if a lookup by id implies its condition.
  */
+@Tag(Kind.COST)
 class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final Audit AUDIT = new Audit("operator", "routine");

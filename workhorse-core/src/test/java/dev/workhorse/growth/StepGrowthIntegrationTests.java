@@ -4,11 +4,14 @@ import java.util.UUID;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.durable.CountedSteps;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class StepGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test

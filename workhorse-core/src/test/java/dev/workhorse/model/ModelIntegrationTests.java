@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs random sequences until they add up to {@code workhorse.model.steps}. The first
- * sequence has the seed {@code workhorse.model.seed}, and each further one the next.
+ * sequence has the {@link TestSeed}, and each further one the next.
  */
 class ModelIntegrationTests {
 
@@ -43,7 +43,7 @@ class ModelIntegrationTests {
 	 */
 	private static final int MAX_MISSING_OUTCOMES = TestSize.of(3, 0);
 
-	private static final long SEED = Long.getLong("workhorse.model.seed", 62);
+	private static final long SEED = TestSeed.or(62);
 
 	private static final int SEQUENCES_PER_LOG_LINE = 200;
 
@@ -123,7 +123,6 @@ class ModelIntegrationTests {
 	}
 
 	@Test
-	@Nightly
 	void declaredStoresKeepTheContractBesideANeighbourWithTheSameKeys() {
 		try (Store first = new Store(); Store second = new Store()) {
 			first.declareBeside(second);

@@ -107,7 +107,7 @@ record Sequence(long seed, Map<String, QueueKind> queues, List<Step> steps, @Nul
 
 	String report() {
 		StringBuilder report = new StringBuilder(this.violation.getMessage());
-		report.append("\nRepeat with -Dworkhorse.model.seed=%d -Dworkhorse.model.steps=1".formatted(this.seed));
+		report.append("\nRepeat with -Dworkhorse.test.seed=%d -Dworkhorse.model.steps=1".formatted(this.seed));
 		this.queues.forEach((queue, kind) -> report.append("\n  queue ").append(queue).append(": ").append(kind));
 		this.steps.forEach((step) -> report.append("\n  ").append(step));
 		return report.toString();

@@ -1,7 +1,6 @@
 package dev.workhorse.payload;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -20,6 +19,8 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.EnqueueResult;
 import dev.workhorse.Queue;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,9 +41,10 @@ class EquivalentPayloadsIntegrationTests {
 	private final EnqueueOptions once = EnqueueOptions.idempotencyKey(database.unique("key"));
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void requestsOfAnotherJvmAreReplayed() {
 		try (ChildJvm other = ChildJvm.of(SampleOrders.class).start()) {
-			assertThat(other.exitCode(Duration.ofMinutes(2))).isZero();
+			assertThat(other.exitCode()).isZero();
 			List<String> written = other.lines().stream().filter((line) -> line.startsWith("{")).toList();
 			for (int seed = 0; seed < SampleOrders.PRINTED; seed++) {
 				EnqueueOptions options = EnqueueOptions.idempotencyKey("seed " + seed);

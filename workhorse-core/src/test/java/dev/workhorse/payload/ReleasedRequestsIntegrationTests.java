@@ -29,8 +29,10 @@ import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Shape;
 import dev.workhorse.payload.EquivalentPayloadsIntegrationTests.Square;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Repeats of requests that earlier releases stored in another form. Each test first
  * stores that form explicitly, and removes its tag as those releases store none.
  */
+@Tag(Kind.COMPATIBILITY)
 class ReleasedRequestsIntegrationTests {
 
 	@RegisterExtension

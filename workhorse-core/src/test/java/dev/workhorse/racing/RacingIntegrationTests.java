@@ -1,7 +1,5 @@
 package dev.workhorse.racing;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +10,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.workhorse.internal.operations.bulk.BulkSlices;
 import dev.workhorse.racing.Feature.Move;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -22,22 +23,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 /**
- * Runs rounds for {@code workhorse.racing.duration}. The first round has the seed
- * {@code workhorse.racing.seed}, and each further one the next.
+ * Runs {@code workhorse.racing.rounds} rounds. The first has the {@link TestSeed}, and
+ * each further one the next.
  */
+@Tag(Kind.PROCESS)
 class RacingIntegrationTests {
 
-	private static final long SEED = Long.getLong("workhorse.racing.seed", 1);
+	private static final long SEED = TestSeed.or(1);
 
-	private static final Duration DURATION = Duration
-		.parse("PT" + System.getProperty("workhorse.racing.duration", TestSize.of(40, 600) + "s"));
+	private static final int ROUNDS = Integer.getInteger("workhorse.racing.rounds", TestSize.of(24, 400));
 
 	/** Each expected situation must come up in this many rounds. */
 	private static final int MIN_SIGHTINGS = 2;
 
 	/**
-	 * A run goes on after its duration until it has seen enough, but not beyond this many
-	 * rounds. A slow machine thus takes longer, and does not fail.
+	 * A run goes on after its rounds until it has seen enough, but not beyond this many.
+	 * Timing decides which situations a round meets.
 	 */
 	private static final int MAX_ROUNDS_TO_SEE_ENOUGH = 150;
 
@@ -67,8 +68,7 @@ class RacingIntegrationTests {
 	void racingCallsKeepTheContract() throws InterruptedException {
 		int rounds = 0;
 		try (Database database = new Database()) {
-			Instant end = Instant.now().plus(DURATION);
-			while (Instant.now().isBefore(end)
+			while (rounds < ROUNDS
 					|| (this.violations.isEmpty() && !missing().isEmpty() && rounds < MAX_ROUNDS_TO_SEE_ENOUGH)) {
 				note(new Round(database, SEED + rounds++).run());
 			}

@@ -18,9 +18,12 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.DatabaseClock;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,11 +31,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Continues the work in the database of each release.
  */
+@Tag(Kind.COMPATIBILITY)
 class ReleasedDataIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("operator", "test");
@@ -165,7 +168,7 @@ class ReleasedDataIntegrationTests {
 		this.node.conductor().emit("paid", Map.of("order", 7));
 		this.clock.advance(Duration.ofHours(2));
 		this.node.start();
-		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+		Polling.await().untilAsserted(() -> {
 			// Skips the back-off of the attempts that died with the release.
 			ids("select job_id from workhorse.job_run where state = 'scheduled' and type in ('long', 'batch')")
 				.forEach((id) -> this.node.jobs().runNow(id, AUDIT));
@@ -188,7 +191,8 @@ class ReleasedDataIntegrationTests {
 		assertThat(job(answer("dead")).redrivenAs()).extracting((id) -> job(id).state())
 			.containsExactly(JobState.SUCCEEDED);
 		if (dump.version() >= 1) {
-			await().until(() -> !ids("select id from workhorse.job where occurrence ->> 'name' = 'hourly'").isEmpty());
+			Polling.await()
+				.until(() -> !ids("select id from workhorse.job where occurrence ->> 'name' = 'hourly'").isEmpty());
 		}
 	}
 

@@ -31,10 +31,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class RoutingIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase home = CoreDatabase.create();
+	private static final CoreDatabase home = CoreDatabase.unused();
 
 	@RegisterExtension
-	private static final CoreDatabase other = CoreDatabase.create();
+	private static final CoreDatabase other = CoreDatabase.unused();
 
 	private final Tenants tenants = new Tenants(home.dataSource(),
 			JobStore.named("other").inDatabase(other.dataSource()));

@@ -34,10 +34,11 @@ import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -51,10 +52,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class SeveralStoresIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase first = CoreDatabase.create();
+	private static final CoreDatabase first = CoreDatabase.unused();
 
 	@RegisterExtension
-	private static final CoreDatabase second = CoreDatabase.create();
+	private static final CoreDatabase second = CoreDatabase.unused();
 
 	private final Tenants tenants = new Tenants(first.dataSource(), JobStore.named("a").inDatabase(first.dataSource()),
 			JobStore.named("b").inDatabase(second.dataSource()),
@@ -181,7 +182,7 @@ class SeveralStoresIntegrationTests {
 	}
 
 	@Test
-	@Nightly
+	@Tag(Kind.SCHEMA)
 	void upgradeOfASharedSchemaLeavesTheApplicationsTablesAlone() throws Exception {
 		String version1 = new ClassPathResource("dev/workhorse/db/changelog.sql")
 			.getContentAsString(StandardCharsets.UTF_8);

@@ -7,11 +7,13 @@ import javax.sql.DataSource;
 import dev.workhorse.JobStoreException;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -22,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * A store is added after something happened to the server of store {@code a}.
  */
+@Tag(Kind.PROCESS)
 class StoreLocationsIntegrationTests {
 
 	@AutoClose

@@ -12,16 +12,19 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.PROCESS)
 class StoresUnderKillIntegrationTests {
 
 	private static final int KILLS = TestSize.of(1, 5);
@@ -61,7 +64,7 @@ class StoresUnderKillIntegrationTests {
 		try (ChildJvm node = ChildJvm.of(StoresNode.class)
 			.args(database.jdbcUrl(), this.second.database().jdbcUrl(), database.username(), database.password())
 			.start()) {
-			node.awaitLine("uncommitted", Polling.TIMEOUT);
+			node.awaitLine("uncommitted");
 			node.kill9();
 		}
 	}

@@ -15,8 +15,10 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaSql;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The application's Flyway creates and upgrades the schema, as
  * {@code docs/operating/flyway.md} says.
  */
+@Tag(Kind.SCHEMA)
 class FlywaySchemaIntegrationTests {
 
 	@AutoClose

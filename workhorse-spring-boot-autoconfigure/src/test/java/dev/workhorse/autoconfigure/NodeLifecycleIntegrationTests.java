@@ -1,6 +1,5 @@
 package dev.workhorse.autoconfigure;
 
-import java.time.Duration;
 import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -10,6 +9,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -22,11 +22,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 class NodeLifecycleIntegrationTests {
-
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
 	@AutoClose
 	private final TestDatabase database = TestJobStore.migratedDatabase();
@@ -40,7 +37,7 @@ class NodeLifecycleIntegrationTests {
 			TestJobStore.awaitNode(context);
 			HikariDataSource pool = (HikariDataSource) context.getBean(WorkerConnections.class).dataSource();
 			context.stop();
-			await().atMost(PATIENCE).until(() -> pool.getHikariPoolMXBean().getTotalConnections() == 0);
+			Polling.await().until(() -> pool.getHikariPoolMXBean().getTotalConnections() == 0);
 			context.start();
 			UUID job = context.getBean(Queue.class).enqueue("yearly", "x");
 			assertThat(TestJobStore.awaitFinished(context, job).state()).isEqualTo(JobState.SUCCEEDED);
@@ -56,7 +53,7 @@ class NodeLifecycleIntegrationTests {
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				server.execute("alter database " + this.database.name() + " allow_connections true");
-				await().atMost(PATIENCE)
+				Polling.await()
 					.ignoreExceptions()
 					.until(() -> context.getBean(RecurringJobs.class).find("yearly").isPresent());
 			});
@@ -72,11 +69,11 @@ class NodeLifecycleIntegrationTests {
 					create trigger refuse before insert on workhorse.job_outcome for each row execute function refuse()
 					""");
 			context.getBean(Queue.class).enqueue("yearly", "x");
-			await().atMost(PATIENCE).until(() -> indicator.health().getStatus().equals(Status.DOWN));
+			Polling.await().until(() -> indicator.health().getStatus().equals(Status.DOWN));
 			assertThat(indicator.health().getDetails().get("failingLoops")).asString()
 				.contains("result-recorder", "no room");
 			jdbc.execute("drop function refuse cascade");
-			await().atMost(PATIENCE).until(() -> indicator.health().getStatus().equals(Status.UP));
+			Polling.await().until(() -> indicator.health().getStatus().equals(Status.UP));
 			assertThat(indicator.health().getDetails()).doesNotContainKey("failingLoops");
 		});
 	}

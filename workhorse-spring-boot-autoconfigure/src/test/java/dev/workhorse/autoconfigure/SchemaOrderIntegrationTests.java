@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.Queue;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -19,6 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.SCHEMA)
 class SchemaOrderIntegrationTests {
 
 	@AutoClose

@@ -22,14 +22,13 @@ import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
-
-import static org.awaitility.Awaitility.await;
 
 /**
  * An application with jobs that make the members of responses and the meters appear. The
@@ -87,7 +86,7 @@ class ProbedApplication {
 		recurring.pause("cron", audit);
 		recurring.put("daily", "good", 1, Recurrence.every(DAY));
 		recurring.runNow("daily", audit);
-		await().atMost(PATIENCE)
+		Polling.await()
 			.until(() -> recurring.find("daily")
 				.map(RecurringJob::lastJob)
 				.filter((job) -> job.state() == JobState.SUCCEEDED)
@@ -95,7 +94,7 @@ class ProbedApplication {
 	}
 
 	void add(String name, JobState state, UUID id) {
-		await(name).atMost(PATIENCE).until(() -> this.workhorse.jobs().find(id).orElseThrow().state() == state);
+		Polling.await(name).until(() -> this.workhorse.jobs().find(id).orElseThrow().state() == state);
 		this.ids.put(name, id);
 	}
 

@@ -21,17 +21,19 @@ import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.ReleasedLists;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.search.Search;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -46,13 +48,12 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
-import static org.awaitility.Awaitility.await;
-
 /**
  * Compares the meters, routes and responses of a running application with those of each
  * release.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Kind.COMPATIBILITY)
 class ReleasedActuatorIntegrationTests {
 
 	private static final String ENDPOINT = "/actuator/workhorse";
@@ -97,7 +98,7 @@ class ReleasedActuatorIntegrationTests {
 		for (String queue : List.of("first", "second")) {
 			both.forEach((each) -> each.getBean(Queue.class)
 				.enqueue("unhandled", 1, EnqueueOptions.defaults().queue(queue)));
-			await("gauges").atMost(ProbedApplication.PATIENCE)
+			Polling.await("gauges")
 				.until(() -> both.stream().allMatch((each) -> meters(each).tag("queue", queue).gauge() != null));
 		}
 	}
@@ -142,7 +143,7 @@ class ReleasedActuatorIntegrationTests {
 	private static List<String> describeMeter(Meter.Id meter) {
 		List<String> lines = new ArrayList<>();
 		lines.add("%s: %s, unit %s".formatted(meter.getName(), meter.getType(), meter.getBaseUnit()));
-		for (Tag tag : meter.getTags()) {
+		for (io.micrometer.core.instrument.Tag tag : meter.getTags()) {
 			boolean label = Set.of("mode", "outcome", "state").contains(tag.getKey());
 			lines.add(meter.getName() + ": tag " + tag.getKey() + ((label) ? "=" + tag.getValue() : ""));
 		}
@@ -207,7 +208,7 @@ class ReleasedActuatorIntegrationTests {
 	}
 
 	private static void read(Responses responses) {
-		await("health details").atMost(ProbedApplication.PATIENCE)
+		Polling.await("health details")
 			.until(() -> !responses.get("/actuator/health/workhorse").at("/details/unhandledTypes").isEmpty());
 		responses.get(ENDPOINT);
 		for (String path : List.of("jobs", "jobs?type=bad&size=1", "dead-letters", "dead-letters/{failed}",

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.workhorse.autoconfigure.actuate.WorkhorseEndpoint;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.ReleasedLists;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,6 +29,7 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
  * Reads the records that properties are bound to, because the generated metadata lacks
  * the properties of queues.
  */
+@Tag(Kind.COMPATIBILITY)
 class ReleasedPropertiesTests {
 
 	private static final Path ADDITIONAL = Path

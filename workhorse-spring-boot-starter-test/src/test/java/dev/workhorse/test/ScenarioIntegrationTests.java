@@ -6,6 +6,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -31,7 +32,6 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Each {@link Scenario} ends under a strict {@link JobTester} as it does under a worker,
@@ -121,7 +121,8 @@ class ScenarioIntegrationTests {
 		@EnumSource
 		void endsAsListed(Scenario scenario) {
 			scenario.script.accept(new Scenario.Application(this.workhorse, this::age));
-			await().pollInterval(Duration.ofMillis(20))
+			Polling.await()
+				.pollInterval(Duration.ofMillis(20))
 				.untilAsserted(() -> assertThat(ending()).isEqualTo(scenario.ending));
 			if (!scenario.ending.contains("ready")) {
 				this.jobs.awaitDone();
@@ -146,7 +147,8 @@ class ScenarioIntegrationTests {
 		}
 
 		private void awaitNone(String rows) {
-			await().pollInterval(Duration.ofMillis(20))
+			Polling.await()
+				.pollInterval(Duration.ofMillis(20))
 				.until(() -> this.jdbc.queryForList("select 1 from " + this.schema + "." + rows).isEmpty());
 		}
 

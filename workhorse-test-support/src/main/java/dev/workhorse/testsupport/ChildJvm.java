@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
+import org.awaitility.core.ConditionFactory;
+
 /**
  * Another JVM with the class path of this one, to be killed or paused like a real one.
  * Ends with this JVM at the latest. Needs a POSIX system.
  */
 public final class ChildJvm implements AutoCloseable {
+
+	/** The CPU time that counts as progress. */
+	private static final Duration WORK = Duration.ofSeconds(2);
 
 	private final Process process;
 
@@ -70,11 +75,10 @@ public final class ChildJvm implements AutoCloseable {
 	 * Waits until the JVM has printed a line; fails at once, with its output, when it
 	 * ends before.
 	 * @param contains what the line contains
-	 * @param timeout how long at most
 	 * @return the first such line
 	 */
-	public String awaitLine(String contains, Duration timeout) {
-		List<String> output = Polling.await("a line with '" + contains + "'").atMost(timeout).until(() -> {
+	public String awaitLine(String contains) {
+		List<String> output = await("a line with '" + contains + "'").until(() -> {
 			boolean ended = !this.reader.isAlive();
 			List<String> printed = lines();
 			if (ended && printed.stream().noneMatch((line) -> line.contains(contains))) {
@@ -113,6 +117,23 @@ public final class ChildJvm implements AutoCloseable {
 
 	/**
 	 * Waits until the JVM has ended and its output is read.
+	 * @return its exit code; 137 after {@link #kill9()}
+	 */
+	public int exitCode() {
+		await("the end of a child JVM").until(this::lines, (printed) -> !isAlive());
+		return exitCode(Polling.TIMEOUT);
+	}
+
+	/**
+	 * A JVM that starts or computes on a slow machine may print nothing for a long time.
+	 */
+	private ConditionFactory await(String description) {
+		return Polling.await(description, Polling.TIMEOUT,
+				() -> this.process.info().totalCpuDuration().orElse(Duration.ZERO).dividedBy(WORK));
+	}
+
+	/**
+	 * Waits until the JVM has ended and its output is read, without polling.
 	 * @param timeout how long at most
 	 * @return its exit code; 137 after {@link #kill9()}
 	 */

@@ -85,6 +85,7 @@ public final class ChildJvmLaunch {
 			.filter((argument) -> QUICK_START.stream().anyMatch(argument::startsWith))
 			.forEach(command::add);
 		command.add("-D" + TestSize.PROPERTY + "=" + TestSize.isFull());
+		command.add("-D" + TestSeed.PROPERTY + "=" + TestSeed.or(1));
 		command.addAll(this.jvmArgs);
 		List<String> path = new ArrayList<>(this.classPath);
 		Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

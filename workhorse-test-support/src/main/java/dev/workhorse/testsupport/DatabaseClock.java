@@ -29,12 +29,16 @@ public final class DatabaseClock {
 			grant select on workhorse_test.clock_offset to public;
 			""";
 
+	/**
+	 * Unlike an SQL function, one in PL/pgSQL is not planned again for each statement.
+	 */
 	private static final String REPLACE_CLOCK = """
 			create or replace function workhorse.clock() returns timestamptz
-			language sql volatile
+			language plpgsql volatile
 			as $$
-			select coalesce(frozen_at, clock_timestamp()) + shift
-			from workhorse_test.clock_offset
+			begin
+			  return (select coalesce(frozen_at, pg_catalog.clock_timestamp()) + shift from workhorse_test.clock_offset);
+			end
 			$$
 			""";
 
@@ -70,12 +74,15 @@ public final class DatabaseClock {
 	}
 
 	private void takeOver() {
-		Boolean exists = this.jdbc.queryForObject("select to_regprocedure(?) is not null", Boolean.class, this.clock);
-		if (!Boolean.TRUE.equals(exists)) {
+		String body = this.jdbc.queryForObject("select pg_get_functiondef(to_regprocedure(?))", String.class,
+				this.clock);
+		if (body == null) {
 			throw new IllegalStateException("No function " + this.clock + ": migrate the database first");
 		}
-		this.jdbc.execute(CREATE_OFFSET);
-		this.jdbc.execute(REPLACE_CLOCK.replace("workhorse.clock()", this.clock));
+		if (!body.contains("clock_offset")) {
+			this.jdbc.execute(CREATE_OFFSET);
+			this.jdbc.execute(REPLACE_CLOCK.replace("workhorse.clock()", this.clock));
+		}
 	}
 
 	/**

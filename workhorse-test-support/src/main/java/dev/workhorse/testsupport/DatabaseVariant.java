@@ -14,11 +14,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public interface DatabaseVariant {
 
 	/** The variant on the class path, or plain PostgreSQL. */
-	DatabaseVariant CURRENT = ServiceLoader.load(DatabaseVariant.class)
-		.findFirst()
-		.orElse((migration) -> TestDatabase.create("core", migration));
+	DatabaseVariant CURRENT = ServiceLoader.load(DatabaseVariant.class).findFirst().orElseGet(Plain::new);
 
 	TestDatabase create(Consumer<DataSource> migration);
+
+	/**
+	 * Returns a database that an earlier class may have used.
+	 */
+	default TestDatabase borrow(Consumer<DataSource> migration) {
+		return create(migration);
+	}
 
 	/**
 	 * Returns the template for a test's own SQL.
@@ -29,6 +34,27 @@ public interface DatabaseVariant {
 
 	default void drop(TestDatabase database) {
 		database.close();
+	}
+
+	/**
+	 * Plain PostgreSQL.
+	 */
+	final class Plain implements DatabaseVariant {
+
+		@Override
+		public TestDatabase create(Consumer<DataSource> migration) {
+			return TestDatabase.create("core", migration);
+		}
+
+		/**
+		 * The movable clock is part of the template, because installing it would count as
+		 * a change of the schema.
+		 */
+		@Override
+		public TestDatabase borrow(Consumer<DataSource> migration) {
+			return TestDatabase.borrow("core_with_clock", migration.andThen(DatabaseClock::install));
+		}
+
 	}
 
 }

@@ -5,18 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import org.jspecify.annotations.Nullable;
 
 /**
  * PostgreSQL from binaries on the class path, on a data directory of its own. A small
@@ -43,9 +37,7 @@ final class EmbeddedServer implements AutoCloseable {
 			rm -rf "$0"
 			""";
 
-	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
-
-	private static final int MAX_LAUNCHES = 3;
+	private final int port = Ports.reserve();
 
 	private final Map<String, String> config = new LinkedHashMap<>(CONFIG);
 
@@ -69,7 +61,7 @@ final class EmbeddedServer implements AutoCloseable {
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 				.redirectError(ProcessBuilder.Redirect.DISCARD)
 				.start();
-			this.postgres = launchOnAFreePort();
+			this.postgres = launch();
 			this.running = true;
 		}
 		catch (IOException ex) {
@@ -97,7 +89,7 @@ final class EmbeddedServer implements AutoCloseable {
 			run("cp", "-a", this.dataDirectory + "/.", copy.toString());
 			Files.createFile(copy.resolve("standby.signal"));
 			Files.writeString(copy.resolve("postgresql.auto.conf"),
-					"primary_conninfo = 'host=localhost port=%d user=postgres'%n".formatted(this.postgres.getPort()),
+					"primary_conninfo = 'host=localhost port=%d user=postgres'%n".formatted(this.port),
 					StandardOpenOption.APPEND);
 		}
 		catch (IOException ex) {
@@ -107,49 +99,21 @@ final class EmbeddedServer implements AutoCloseable {
 		return new EmbeddedServer(copy, this.config);
 	}
 
-	/**
-	 * The wrapper chooses a port seconds before the server binds it, and accepts an
-	 * answer from any server that has taken the port meanwhile.
-	 */
-	private EmbeddedPostgres launchOnAFreePort() throws IOException {
-		for (int tries = 0; tries < MAX_LAUNCHES; tries++) {
-			EmbeddedPostgres launched = launch(null);
-			if (usesOurDirectory(launched)) {
-				return launched;
-			}
-			launched.close();
-		}
-		throw new IOException("Other servers took " + MAX_LAUNCHES + " ports in a row");
-	}
-
-	private boolean usesOurDirectory(EmbeddedPostgres launched) throws IOException {
-		try (Connection connection = launched.getPostgresDatabase().getConnection();
-				Statement statement = connection.createStatement();
-				ResultSet directory = statement.executeQuery("show data_directory")) {
-			return directory.next() && Path.of(directory.getString(1)).endsWith(this.dataDirectory.getFileName());
-		}
-		catch (SQLException ex) {
-			throw new IOException("The server does not answer", ex);
-		}
-	}
-
-	private EmbeddedPostgres launch(@Nullable Integer port) throws IOException {
+	private EmbeddedPostgres launch() throws IOException {
 		EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
+			.setPort(this.port)
 			.setDataDirectory(this.dataDirectory)
 			.setCleanDataDirectory(false)
 			// cached Spring contexts still need the server in their own shutdown hook
 			.setRegisterShutdownHook(false)
 			.setLocaleConfig("locale", "C")
-			.setPGStartupWait(Duration.ofSeconds(60));
+			.setPGStartupWait(Polling.TIMEOUT);
 		this.config.forEach(builder::setServerConfig);
-		if (port != null) {
-			builder.setPort(port);
-		}
 		return builder.start();
 	}
 
 	JdbcAddress address() {
-		return JdbcAddress.parse("jdbc:postgresql://localhost:" + this.postgres.getPort() + "/postgres",
+		return JdbcAddress.parse("jdbc:postgresql://localhost:" + this.port + "/postgres",
 				Map.of("user", "postgres", "password", "postgres"));
 	}
 
@@ -198,7 +162,7 @@ final class EmbeddedServer implements AutoCloseable {
 		catch (IOException ex) {
 			// it has ended meanwhile
 		}
-		Polling.await("end of PostgreSQL").atMost(STOP_TIMEOUT).until(() -> !Files.exists(pidFile));
+		Polling.await("end of PostgreSQL").until(() -> !Files.exists(pidFile));
 	}
 
 	private static void run(String... command) throws IOException {
@@ -217,7 +181,7 @@ final class EmbeddedServer implements AutoCloseable {
 			return;
 		}
 		try {
-			this.postgres = launch(this.postgres.getPort());
+			this.postgres = launch();
 			this.running = true;
 		}
 		catch (IOException ex) {

@@ -2,7 +2,6 @@ package dev.workhorse.testsupport;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +65,7 @@ public final class PgBouncer implements AutoCloseable {
 	private static PgBouncer start(TestDatabase database, String mode, int sessions) {
 		URI address = URI.create(database.jdbcUrl().substring("jdbc:".length()));
 		try {
-			int port = freePort();
+			int port = Ports.reserve();
 			Path settings = Files.createTempFile("pgbouncer", ".ini");
 			Files.writeString(settings, SETTINGS.formatted(address.getHost(), address.getPort(), database.username(),
 					database.password(), port, mode, sessions));
@@ -86,12 +85,6 @@ public final class PgBouncer implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket free = new ServerSocket(0)) {
-			return free.getLocalPort();
 		}
 	}
 

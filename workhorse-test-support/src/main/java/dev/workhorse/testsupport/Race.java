@@ -30,12 +30,12 @@ public final class Race {
 	}
 
 	/**
-	 * Prepares a race that fails after 60 seconds.
+	 * Prepares a race that fails after {@link Polling#TIMEOUT} without progress.
 	 * @param threads how many threads take part
 	 * @return the race
 	 */
 	public static Race of(int threads) {
-		return new Race(threads, Duration.ofSeconds(60));
+		return new Race(threads, Polling.TIMEOUT);
 	}
 
 	public Race withTimeout(Duration timeout) {
@@ -103,11 +103,10 @@ public final class Race {
 	}
 
 	private <T extends @Nullable Object> Outcomes<T> collect(List<FutureTask<Outcome<T>>> runs, List<Thread> racers) {
-		long deadline = System.nanoTime() + this.timeout.toNanos();
 		List<Outcome<T>> outcomes = new ArrayList<>();
 		try {
 			for (FutureTask<Outcome<T>> run : runs) {
-				outcomes.add(run.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+				outcomes.add(await(run));
 			}
 			return new Outcomes<>(List.copyOf(outcomes));
 		}
@@ -120,6 +119,20 @@ public final class Race {
 		catch (Exception ex) {
 			racers.forEach(Thread::interrupt);
 			throw new IllegalStateException("Race broken off", ex);
+		}
+	}
+
+	private <T extends @Nullable Object> Outcome<T> await(FutureTask<Outcome<T>> run) throws Exception {
+		Progress progress = new Progress(this.timeout, TestDatabase::countJobs, System::nanoTime);
+		while (true) {
+			try {
+				return run.get(this.timeout.toNanos() / 2, TimeUnit.NANOSECONDS);
+			}
+			catch (TimeoutException ex) {
+				if (progress.hasStopped()) {
+					throw ex;
+				}
+			}
 		}
 	}
 

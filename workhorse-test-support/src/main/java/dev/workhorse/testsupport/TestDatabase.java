@@ -2,20 +2,27 @@ package dev.workhorse.testsupport;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * A database that belongs to one test class: a copy of a template that is migrated once
@@ -29,6 +36,11 @@ public final class TestDatabase implements AutoCloseable {
 
 	private static final Map<TemplateKey, String> TEMPLATES = new ConcurrentHashMap<>();
 
+	private static final Set<TestDatabase> OPEN = ConcurrentHashMap.newKeySet();
+
+	/** At most one database for each template, waiting for its next class. */
+	private static final Map<String, ReusedDatabase> IDLE = new ConcurrentHashMap<>();
+
 	private final PostgresServer server;
 
 	private final String name;
@@ -37,9 +49,56 @@ public final class TestDatabase implements AutoCloseable {
 
 	private @Nullable DataSource dataSource;
 
+	private Runnable disposal;
+
 	private TestDatabase(PostgresServer server, String name) {
 		this.server = server;
 		this.name = name;
+		this.disposal = () -> drop(server, name);
+		OPEN.add(this);
+	}
+
+	/**
+	 * Borrows a database on the shared server, which an earlier class may have used. It
+	 * has the schema and the rows of the template, but its statistics, dead rows and
+	 * plans can differ.
+	 * @param templateName names the template within this JVM
+	 * @param migration fills the template; runs once per JVM and template name
+	 * @return the database, to be closed by the test
+	 */
+	public static TestDatabase borrow(String templateName, Consumer<DataSource> migration) {
+		PostgresServer server = PostgresServer.shared();
+		ReusedDatabase reused = Objects.requireNonNullElseGet(IDLE.remove(templateName), () -> {
+			String name = copyTemplate(server, templateName, migration);
+			dropAtExit(server, name);
+			return new ReusedDatabase(name, pool(server.jdbcUrl(name), name));
+		});
+		TestDatabase database = new TestDatabase(server, reused.name());
+		database.dataSource = database.whileOpen(reused.pool());
+		database.disposal = () -> {
+			if (!reused.restore() || IDLE.putIfAbsent(templateName, reused) != null) {
+				reused.pool().close();
+				drop(server, reused.name());
+			}
+		};
+		return database;
+	}
+
+	/**
+	 * Keeps a node that its test has not stopped away from the jobs of the next class.
+	 */
+	private DataSource whileOpen(DataSource pool) {
+		return new DelegatingDataSource(pool) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				if (!OPEN.contains(TestDatabase.this)) {
+					throw new SQLException("The test database " + TestDatabase.this.name + " has been closed");
+				}
+				return super.getConnection();
+			}
+
+		};
 	}
 
 	/**
@@ -61,20 +120,45 @@ public final class TestDatabase implements AutoCloseable {
 	 * @return the database, to be closed by the test
 	 */
 	public static TestDatabase createOn(PostgresServer server, String templateName, Consumer<DataSource> migration) {
+		return new TestDatabase(server, copyTemplate(server, templateName, migration));
+	}
+
+	private static String copyTemplate(PostgresServer server, String templateName, Consumer<DataSource> migration) {
 		String template = TEMPLATES.computeIfAbsent(new TemplateKey(server, templateName),
 				(key) -> createTemplate(key, migration));
 		String name = RUN + "_" + SEQUENCE.incrementAndGet();
 		server.execute("create database " + name + " template " + template);
-		return new TestDatabase(server, name);
+		return name;
+	}
+
+	/**
+	 * Counts the jobs and outcomes in each open database, as a measure of progress.
+	 */
+	static Map<String, String> countJobs() {
+		return OPEN.stream().collect(Collectors.toMap(TestDatabase::name, TestDatabase::countOwnJobs));
+	}
+
+	private String countOwnJobs() {
+		try (Connection connection = newConnection(); Statement statement = connection.createStatement()) {
+			// The test may have locked a table.
+			statement.setQueryTimeout(2);
+			ResultSet counts = statement.executeQuery(
+					"""
+							select concat((select count(*) from workhorse.job), '/', (select count(*) from workhorse.job_outcome))
+							""");
+			counts.next();
+			return counts.getString(1);
+		}
+		catch (SQLException ex) {
+			return "unknown";
+		}
 	}
 
 	private static String createTemplate(TemplateKey key, Consumer<DataSource> migration) {
 		String template = RUN + "_t" + SEQUENCE.incrementAndGet() + "_" + key.name();
 		PostgresServer server = key.server();
 		server.execute("create database " + template);
-		if (server.outlivesJvm()) {
-			Runtime.getRuntime().addShutdownHook(new Thread(() -> drop(server, template), "drop-" + template));
-		}
+		dropAtExit(server, template);
 		try (HikariDataSource dataSource = new HikariDataSource(pool(server.jdbcUrl(template), "template"))) {
 			migration.accept(dataSource);
 		}
@@ -90,6 +174,12 @@ public final class TestDatabase implements AutoCloseable {
 		// connection until another gives one back: seen once in 400 bursts
 		config.setMinimumIdle(5);
 		return config;
+	}
+
+	private static void dropAtExit(PostgresServer server, String database) {
+		if (server.outlivesJvm()) {
+			Runtime.getRuntime().addShutdownHook(new Thread(() -> drop(server, database), "drop-" + database));
+		}
 	}
 
 	private static void drop(PostgresServer server, String database) {
@@ -151,12 +241,14 @@ public final class TestDatabase implements AutoCloseable {
 	}
 
 	/**
-	 * Closes the pools, cuts all other connections and drops the database.
+	 * Closes the pools, cuts all other connections and drops or returns the database.
 	 */
 	@Override
 	public void close() {
-		this.pools.forEach(HikariDataSource::close);
-		drop(this.server, this.name);
+		if (OPEN.remove(this)) {
+			this.pools.forEach(HikariDataSource::close);
+			this.disposal.run();
+		}
 	}
 
 	@Override

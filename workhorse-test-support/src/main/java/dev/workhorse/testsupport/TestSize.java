@@ -21,12 +21,7 @@ public final class TestSize {
 		return (isFull()) ? full : quick;
 	}
 
-	/**
-	 * Returns whether this run includes the cases that are too slow for an ordinary
-	 * build.
-	 * @return whether this is the nightly build
-	 */
-	public static boolean isFull() {
+	static boolean isFull() {
 		return Boolean.getBoolean(PROPERTY);
 	}
 

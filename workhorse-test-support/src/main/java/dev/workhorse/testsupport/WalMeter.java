@@ -15,8 +15,6 @@ public final class WalMeter {
 
 	private static final Duration QUIET = Duration.ofMillis(300);
 
-	private static final Duration SETTLE_TIMEOUT = Polling.TIMEOUT;
-
 	private final JdbcTemplate jdbc;
 
 	private WalMeter(DataSource dataSource) {
@@ -60,9 +58,7 @@ public final class WalMeter {
 	 */
 	public void settle() {
 		Rest rest = new Rest();
-		Polling.await("WAL position at rest")
-			.atMost(SETTLE_TIMEOUT)
-			.until(rest::observe, (quiet) -> quiet.compareTo(QUIET) >= 0);
+		Polling.await("WAL position at rest").until(rest::observe, (quiet) -> quiet.compareTo(QUIET) >= 0);
 	}
 
 	private long position() {

@@ -3,6 +3,7 @@ package dev.workhorse.testsupport;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,16 +12,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link ChildJvm}.
  */
+@Tag(Kind.PROCESS)
 class ChildJvmIntegrationTests {
-
-	private static final Duration TIMEOUT = Polling.TIMEOUT;
 
 	@Test
 	void killedJvmRunsNoShutdownHook() {
 		try (ChildJvm child = ChildJvm.of(Ticker.class).args("hello").env("GREETED", "world").start()) {
-			assertThat(child.awaitLine("hello", TIMEOUT)).isEqualTo("hello world");
+			assertThat(child.awaitLine("hello")).isEqualTo("hello world");
 			child.kill9();
-			assertThat(child.exitCode(TIMEOUT)).isEqualTo(137);
+			assertThat(child.exitCode()).isEqualTo(137);
 			assertThat(child.lines()).doesNotContain("hook");
 		}
 	}
@@ -28,17 +28,17 @@ class ChildJvmIntegrationTests {
 	@Test
 	void terminatedJvmRunsItsShutdownHook() {
 		try (ChildJvm child = ChildJvm.of(Ticker.class).args("hello").env("GREETED", "world").start()) {
-			child.awaitLine("tick", TIMEOUT);
+			child.awaitLine("tick");
 			child.terminate();
-			assertThat(child.awaitLine("hook", TIMEOUT)).isEqualTo("hook");
-			assertThat(child.exitCode(TIMEOUT)).isEqualTo(143);
+			assertThat(child.awaitLine("hook")).isEqualTo("hook");
+			assertThat(child.exitCode()).isEqualTo(143);
 		}
 	}
 
 	@Test
 	void pausedJvmStandsStillUntilResumed() {
 		try (ChildJvm child = ChildJvm.of(Ticker.class).args("hello").env("GREETED", "world").start()) {
-			child.awaitLine("tick 3", TIMEOUT);
+			child.awaitLine("tick 3");
 			child.pause();
 			int printed = child.lines().size();
 			LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
@@ -46,7 +46,7 @@ class ChildJvmIntegrationTests {
 			assertThat(child.lines()).hasSizeLessThanOrEqualTo(printed + 2);
 			int paused = child.lines().size();
 			child.resume();
-			child.awaitLine("tick " + (paused + 5), TIMEOUT);
+			child.awaitLine("tick " + (paused + 5));
 			assertThat(child.isAlive()).isTrue();
 		}
 	}
@@ -54,7 +54,7 @@ class ChildJvmIntegrationTests {
 	@Test
 	void jvmThatEndsEarlyFailsTheWaitWithItsOutput() {
 		try (ChildJvm child = ChildJvm.of(Ticker.class).start()) {
-			assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> child.awaitLine("hello", TIMEOUT))
+			assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> child.awaitLine("hello"))
 				.withMessageContaining("ArrayIndexOutOfBounds");
 		}
 	}

@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for {@link Polling}.
@@ -29,10 +28,15 @@ class PollingTests {
 
 	@Test
 	void failureNamesTheConditionAndTheLastValue() {
-		assertThatExceptionOfType(ConditionTimeoutException.class).isThrownBy(
-				() -> Polling.await("the moon").atMost(Duration.ofMillis(30)).until(() -> "cheese", String::isEmpty))
-			.withMessageContaining("the moon")
-			.withMessageContaining("cheese");
+		assertThatThrownBy(() -> Polling.await("the moon", Duration.ofMillis(200), () -> "nothing")
+			.until(() -> "cheese", String::isEmpty)).hasMessageContaining("the moon").hasMessageContaining("cheese");
+	}
+
+	@Test
+	void ignoredExceptionsDoNotKeepAWaitAlive() {
+		assertThatThrownBy(() -> Polling.await("the moon", Duration.ofMillis(200), () -> "nothing")
+			.ignoreExceptions()
+			.until(() -> Integer.parseInt("cheese") > 0)).hasMessageContaining("Gave up waiting for the moon");
 	}
 
 }

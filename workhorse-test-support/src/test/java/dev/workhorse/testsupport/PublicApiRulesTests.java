@@ -9,12 +9,14 @@ import java.util.Set;
 
 import javax.tools.ToolProvider;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COMPATIBILITY)
 class PublicApiRulesTests {
 
 	@TempDir

@@ -8,10 +8,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COMPATIBILITY)
 class ReleasedListsTests {
 
 	@Test

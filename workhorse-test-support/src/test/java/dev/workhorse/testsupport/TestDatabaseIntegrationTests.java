@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -61,6 +62,7 @@ class TestDatabaseIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void ownServerKeepsDataAndPortOverARestart() {
 		try (OwnPostgresServer own = PostgresServer.startOwn();
 				TestDatabase database = TestDatabase.createOn(own.server(), "own", this::migrate)) {

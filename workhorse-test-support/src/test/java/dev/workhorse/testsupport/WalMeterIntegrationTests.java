@@ -1,5 +1,6 @@
 package dev.workhorse.testsupport;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link WalMeter}.
  */
+@Tag(Kind.COST)
 class WalMeterIntegrationTests {
 
 	@Test

@@ -1,6 +1,5 @@
 package dev.workhorse.sample.feed;
 
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -72,7 +71,6 @@ class WebhookFeedIntegrationTests {
 
 	private static String awaitReport(CapturedOutput output, int number) {
 		String[] parts = Polling.await("report " + number)
-			.atMost(Duration.ofMinutes(3))
 			.until(() -> output.getOut().split("Still serving", -1), (reports) -> reports.length > number);
 		return parts[number - 1];
 	}

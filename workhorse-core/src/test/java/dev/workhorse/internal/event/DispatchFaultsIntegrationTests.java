@@ -10,12 +10,13 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,7 @@ class DispatchFaultsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	@Nightly
+	@Tag(Kind.PROCESS)
 	void nodeKilledBetweenSubscribersIsFollowedByAnotherThatGoesOn(boolean sessionKilledToo) {
 		// H3
 		UUID id = this.events.emit("crash", 1, EmitOptions.defaults());

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Emitters implements AutoCloseable {
 
-	/** How long is waited for what should take no time. */
-	static final Duration PATIENCE = Polling.TIMEOUT;
-
 	private final CoreDatabase database;
 
 	private final List<Workhorse> running = new ArrayList<>();
@@ -90,7 +87,6 @@ final class Emitters implements AutoCloseable {
 
 	void awaitDispatch() {
 		Polling.await("all dispatched")
-			.atMost(PATIENCE)
 			.until(() -> Boolean.TRUE.equals(this.database.jdbc()
 				.queryForObject("select not exists (select from workhorse.event where dispatched_at is null)",
 						Boolean.class)));

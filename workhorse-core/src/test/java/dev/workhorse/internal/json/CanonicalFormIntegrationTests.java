@@ -41,7 +41,7 @@ class CanonicalFormIntegrationTests {
 		database.close();
 	}
 
-	@Property(tries = 200)
+	@Property(tries = 200, seed = "1")
 	void jsonbKeepsTheForm(@ForAll("values") Object value, @ForAll Random random) throws SQLException {
 		assertKept(JsonSamples.spell(value, random));
 	}

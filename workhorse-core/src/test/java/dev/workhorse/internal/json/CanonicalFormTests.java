@@ -21,12 +21,12 @@ class CanonicalFormTests {
 
 	private final JsonCanonicalizer canonicalizer = new JsonCanonicalizer("payload", 1_000_000);
 
-	@Property(tries = 500)
+	@Property(tries = 500, seed = "1")
 	void everySpellingOfAValueHasOneForm(@ForAll("values") Object value, @ForAll Random one, @ForAll Random other) {
 		assertThat(canonical(JsonSamples.spell(value, one))).isEqualTo(canonical(JsonSamples.spell(value, other)));
 	}
 
-	@Property(tries = 500)
+	@Property(tries = 500, seed = "1")
 	void twoValuesHaveOneFormOnlyIfTheyAreEqual(@ForAll("values") Object one, @ForAll("values") Object other,
 			@ForAll Random random) {
 		boolean sameForm = canonical(JsonSamples.spell(one, random))
@@ -34,18 +34,18 @@ class CanonicalFormTests {
 		assertThat(sameForm).isEqualTo(JsonSamples.meaning(one).equals(JsonSamples.meaning(other)));
 	}
 
-	@Property(tries = 500)
+	@Property(tries = 500, seed = "1")
 	void formOfTheFormIsTheForm(@ForAll("values") Object value, @ForAll Random random) {
 		String form = canonical(JsonSamples.spell(value, random));
 		assertThat(canonical(form)).isEqualTo(form);
 	}
 
-	@Property(tries = 500)
+	@Property(tries = 500, seed = "1")
 	void numbersAreKeptToTheLastDigit(@ForAll("numbers") BigDecimal number, @ForAll Random random) {
 		assertThat(new BigDecimal(canonical(JsonSamples.spell(number, random)))).isEqualByComparingTo(number);
 	}
 
-	@Property(tries = 1_000)
+	@Property(tries = 1_000, seed = "1")
 	void formIsThatOfTheReleases(@ForAll("values") Object one, @ForAll("values") Object other, @ForAll Random random)
 			throws IOException {
 		String first = JsonSamples.spell(one, random);
@@ -54,7 +54,7 @@ class CanonicalFormTests {
 		assertFormOfTheReleases("{\"b\":%s,\"a\":%s,\"b\":[%s,{}],\"a\":%s}".formatted(first, second, second, first));
 	}
 
-	@Property(tries = 500)
+	@Property(tries = 500, seed = "1")
 	void integersHaveTheFormOfTheReleases(@ForAll BigInteger number, @ForAll @IntRange(max = 30) int zeros)
 			throws IOException {
 		assertFormOfTheReleases("[-0,0,%s,%s]".formatted(number, number.multiply(BigInteger.TEN.pow(zeros))));

@@ -18,19 +18,22 @@ import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestSize;
 import dev.workhorse.workflow.LinkedJob;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Kind.COST)
 class LinkCostIntegrationTests extends AbstractLinkTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+	private static final CoreDatabase database = CoreDatabase.unusedAndFrozenAt(START);
 
 	LinkCostIntegrationTests() {
 		super(database);

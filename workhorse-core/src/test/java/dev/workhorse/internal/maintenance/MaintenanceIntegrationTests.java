@@ -4,8 +4,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +37,7 @@ class MaintenanceIntegrationTests {
 	private final CoreDatabase database = CoreDatabase.create();
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void nodeThatDiesHalfWayHarmsNothingAndAnotherGoesOn() {
 		// seen elsewhere: riverqueue/river#1258
 		finished(5_000);

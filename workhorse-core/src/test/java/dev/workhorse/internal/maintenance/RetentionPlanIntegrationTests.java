@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,10 +26,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What looking for finished jobs to remove reads, with 30,000 that are to stay: those
  * whose handler keeps them for longer than others must not be looked at each time.
  */
+@Tag(Kind.COST)
 class RetentionPlanIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static final String WORKER_SESSION = "set enable_seqscan = off; set jit = off";
 

@@ -9,8 +9,10 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,12 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * With JIT, a retry of five dependent jobs took PostgreSQL more than five seconds.
  */
+@Tag(Kind.COST)
 class JitIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("ada", "the provider is back");
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	@BeforeAll
 	static void noteTheSettingAtEachChange() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.VacuumBlocker;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
@@ -20,6 +21,7 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
@@ -32,6 +34,7 @@ import static org.assertj.core.api.Assertions.within;
  * Runs on a server of its own, because any open transaction of a server can be the
  * answer.
  */
+@Tag(Kind.PROCESS)
 class VacuumBlockersIntegrationTests {
 
 	private static final String SNAPSHOT = "begin isolation level repeatable read; select 1";

@@ -8,8 +8,9 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Nodes that are killed at any moment leave no occurrence out and run none twice.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class KilledNodesIntegrationTests {
 
 	private static final int JOBS = 20;
@@ -36,7 +37,7 @@ class KilledNodesIntegrationTests {
 		}
 		for (int kill = 0; kill < KILLS; kill++) {
 			try (ChildJvm child = ChildJvm.of(RecurringJvm.class).args(database.database().jdbcUrl()).start()) {
-				child.awaitLine("working", Duration.ofMinutes(1));
+				child.awaitLine("working");
 				long before = database.count("job");
 				Polling.await("more jobs").until(() -> database.count("job") > before + JOBS);
 				child.kill9();

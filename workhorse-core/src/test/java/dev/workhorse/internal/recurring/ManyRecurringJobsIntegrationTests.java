@@ -6,8 +6,9 @@ import java.util.Map;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,7 +25,7 @@ class ManyRecurringJobsIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	@Test
-	@Nightly
+	@Tag(Kind.COST)
 	void thousandsThatAreDueInTheSameSecondTakeSeconds() {
 		Instant start = Instant.parse("2026-12-01T00:30:00Z");
 		database.clock().freezeAt(start);

@@ -30,7 +30,7 @@ public final class RecurringJvm {
 		dataSource.setUrl(args[0]);
 		Workhorse node = node(dataSource);
 		node.start();
-		Polling.await("working").atMost(Duration.ofMinutes(1)).until(() -> node.workerStatus().working());
+		Polling.await("working").until(() -> node.workerStatus().working());
 		System.out.println("working");
 	}
 

@@ -2,7 +2,9 @@ package dev.workhorse.internal.schema;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.runtime.SchemaMode;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,10 +16,11 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * Tests the refusals without the Citus module. Two tables stand in for Citus's catalog.
  */
+@Tag(Kind.SCHEMA)
 class DistributionIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	@BeforeEach
 	void createCatalog() {

@@ -4,8 +4,10 @@ import javax.sql.DataSource;
 
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * A schema of that name may have been there before.
  */
+@Tag(Kind.SCHEMA)
 class ForeignSchemaIntegrationTests {
 
 	private final TestDatabase database = TestDatabase.create("foreign", (dataSource) -> {

@@ -8,8 +8,10 @@ import javax.sql.DataSource;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * A migration works under unusual settings, or its failure names the real cause.
  */
+@Tag(Kind.SCHEMA)
 class MigrationAdviceIntegrationTests {
 
 	private static final int NEXT = JobSchema.VERSION + 1;

@@ -1,11 +1,11 @@
 package dev.workhorse.internal.schema;
 
 import java.nio.file.Path;
-import java.time.Duration;
 
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The application decides the version of Liquibase. The build copies the oldest that
  * Workhorse supports; {@code -Dworkhorse.liquibase.jar} names another.
  */
-@Nightly
+@Tag(Kind.COMPATIBILITY)
 class OldLiquibaseIntegrationTests {
 
 	private static final Path JAR = Path
@@ -32,7 +32,7 @@ class OldLiquibaseIntegrationTests {
 					.classPath(JAR)
 					.args(database.jdbcUrl())
 					.start()) {
-			assertThat(node.exitCode(Duration.ofMinutes(3))).as(() -> String.join("\n", node.lines())).isZero();
+			assertThat(node.exitCode()).as(() -> String.join("\n", node.lines())).isZero();
 			JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
 			for (String schema : UpgradingJvm.SCHEMAS) {
 				assertThat(JobSchema.version(jdbc, schema, false)).isEqualTo(JobSchema.VERSION + 1);

@@ -21,10 +21,12 @@ import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.DatabaseClock;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,11 +36,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Upgrades the schema of each release, or refuses it with the next step.
  */
+@Tag(Kind.SCHEMA)
 class ReleasedSchemaIntegrationTests {
 
 	@AutoClose
@@ -61,7 +63,6 @@ class ReleasedSchemaIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "VERSION_0", "VERSION_1" })
-	@Nightly
 	void killDuringTheUpgradeLosesNothing(ReleasedDump dump) throws Exception {
 		restore(dump);
 		List<String> jobs = jobs();
@@ -71,7 +72,7 @@ class ReleasedSchemaIntegrationTests {
 			try (ChildJvm node = ChildJvm.of(MigratingJvm.class)
 				.args(this.database.jdbcUrl(), "" + JobSchema.VERSION)
 				.start()) {
-				await().atMost(Duration.ofMinutes(2)).until(() -> JobSchema.isTrue(this.jdbc, """
+				Polling.await().until(() -> JobSchema.isTrue(this.jdbc, """
 						select count(*) > 0 from pg_stat_activity
 						where datname = current_database() and wait_event = 'transactionid'
 						"""));
@@ -114,7 +115,7 @@ class ReleasedSchemaIntegrationTests {
 		String heartbeat = "update workhorse.worker set alive_until = now() + interval '30 seconds'";
 		this.jdbc.update(heartbeat);
 		CompletableFuture<Void> start = CompletableFuture.runAsync(() -> start(SchemaMode.MIGRATE));
-		await().atMost(Duration.ofMinutes(1)).until(() -> this.jdbc.update(heartbeat) > 0 && start.isDone());
+		Polling.await().until(() -> this.jdbc.update(heartbeat) > 0 && start.isDone());
 		assertThatThrownBy(start::join).cause()
 			.isInstanceOf(SchemaException.class)
 			.hasMessageEndingWith("stop all of them, then start this node again");
@@ -182,7 +183,7 @@ class ReleasedSchemaIntegrationTests {
 	}
 
 	private void assertUpgraded(ReleasedDump dump) throws IOException {
-		try (CoreDatabase firstStart = CoreDatabase.create()) {
+		try (CoreDatabase firstStart = CoreDatabase.unused()) {
 			assertThat(SchemaDescription.of(this.jdbc).lines())
 				.containsExactlyElementsOf(SchemaDescription.of(firstStart.jdbc()).lines().toList());
 		}

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SchemaExport}. The tests of the starter apply its output with Flyway.
  */
+@Tag(Kind.SCHEMA)
 class SchemaExportTests {
 
 	private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -11,10 +11,12 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.key.KeySecretException;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Checking the schema instead of changing it, and users with few rights.
  */
+@Tag(Kind.SCHEMA)
 class SchemaRightsIntegrationTests {
 
 	private final TestDatabase database = TestDatabase.create("empty", (dataSource) -> {

@@ -17,10 +17,12 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Upgrades a schema that is in use to the next version, which only tests have.
  */
+@Tag(Kind.SCHEMA)
 class SchemaUpgradeIntegrationTests {
 
 	private static final int NEXT = JobSchema.VERSION + 1;

@@ -6,7 +6,9 @@ import java.util.UUID;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application whose {@code search_path} finds functions of its own before those of
  * PostgreSQL, as some do to move the time in tests.
  */
+@Tag(Kind.SCHEMA)
 class SearchPathIntegrationTests {
 
 	private static final String STRANGER = """
@@ -33,7 +36,7 @@ class SearchPathIntegrationTests {
 			""";
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static HikariDataSource pool;
 

@@ -1,7 +1,9 @@
 package dev.workhorse.internal.schema;
 
 import dev.workhorse.released.ReleasedDump;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The role of an application can use what an upgrade adds, without new grants.
  */
+@Tag(Kind.SCHEMA)
 class UpgradeGrantsIntegrationTests {
 
 	private static final String FIND_BY_PRIVILEGE = """

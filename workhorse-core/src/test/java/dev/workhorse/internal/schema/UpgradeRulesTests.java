@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * No upgrade of the schema keeps requests waiting.
  */
+@Tag(Kind.SCHEMA)
 class UpgradeRulesTests {
 
 	/** Version 1 is exempt: it needs all nodes stopped. Only tests have the last one. */

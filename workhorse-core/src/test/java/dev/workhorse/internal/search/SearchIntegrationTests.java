@@ -27,7 +27,8 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,7 +102,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	@Nightly
+	@Tag(Kind.COST)
 	void stepEndsAfterABoundedNumberOfBytes() {
 		UUID oldest = this.node.queue().enqueue("work", "needle");
 		for (int i = 0; i < 60; i++) {
@@ -113,7 +114,7 @@ class SearchIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	@Nightly
+	@Tag(Kind.COST)
 	void originsCountAgainstTheBytesOfAStep() {
 		database.jdbc()
 			.update("""

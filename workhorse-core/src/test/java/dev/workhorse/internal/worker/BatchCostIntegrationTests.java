@@ -12,8 +12,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * table say that nothing is running: it was analysed before the jobs were claimed, as it
  * is when a full queue begins to be worked off.
  */
+@Tag(Kind.COST)
 class BatchCostIntegrationTests {
 
 	private static final int BATCH = 200;
@@ -40,11 +43,11 @@ class BatchCostIntegrationTests {
 	private static final List<String> CLAIMS = List.of("claim-jobs.sql", "claim-within-limits.sql", "promote-jobs.sql");
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	/** Analysed while it was empty, and not since: as after a quiet time. */
 	@RegisterExtension
-	private static final CoreDatabase quiet = CoreDatabase.create();
+	private static final CoreDatabase quiet = CoreDatabase.unused();
 
 	/** Has planned its statements while the tables were empty, as every worker does. */
 	private static final Connection planned = connect();

@@ -23,14 +23,13 @@ import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.TestSize;
+import dev.workhorse.testsupport.Polling;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Goes up to each bound and past it. Throws if the outcome is wrong.
@@ -61,12 +60,9 @@ public final class BoundsJvm {
 		jvm.requests();
 		jvm.concurrentCalls();
 		jvm.batches();
-		if (TestSize.isFull()) {
-			// each stores more than the heap holds, which takes long
-			jvm.results();
-			jvm.steps();
-			jvm.recurring();
-		}
+		jvm.results();
+		jvm.steps();
+		jvm.recurring();
 		// a node without handlers, never stopped, must let the JVM exit
 		jvm.client.start();
 	}
@@ -182,13 +178,12 @@ public final class BoundsJvm {
 		Workhorse worker = Workhorse.builder(this.pool).handlers(() -> List.of(handlers)).build();
 		worker.start();
 		try {
-			List<String> outcomes = await().atMost(Duration.ofMinutes(2))
-				.until(() -> new JdbcTemplate(this.pool).queryForList("""
-						select concat_ws(' ', state, attempt, error)
-						from workhorse.job_outcome
-						join workhorse.job on id = job_id
-						where type = ?
-						""", String.class, handlers[0].type()), (found) -> found.size() >= jobs);
+			List<String> outcomes = Polling.await().until(() -> new JdbcTemplate(this.pool).queryForList("""
+					select concat_ws(' ', state, attempt, error)
+					from workhorse.job_outcome
+					join workhorse.job on id = job_id
+					where type = ?
+					""", String.class, handlers[0].type()), (found) -> found.size() >= jobs);
 			assertThat(outcomes).hasSameElementsAs(expected);
 		}
 		finally {

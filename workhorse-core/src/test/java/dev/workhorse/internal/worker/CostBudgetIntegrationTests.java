@@ -23,12 +23,14 @@ import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -40,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * One more index lookup for each job exceeds them. Raise one only with a benchmark that
  * shows what it costs.
  */
+@Tag(Kind.COST)
 class CostBudgetIntegrationTests {
 
 	private static final int JOBS = 200;

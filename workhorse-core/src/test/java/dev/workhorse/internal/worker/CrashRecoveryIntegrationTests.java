@@ -12,9 +12,10 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests with a worker in another JVM that is killed or paused.
  */
+@Tag(Kind.PROCESS)
 class CrashRecoveryIntegrationTests {
 
 	@RegisterExtension
@@ -36,9 +38,9 @@ class CrashRecoveryIntegrationTests {
 	@Test
 	void killedNodesJobRunsElsewhereAfterTheLease() {
 		try (ChildJvm child = start("killed", "60000")) {
-			child.awaitLine("working", Nodes.PATIENCE);
+			child.awaitLine("working");
 			UUID job = database.queue().enqueue("killed", "x", EnqueueOptions.defaults().queue("killed"));
-			child.awaitLine("begun 1", Nodes.PATIENCE);
+			child.awaitLine("begun 1");
 			survivor("killed");
 			child.kill9();
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
@@ -50,11 +52,10 @@ class CrashRecoveryIntegrationTests {
 	}
 
 	@Test
-	@Nightly
 	void jobsThatNeverBeganLoseNoAttemptWithTheirNode() {
 		EnqueueOptions options = EnqueueOptions.defaults().queue("innocent");
 		try (ChildJvm child = start("innocent", "60000")) {
-			child.awaitLine("working", Nodes.PATIENCE);
+			child.awaitLine("working");
 			for (int i = 0; i < 60; i++) {
 				this.nodes.await(database.queue().enqueue("innocent", "quick", options), JobState.SUCCEEDED);
 			}
@@ -84,15 +85,15 @@ class CrashRecoveryIntegrationTests {
 	void pausedNodesResultIsRefusedAndItWorksOn() {
 		// seen elsewhere: jobrunr/jobrunr#811, #1118, #1283, #763
 		try (ChildJvm child = start("paused", "1000")) {
-			child.awaitLine("working", Nodes.PATIENCE);
+			child.awaitLine("working");
 			UUID job = database.queue().enqueue("paused", "x", EnqueueOptions.defaults().queue("paused"));
-			child.awaitLine("begun 1", Nodes.PATIENCE);
+			child.awaitLine("begun 1");
 			child.pause();
 			Workhorse survivor = survivor("paused");
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 			survivor.stop(Duration.ofSeconds(5));
 			child.resume();
-			child.awaitLine("Lease lost", Nodes.PATIENCE);
+			child.awaitLine("Lease lost");
 			UUID next = database.queue().enqueue("paused", "x", EnqueueOptions.defaults().queue("paused"));
 			assertThat(this.nodes.await(next, JobState.SUCCEEDED)).returns("\"child\"", JobDetails::result);
 			assertThat(this.nodes.job(job)).isEqualTo(done)

@@ -1,11 +1,11 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.TestSeed;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -31,7 +31,7 @@ public final class EffectsWorker {
 			.pollInterval(Duration.ofMillis(50))
 			.handler(HandlerDefinition.of("effect", Integer.class, (payload, context) -> {
 				jdbc.update("insert into effect values (?, pg_backend_pid())", context.jobId());
-				Nodes.pass(Duration.ofMillis(ThreadLocalRandom.current().nextInt(20)));
+				Nodes.pass(Duration.ofMillis(TestSeed.shared().nextInt(20)));
 				return payload;
 			}).inTransaction())
 			.build()

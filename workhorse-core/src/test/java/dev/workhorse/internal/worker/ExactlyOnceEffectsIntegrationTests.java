@@ -13,10 +13,12 @@ import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the time, while some that run are superseded. The table has no constraint: nothing but
  * the transaction keeps a row from being there twice, or not at all.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class ExactlyOnceEffectsIntegrationTests {
 
 	@RegisterExtension
@@ -43,8 +45,6 @@ class ExactlyOnceEffectsIntegrationTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(1);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
-
 	private final List<ChildJvm> children = new ArrayList<>();
 
 	@AfterEach
@@ -54,9 +54,7 @@ class ExactlyOnceEffectsIntegrationTests {
 
 	@Test
 	void everyJobTakesEffectOnceWhateverHappensToItsNodes() {
-		long seed = System.nanoTime();
-		Random random = new Random(seed);
-		System.out.println("seed " + seed);
+		Random random = new Random(TestSeed.or(1));
 		database.jdbc().execute("create table effect (job_id uuid not null, backend int not null)");
 		Conductor conductor = database.conductor();
 		conductor
@@ -71,17 +69,15 @@ class ExactlyOnceEffectsIntegrationTests {
 		for (int blow = 1; blow <= BLOWS; blow++) {
 			long reached = (long) JOBS * blow / (BLOWS + 1) + random.nextInt(JOBS / BLOWS / 2);
 			Polling.await(reached + " executions")
-				.atMost(PATIENCE)
 				.until(() -> database.count("job_outcome where state = 'succeeded'") >= reached);
 			int victim = Polling.await("a node at work")
-				.atMost(PATIENCE)
 				.until(() -> nodeAtWork(random), (found) -> found >= 0 || database.count("job_run") == 0);
 			if (victim >= 0) {
 				cutOff++;
 				strike(victim, blow % BLOWS_PER_PAUSE == pausingBlow);
 			}
 		}
-		Polling.await("all executions").atMost(PATIENCE).until(() -> database.count("job_run") == 0);
+		Polling.await("all executions").until(() -> database.count("job_run") == 0);
 		int superseded = superseding.join();
 		assertThat(superseded).as("superseded executions").isGreaterThan(MOST_SUPERSEDED / 4);
 		assertThat(database.count("job_outcome where state = 'superseded'")).isEqualTo(superseded);

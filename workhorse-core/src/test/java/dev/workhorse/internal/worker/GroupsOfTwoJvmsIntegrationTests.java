@@ -6,8 +6,9 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Jobs of one concurrency key on two JVMs with 64 threads, of which one JVM is killed.
  */
+@Tag(Kind.PROCESS)
 class GroupsOfTwoJvmsIntegrationTests {
 
 	private static final int JOBS = 160;
@@ -33,7 +35,6 @@ class GroupsOfTwoJvmsIntegrationTests {
 			""";
 
 	@Test
-	@Nightly
 	void neverMoreThanTheLimitOfAGroupRunAndNoneIsStuckAfterACrash() {
 		// seen elsewhere: rails/solid_queue#689, #476
 		try (CoreDatabase database = CoreDatabase.create()) {
@@ -43,8 +44,8 @@ class GroupsOfTwoJvmsIntegrationTests {
 			database.jdbc().execute("create table killed (at timestamptz not null)");
 			Queue queue = database.queue();
 			try (ChildJvm victim = start(database, "victim"); ChildJvm survivor = start(database, "survivor")) {
-				victim.awaitLine("working", Nodes.PATIENCE);
-				survivor.awaitLine("working", Nodes.PATIENCE);
+				victim.awaitLine("working");
+				survivor.awaitLine("working");
 				for (int i = 0; i < JOBS; i++) {
 					String group = "group-" + i % 6;
 					queue.enqueue("grouped", group,

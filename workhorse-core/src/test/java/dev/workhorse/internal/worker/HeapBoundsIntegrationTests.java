@@ -1,20 +1,19 @@
 package dev.workhorse.internal.worker;
 
-import java.time.Duration;
-
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Nightly
+@Tag(Kind.COST)
 class HeapBoundsIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	@Test
 	void smallHeapFinishesWorkWithinTheBoundsAndRefusesTheRest() {
@@ -24,7 +23,7 @@ class HeapBoundsIntegrationTests {
 			.jvmArgs("-XX:TieredStopAtLevel=4")
 			.args(database.database().jdbcUrl())
 			.start()) {
-			assertThat(child.exitCode(Duration.ofMinutes(5))).as(() -> String.join("\n", child.lines())).isZero();
+			assertThat(child.exitCode()).as(() -> String.join("\n", child.lines())).isZero();
 		}
 	}
 

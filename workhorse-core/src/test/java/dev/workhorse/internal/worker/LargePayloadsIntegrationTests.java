@@ -6,8 +6,9 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,13 +17,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for payloads that together are larger than the heap of the worker.
  */
-@Nightly
+@Tag(Kind.COST)
 class LargePayloadsIntegrationTests {
 
 	private static final int LARGE = 150;
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	@Test
 	void largeJobsAndSmallOnesAmongThemRunOnASmallHeap() {
@@ -46,10 +47,8 @@ class LargePayloadsIntegrationTests {
 			.jvmArgs("-Xmx72m", "-XX:-UseSerialGC", "-XX:+UseG1GC")
 			.args(database.database().jdbcUrl())
 			.start()) {
-			child.awaitLine("working", Nodes.PATIENCE);
-			Polling.await("all ended")
-				.atMost(Nodes.PATIENCE.multipliedBy(2))
-				.until(() -> database.count("job_run") == 0);
+			child.awaitLine("working");
+			Polling.await("all ended").until(() -> database.count("job_run") == 0);
 			assertThat(child.lines()).noneMatch((line) -> line.contains("OutOfMemoryError"));
 		}
 		assertThat(database.count("job_outcome where state = 'succeeded' and attempt = 1")).isEqualTo(4_000 + LARGE);

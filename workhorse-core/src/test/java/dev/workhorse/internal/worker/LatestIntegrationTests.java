@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
@@ -31,6 +30,7 @@ import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
+import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -189,16 +189,14 @@ class LatestIntegrationTests {
 				.handler(HandlerDefinition.of("sync", String.class, runs)));
 		}
 		int keys = 12;
-		Outcomes<Integer> callers = Race.of(8).withTimeout(Duration.ofMinutes(5)).run((thread) -> {
+		Outcomes<Integer> callers = Race.of(8).run((thread) -> {
 			for (int i = 0; i < TestSize.of(50, 150); i++) {
-				commit(request, "key-" + ThreadLocalRandom.current().nextInt(keys), thread + "-" + i);
+				commit(request, "key-" + TestSeed.shared().nextInt(keys), thread + "-" + i);
 			}
 			return thread;
 		});
 		assertThat(callers.failures()).isEmpty();
-		Polling.await("all jobs ended")
-			.atMost(Duration.ofMinutes(2))
-			.until(() -> database.count("job_run where type = 'sync'") == 0);
+		Polling.await("all jobs ended").until(() -> database.count("job_run where type = 'sync'") == 0);
 		Map<String, String> last = new ConcurrentHashMap<>();
 		RowCallbackHandler collect = (row) -> last.put(row.getString("key"), row.getString("payload"));
 		database.jdbc().query("select distinct on (key) key, payload from request order by key, id desc", collect);
@@ -212,7 +210,7 @@ class LatestIntegrationTests {
 		database.transaction().executeWithoutResult((status) -> {
 			request.accept(key, payload);
 			database.jdbc().update("insert into request (key, payload) values (?, ?)", key, payload);
-			if (ThreadLocalRandom.current().nextInt(10) == 0) {
+			if (TestSeed.shared().nextInt(10) == 0) {
 				status.setRollbackOnly();
 			}
 		});
@@ -276,7 +274,7 @@ class LatestIntegrationTests {
 				this.overlaps.incrementAndGet();
 			}
 			try {
-				int chance = ThreadLocalRandom.current().nextInt(10);
+				int chance = TestSeed.shared().nextInt(10);
 				if (chance < 3) {
 					throw new IllegalStateException("now and then");
 				}

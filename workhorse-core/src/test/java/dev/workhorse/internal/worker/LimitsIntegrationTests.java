@@ -22,16 +22,16 @@ import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * How many jobs of a group run at once, and how fast the jobs of a queue start, on all
@@ -155,7 +155,7 @@ class LimitsIntegrationTests {
 	}
 
 	@Test
-	@Nightly
+	@Tag(Kind.COST)
 	void quickJobsAreClaimedAheadUnlessTheirStartsCount() {
 		assertThat(largestClaim((node) -> node.limitPerKey("quick", 1))).isGreaterThan(10);
 		assertThat(largestClaim((node) -> node.ordered("quick"))).isGreaterThan(10);
@@ -319,7 +319,7 @@ class LimitsIntegrationTests {
 				}
 
 			}));
-		await().atMost(Nodes.PATIENCE)
+		Polling.await()
 			.until(() -> called.get() != null && database
 				.count("start_log where queue = '%s' and at >= '%s'".formatted(queue, called.get())) == 1);
 	}

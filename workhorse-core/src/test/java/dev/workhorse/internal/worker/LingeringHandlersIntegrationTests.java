@@ -13,6 +13,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A handler counts until it returns, even if its attempt is over.
@@ -59,7 +59,7 @@ class LingeringHandlersIntegrationTests {
 		});
 		InvokeOptions.Schedulable options = InvokeOptions.dedupeKey("thing").concurrencyKey("key");
 		UUID first = invoke(1, (timesOut) ? options.executionTimeout(TIMEOUT) : options);
-		await().until(() -> this.begun.contains(1));
+		Polling.await().until(() -> this.begun.contains(1));
 		if (timesOut) {
 			this.nodes.await(first, JobState.SCHEDULED);
 		}
@@ -81,28 +81,28 @@ class LingeringHandlersIntegrationTests {
 		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(1));
 		this.nodes.await(first, JobState.FAILED);
 		database.jobs().redrive(first, this.name, new Audit("ada", "it hangs"));
-		await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		Polling.await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
 		this.gate.release(2);
-		await().until(() -> this.begun.equals(List.of(1, 1)));
+		Polling.await().until(() -> this.begun.equals(List.of(1, 1)));
 	}
 
 	@Test
 	void handlerOfAStoppedNodeNoLongerCounts() {
 		Workhorse stopped = start((node) -> node.limitTotal(this.name, 1));
 		invoke(1, InvokeOptions.dedupeKey("thing"));
-		await().until(() -> this.begun.contains(1));
+		Polling.await().until(() -> this.begun.contains(1));
 		UUID second = invoke(2, InvokeOptions.dedupeKey("thing"));
 		stopped.stop(Duration.ZERO);
 		start((node) -> node.limitTotal(this.name, 1));
 		this.nodes.await(second, JobState.SUCCEEDED);
-		await().until(() -> lingering() == 0);
+		Polling.await().until(() -> lingering() == 0);
 	}
 
 	@Test
 	void handlerStillCountsWhileItsNodeLooksDeadAfterAnOutage() {
 		start((node) -> node.limitTotal(this.name, 1));
 		invoke(1, InvokeOptions.dedupeKey("thing"));
-		await().until(() -> this.begun.contains(1));
+		Polling.await().until(() -> this.begun.contains(1));
 		invoke(2, InvokeOptions.dedupeKey("thing"));
 		database.transaction().executeWithoutResult((status) -> {
 			database.jdbc().update("update workhorse.worker set alive_until = now() - interval '1 hour'");
@@ -116,16 +116,16 @@ class LingeringHandlersIntegrationTests {
 	@Test
 	void nodeRemovesHandlersWhoseClaimsItNeverReceived() {
 		start((node) -> node);
-		await().until(() -> database.jdbc().update("""
+		Polling.await().until(() -> database.jdbc().update("""
 				insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, cause, since)
 				select gen_random_uuid(), 1, id, ?, 'work', 'lease-lost', now() - interval '1 minute'
 				from workhorse.worker
 				""", this.name) == 1);
-		await().until(() -> lingering() == 0);
+		Polling.await().until(() -> lingering() == 0);
 	}
 
 	private void assertWaitsForTheFirstHandler(UUID second) {
-		await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		Polling.await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
 		this.gate.release();
 		this.nodes.await(second, JobState.SUCCEEDED);
 		assertThat(lingering()).isZero();

@@ -71,7 +71,7 @@ final class Nodes implements AutoCloseable {
 	}
 
 	JobDetails await(UUID id, JobState state) {
-		Polling.await(state + " of job " + id).atMost(PATIENCE).until(() -> job(id), (job) -> job.state() == state);
+		Polling.await(state + " of job " + id).until(() -> job(id), (job) -> job.state() == state);
 		// the job and its errors are read one after the other
 		return job(id);
 	}

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
@@ -19,6 +18,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TestSeed;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,11 +89,11 @@ class OrderedQueueIntegrationTests {
 		for (int i = 0; i < 3; i++) {
 			startNode();
 		}
-		Polling.await("half of them have ended").atMost(Nodes.PATIENCE.multipliedBy(2)).until(() -> left() < JOBS / 2);
+		Polling.await("half of them have ended").until(() -> left() < JOBS / 2);
 		// gives its jobs back
 		leaving.stop(Duration.ZERO);
 		startNode();
-		Polling.await("all have ended").atMost(Nodes.PATIENCE.multipliedBy(2)).until(() -> {
+		Polling.await("all have ended").until(() -> {
 			// as if nodes had died with some of their jobs
 			database.jdbc()
 				.update("update workhorse.job_run set lease_until = workhorse.clock() - interval '1 s'"
@@ -119,7 +119,7 @@ class OrderedQueueIntegrationTests {
 		return this.nodes.start((node) -> node.workOn("steps", 20)
 			.ordered("steps")
 			.handler(HandlerDefinition.of("step", Integer.class, (number, job) -> {
-				if (ThreadLocalRandom.current().nextInt(8) == 0) {
+				if (TestSeed.shared().nextInt(8) == 0) {
 					throw new IllegalStateException("once more");
 				}
 				return null;

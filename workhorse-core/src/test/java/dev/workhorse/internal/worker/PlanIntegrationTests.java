@@ -8,7 +8,9 @@ import java.util.List;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,10 +22,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the plans of the worker's statements on a table of 100,000 live jobs.
  */
+@Tag(Kind.COST)
 class PlanIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static final List<Lease> RUNNING = new ArrayList<>();
 

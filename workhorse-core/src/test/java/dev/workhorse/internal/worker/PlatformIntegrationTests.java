@@ -29,10 +29,13 @@ import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.PgBouncer;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,7 +49,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Workhorse on databases, drivers and poolers that are not set up in the usual way.
@@ -54,7 +56,7 @@ import static org.awaitility.Awaitility.await;
 class PlatformIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static final HandlerDefinition ECHO = HandlerDefinition.of("echo", String.class,
 			(text, job) -> job.checkpoint("step", String.class, () -> text));
@@ -152,11 +154,12 @@ class PlatformIntegrationTests {
 
 	@Test
 	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	@Tag(Kind.PROCESS)
 	void noSharedSessionListensBehindAPoolerInTransactionMode() throws SQLException {
 		try (PgBouncer bouncer = PgBouncer.inFrontOf(database.database());
 				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
 			start(Workhorse.builder(pool).handler(ECHO));
-			await().atMost(Nodes.PATIENCE).until(() -> !this.logs.containing("a pooler may share").isEmpty());
+			Polling.await().until(() -> !this.logs.containing("a pooler may share").isEmpty());
 			// two open transactions occupy both sessions of the pooler
 			try (Connection first = pool.getConnection(); Connection second = pool.getConnection()) {
 				for (Connection connection : List.of(first, second)) {
@@ -171,6 +174,7 @@ class PlatformIntegrationTests {
 
 	@Test
 	@EnabledIf("dev.workhorse.testsupport.PgBouncer#isInstalled")
+	@Tag(Kind.PROCESS)
 	void nodeListensBehindAPoolerInSessionMode() {
 		try (PgBouncer bouncer = PgBouncer.inSessionMode(database.database());
 				HikariDataSource pool = pool(bouncer.jdbcUrl())) {
@@ -190,7 +194,7 @@ class PlatformIntegrationTests {
 
 	@Test
 	void publicationThatBlocksRetentionIsNamedWithACureThatWorks() {
-		try (CoreDatabase published = CoreDatabase.create()) {
+		try (CoreDatabase published = CoreDatabase.unused()) {
 			JdbcTemplate jdbc = published.jdbc();
 			// since version 18, "full" conflicts with the generated column
 			boolean strict = jdbc.queryForObject("show server_version_num", Integer.class) >= 180_000;
@@ -228,7 +232,7 @@ class PlatformIntegrationTests {
 	}
 
 	private static void exercise(Workhorse node, String queue) {
-		await().atMost(Nodes.PATIENCE).until(() -> node.workerStatus().listening());
+		Polling.await().until(() -> node.workerStatus().listening());
 		EnqueueOptions shortKey = keyed(database.unique("k")).queue(queue);
 		UUID single = node.queue().enqueue("echo", "Grüße", shortKey);
 		List<EnqueueResult> batch = node.queue()
@@ -250,8 +254,7 @@ class PlatformIntegrationTests {
 	}
 
 	private static void awaitState(Workhorse node, UUID job, JobState state) {
-		await().atMost(Nodes.PATIENCE)
-			.untilAsserted(() -> assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(state));
+		Polling.await().untilAsserted(() -> assertThat(node.jobs().find(job).orElseThrow().state()).isEqualTo(state));
 	}
 
 }

@@ -23,9 +23,11 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A provider is down for ten minutes of database time, and one of three nodes is killed
  * during its probe. Nobody touches anything: the test only moves the clock.
  */
+@Tag(Kind.PROCESS)
 class ProviderOutageIntegrationTests {
 
 	private static final int JOBS = TestSize.of(500, 10_000);
@@ -58,22 +61,21 @@ class ProviderOutageIntegrationTests {
 	@Test
 	void everyJobIsDoneOnceAfterFewCalls() {
 		try (ChildJvm child = ChildJvm.of(MailWorker.class)
-			.jvmArgs("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-					"-Dworkhorse.test.full=" + TestSize.isFull())
+			.jvmArgs("-Xmx128m")
 			.args(database.database().jdbcUrl(), this.provider.address())
 			.start()) {
 			for (String name : List.of("a", "b")) {
 				this.nodes.start((node) -> MailWorker.configure(node, name, this.provider.address())
 					.pollInterval(Duration.ofMillis(250)));
 			}
-			child.awaitLine("working", Polling.TIMEOUT);
+			child.awaitLine("working");
 			enqueue();
 			passOutage(child);
 			assertThat(child.isAlive()).as("killed during a probe").isFalse();
 		}
 		this.provider.back = true;
 		database.clock().thaw();
-		Polling.await("all jobs").atMost(Duration.ofMinutes(5)).until(() -> database.count("job_run") == 0);
+		Polling.await("all jobs").until(() -> database.count("job_run") == 0);
 		Map<String, Object> outcomes = database.jdbc()
 			.queryForMap(
 					"select count(*) filter (where state = 'succeeded') as succeeded, max(attempt) as attempts from workhorse.job_outcome");

@@ -11,9 +11,11 @@ import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,10 +24,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for how many statements a worker sends.
  */
+@Tag(Kind.COST)
 class StatementBudgetIntegrationTests {
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);

@@ -20,7 +20,10 @@ import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -32,7 +35,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Steps in an open transaction hold up nobody, whether the handler is transactional or
@@ -65,14 +67,14 @@ class StepLocksIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void frozenNodeIsTakenOver() {
 		try (ChildJvm frozen = ChildJvm.of(FreezingNode.class)
 			.args(database.database().jdbcUrl(), this.type, Boolean.toString(this.transactional))
 			.start()) {
-			await().atMost(Nodes.PATIENCE)
-				.until(() -> database.count("worker where '" + this.type + "' = any (types)") == 1);
+			Polling.await().until(() -> database.count("worker where '" + this.type + "' = any (types)") == 1);
 			UUID job = database.queue().enqueue(this.type, 1);
-			frozen.awaitLine("steps taken", Nodes.PATIENCE);
+			frozen.awaitLine("steps taken");
 			frozen.pause();
 			start((context) -> {
 			});
@@ -98,7 +100,7 @@ class StepLocksIntegrationTests {
 	void cancellationInterruptsTheHandler() {
 		start((job) -> this.gate.acquire());
 		UUID job = database.queue().enqueue(this.type, 1);
-		await().until(this.gate::hasQueuedThreads);
+		Polling.await().until(this.gate::hasQueuedThreads);
 		assertThat(
 				CompletableFuture.supplyAsync(() -> database.jobs().cancelAndInterrupt(job, new Audit("ada", "Hangs"))))
 			.succeedsWithin(Nodes.PATIENCE)
@@ -115,7 +117,7 @@ class StepLocksIntegrationTests {
 			database.conductor().invoke(this.type, 3, later);
 		});
 		UUID job = database.conductor().invoke(this.type, 1, InvokeOptions.latest("thing"));
-		await().until(this.gate::hasQueuedThreads);
+		Polling.await().until(this.gate::hasQueuedThreads);
 		CompletableFuture<UUID> next = CompletableFuture
 			.supplyAsync(() -> database.conductor().invoke(this.type, 2, later));
 		assertThat(next).succeedsWithin(Nodes.PATIENCE);
@@ -136,7 +138,7 @@ class StepLocksIntegrationTests {
 	private void start(ThrowingConsumer<JobContext> afterSteps) {
 		this.nodes.start((node) -> node
 			.handler(FreezingNode.handler(database.dataSource(), this.type, this.transactional, afterSteps)));
-		await().until(() -> database.count("worker where '" + this.type + "' = any (types)") > 0);
+		Polling.await().until(() -> database.count("worker where '" + this.type + "' = any (types)") > 0);
 	}
 
 	/**

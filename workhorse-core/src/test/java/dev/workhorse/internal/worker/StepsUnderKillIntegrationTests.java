@@ -19,8 +19,9 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Nightly;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,15 +31,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A handler of five steps whose process is killed with {@code kill -9} between any two of
  * its lines: each step takes effect once.
  */
-@Nightly
+@Tag(Kind.PROCESS)
 class StepsUnderKillIntegrationTests {
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
 	private static final int PLACES = 7;
-
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	@Test
 	void everyStepTakesEffectOnceWhereverTheProcessIsKilled() {
@@ -50,17 +49,15 @@ class StepsUnderKillIntegrationTests {
 			try (ChildJvm worker = start()) {
 				if (kills == PLACES - 1) {
 					Polling.await("the wait for the event")
-						.atMost(PATIENCE)
 						.until(() -> database.count("job_wait where kind = 'event'") == 1);
 					emit();
 				}
-				assertThat(worker.exitCode(PATIENCE)).isEqualTo(137);
+				assertThat(worker.exitCode()).isEqualTo(137);
 				assertThat(database.jdbc().queryForObject("select count(*) from kill", Integer.class)).isEqualTo(kills);
 			}
 		}
 		try (ChildJvm worker = start()) {
 			JobDetails done = Polling.await("the end")
-				.atMost(PATIENCE)
 				.until(() -> jobs.find(job).orElseThrow(), (found) -> found.state() == JobState.SUCCEEDED);
 			assertThat(done.result()).isEqualTo("\"charged grown yes\"");
 			assertThat(done.attempt()).isEqualTo(PLACES + 1);

@@ -17,6 +17,7 @@ import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * A job that is claimed ahead and has not begun is a waiting job.
@@ -62,13 +62,13 @@ class UnbegunJobsIntegrationTests {
 				}
 				return null;
 			})));
-		await().atMost(Nodes.PATIENCE).until(gate::hasQueuedThreads);
+		Polling.await().until(gate::hasQueuedThreads);
 		int before = begun.get();
 		if (purge) {
 			worker.jobs().purge(this.queue, AUDIT);
 			gate.release(1_000);
 		}
-		await().until(() -> database.count(running) == ((purge) ? 0 : 1));
+		Polling.await().until(() -> database.count(running) == ((purge) ? 0 : 1));
 		assertThat(begun).hasValue(before);
 		assertThat(database.count("job_run where state = 'ready' and attempt > 0 and queue = '" + this.queue + "'"))
 			.isZero();

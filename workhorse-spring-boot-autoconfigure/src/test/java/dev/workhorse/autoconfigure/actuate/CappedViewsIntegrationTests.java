@@ -1,6 +1,5 @@
 package dev.workhorse.autoconfigure.actuate;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.autoconfigure.internal.endpoint.TestRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,7 +25,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 class CappedViewsIntegrationTests {
 
@@ -86,7 +85,7 @@ class CappedViewsIntegrationTests {
 			.toList();
 		this.workhorse.queue().enqueueAll(requests);
 		TestJobStore.application(this.database).withBean(MeterRegistry.class, () -> registry).run((context) -> {
-			await().atMost(Duration.ofMinutes(1))
+			Polling.await()
 				.ignoreExceptions()
 				.until(() -> registry.get("workhorse.capped").tag("gauge", "jobs").gauge().value() == 1);
 			assertThat(registry.get("workhorse.jobs").gauges()).hasSizeLessThanOrEqualTo(201);

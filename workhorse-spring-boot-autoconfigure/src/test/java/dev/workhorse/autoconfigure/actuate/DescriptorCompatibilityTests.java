@@ -8,12 +8,15 @@ import java.util.UUID;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 @SuppressWarnings("deprecation")
+@Tag(Kind.COMPATIBILITY)
 class DescriptorCompatibilityTests {
 
 	private final ActionDescriptor purged = new ActionDescriptor("purge", "purged", "operator", null, 2L);

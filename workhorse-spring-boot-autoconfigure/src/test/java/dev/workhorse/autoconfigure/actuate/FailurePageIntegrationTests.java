@@ -10,6 +10,8 @@ import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An operator follows a dead letter to its failure job and back, in a real browser.
  */
+@Tag(Kind.BROWSER)
 class FailurePageIntegrationTests {
 
 	@RegisterExtension

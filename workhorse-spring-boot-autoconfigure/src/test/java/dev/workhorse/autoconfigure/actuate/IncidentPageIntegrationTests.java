@@ -29,10 +29,12 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
@@ -50,6 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Somebody on call finds out what is wrong, using only visible controls.
  */
+@Tag(Kind.BROWSER)
 class IncidentPageIntegrationTests {
 
 	@RegisterExtension

@@ -27,7 +27,9 @@ import dev.workhorse.operations.SearchHit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests the job list and the queue view through their visible controls.
  */
+@Tag(Kind.BROWSER)
 class JobListPageIntegrationTests {
 
 	@RegisterExtension

@@ -13,8 +13,10 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePause;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +31,7 @@ import static org.assertj.core.api.Assertions.tuple;
  * Tests for postponements, pauses and the breaker on the page, in the health details and
  * in the meters.
  */
+@Tag(Kind.BROWSER)
 class OutagePageIntegrationTests {
 
 	@RegisterExtension

@@ -4,9 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
+@Tag(Kind.BROWSER)
 class OverviewIntegrationTests {
 
 	private static final Path PICTURES = Path.of(System.getProperty("workhorse.pictures", "target"));

@@ -20,11 +20,14 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -37,7 +40,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 /**
  * An operator recovers failed jobs in a real browser. Leaves screenshots in
@@ -45,6 +47,7 @@ import static org.awaitility.Awaitility.await;
  */
 @EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
 		disabledReason = "Chromium is not installed")
+@Tag(Kind.BROWSER)
 class RecoveryPageIntegrationTests {
 
 	private static final List<Integer> ROWS = IntStream.range(0, 40).boxed().toList();
@@ -145,7 +148,8 @@ class RecoveryPageIntegrationTests {
 		UUID job = failedRow();
 		open("failed", "none yet");
 		browser.run("document.querySelector('[type=checkbox]').click()");
-		await().until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
+		Polling.await()
+			.until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
 		browser.run("document.querySelector('.selection button:last-child').click()");
 		confirm("Dismiss 1 job?", "dismiss");
 		browser.awaitText("1 job dismissed.");
@@ -164,7 +168,7 @@ class RecoveryPageIntegrationTests {
 		Conductor conductor = shop.getBean(Conductor.class);
 		UUID stuck = conductor.invoke("sync", true, InvokeOptions.dedupeKey("catalog"));
 		try {
-			await().until(this.handlers.socket::hasQueuedThreads);
+			Polling.await().until(this.handlers.socket::hasQueuedThreads);
 			this.jobs.pause("default", new Audit("test", "let the next job wait"));
 			conductor.invoke("sync", false, InvokeOptions.dedupeKey("catalog"));
 			UUID next = conductor.invoke("sync", false, InvokeOptions.latest("catalog"));

@@ -10,8 +10,10 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -45,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
+@Tag(Kind.BROWSER)
 class SecuredPageIntegrationTests {
 
 	private static final String POLICY = "default-src 'self'; script-src 'self'; style-src 'self'";

@@ -31,6 +31,7 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalWait;
 import dev.workhorse.workflow.Workflows;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -54,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for answering jobs that wait for a signal.
  */
+@Tag(Kind.BROWSER)
 class SignalsPageIntegrationTests {
 
 	@RegisterExtension

@@ -20,6 +20,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -33,6 +34,7 @@ import org.hibernate.engine.jdbc.connections.spi.AbstractDataSourceBasedMultiTen
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -169,6 +171,7 @@ class StoresIntegrationTests {
 
 	@Test
 	@EnabledIf("dev.workhorse.autoconfigure.actuate.Browser#isPresent")
+	@Tag(Kind.BROWSER)
 	void pageLeadsFromTheTotalsToAStoreAndBack() throws Exception {
 		Browser browser = Browser.shared();
 		browser.look(1280, 900, false);

@@ -17,12 +17,14 @@ import dev.workhorse.operations.TimelineEntry;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @EnabledIf(value = "dev.workhorse.autoconfigure.actuate.Browser#isPresent",
 		disabledReason = "There is no Chromium to look at the page with")
+@Tag(Kind.BROWSER)
 class WorkhorsePageIntegrationTests {
 
 	/** Would run if any of it became part of the page. */

@@ -13,11 +13,13 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TcpProxy;
 import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.contributor.Health;
@@ -32,6 +34,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	private static final Duration PATIENCE = Duration.ofSeconds(15);
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void isUpWhileTheHeartbeatReachesTheDatabase() {
 		try (OwnPostgresServer server = PostgresServer.startOwn(); HikariDataSource dataSource = pool(server)) {
 			Workhorse workhorse = workhorse(dataSource, true);

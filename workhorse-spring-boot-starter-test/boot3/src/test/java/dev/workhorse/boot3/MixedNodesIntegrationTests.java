@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,7 +61,7 @@ class MixedNodesIntegrationTests {
 			.args("--spring.datasource.url=" + shop.database().jdbcUrl(), "--spring.main.lazy-initialization=true",
 					"--management.metrics.enable.all=false", "--workhorse.metrics.interval=0")
 			.start();
-		boot4 = new Node(jvm.awaitLine(Shop.PORT + "=", Duration.ofMinutes(3)).split("=", -1)[1]);
+		boot4 = new Node(jvm.awaitLine(Shop.PORT + "=").split("=", -1)[1]);
 	}
 
 	@AfterAll

@@ -18,6 +18,7 @@ import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,6 @@ import org.springframework.dao.ConcurrencyFailureException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Recovery goes oldest first and never runs old content after newer content.
@@ -62,7 +62,7 @@ class RecoveryOrderIntegrationTests extends AbstractRecoveryTests {
 		worker.start();
 		try {
 			assertThat(recovery.all(worker.jobs())).isEqualTo(3);
-			await().until(() -> this.effects.size() == 3);
+			Polling.await().until(() -> this.effects.size() == 3);
 		}
 		finally {
 			worker.stop(Duration.ofSeconds(10));

@@ -141,9 +141,7 @@ class LimitedClaimsIntegrationTests {
 		CompletableFuture<LimitedClaim> claim = database.transaction().execute((status) -> {
 			database.jdbc().queryForList("select workhorse.lock_queue('default', 1, null, null)");
 			CompletableFuture<LimitedClaim> waiting = CompletableFuture.supplyAsync(() -> claim(settings, null, 2));
-			Polling.await("it waits")
-				.atMost(Duration.ofSeconds(10))
-				.until(() -> !database.jdbc().queryForList(WAITING).isEmpty());
+			Polling.await("it waits").until(() -> !database.jdbc().queryForList(WAITING).isEmpty());
 			enqueue("work", OPTIONS.concurrencyKey("late"));
 			return waiting;
 		});

@@ -64,7 +64,7 @@ class OldSnapshotIntegrationTests {
 			delete from workhorse.job""";
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static HikariDataSource session;
 

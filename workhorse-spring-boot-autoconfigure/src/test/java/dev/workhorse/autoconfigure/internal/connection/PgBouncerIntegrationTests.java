@@ -6,9 +6,11 @@ import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.PgBouncer;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -18,6 +20,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @EnabledIf(value = "dev.workhorse.testsupport.PgBouncer#isInstalled", disabledReason = "There is no PgBouncer")
+@Tag(Kind.PROCESS)
 class PgBouncerIntegrationTests {
 
 	@AutoClose

@@ -16,8 +16,8 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurring;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,7 +70,7 @@ class AnnotatedBeansIntegrationTests {
 						assertThat(job.recurrence().every()).hasMinutes(15);
 					});
 				context.getBean(Conductor.class).emit("mail.sent", Map.of("template", "${name}"));
-				Awaitility.await()
+				Polling.await()
 					.untilAsserted(() -> assertThat(this.jdbc
 						.queryForList("select queue from workhorse.job where type = 'subscriber'", String.class))
 						.containsExactly("MAIL"));

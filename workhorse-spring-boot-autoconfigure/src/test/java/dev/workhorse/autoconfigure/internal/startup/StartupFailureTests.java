@@ -11,7 +11,8 @@ import javax.sql.DataSource;
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.testsupport.ChildJvm;
-import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,10 +103,11 @@ class StartupFailureTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void missingLiquibaseIsExplained() {
 		try (ChildJvm application = ChildJvm.of(Application.class).without("liquibase-core").start()) {
-			application.awaitLine(FAILED, Polling.TIMEOUT);
-			application.exitCode(Polling.TIMEOUT);
+			application.awaitLine(FAILED);
+			application.exitCode();
 			assertThat(application.lines()).contains(
 					"Schema 'workhorse' cannot be created or updated without Liquibase, which is not on the class path.")
 				.anyMatch((line) -> line.startsWith("Add org.liquibase:liquibase-core, or apply the SQL that"));

@@ -1,0 +1,128 @@
+package dev.workhorse.testsupport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+
+/**
+ * The last words of a build: its slowest test classes, the tests that were skipped, and
+ * the kinds that it left out.
+ */
+public final class BuildSummary {
+
+	private static final int SLOWEST = 10;
+
+	/** A report of a nested module lies this deep. */
+	private static final int MAX_DEPTH = 5;
+
+	private static final List<Part> KINDS = List.of(new Part(Kind.COST, "plans, budgets and large sizes"),
+			new Part(Kind.SCHEMA, "creating, upgrading and exporting the schema"),
+			new Part(Kind.PROCESS, "racing, chaos, kill -9 and failover"),
+			new Part(Kind.BROWSER, "the page in Chromium"),
+			new Part(Kind.COMPATIBILITY, "releases, Spring Boot 3.5, Citus and other schedulers"));
+
+	private static final Part LINT = new Part("lint", "the formatter, Checkstyle, Error Prone and NullAway");
+
+	private BuildSummary() {
+	}
+
+	/**
+	 * Prints the summary.
+	 * @param args the root directory, the start of the build, {@code groups=} with the
+	 * tag expression, and {@code linted=} with a boolean
+	 */
+	public static void main(String[] args) throws Exception {
+		List<String> lines = new ArrayList<>(describeTests(Path.of(args[0]), Instant.parse(args[1])));
+		lines.addAll(describeOmissions(args[2].substring("groups=".length()), args[3].equals("linted=true")));
+		lines.forEach(System.out::println);
+	}
+
+	static List<String> describeTests(Path root, Instant start)
+			throws IOException, ParserConfigurationException, SAXException {
+		List<Report> reports = new ArrayList<>();
+		for (Path file : findReports(root, start)) {
+			reports.add(Report.read(file));
+		}
+		List<String> lines = new ArrayList<>();
+		lines.add("%d tests ran. The slowest classes:"
+			.formatted(reports.stream().mapToInt((report) -> report.tests() - report.skipped()).sum()));
+		reports.stream()
+			.sorted(Comparator.comparingDouble(Report::seconds).reversed())
+			.limit(SLOWEST)
+			.forEach((report) -> lines
+				.add(String.format(Locale.ROOT, "  %6.1f s  %s", report.seconds(), report.name())));
+		List<Report> incomplete = reports.stream().filter((report) -> report.skipped() > 0).toList();
+		if (!incomplete.isEmpty()) {
+			lines.add("Skipped, because this machine lacks something that they need (see CONTRIBUTING.md):");
+			incomplete.forEach((report) -> lines.add("  %8d  %s".formatted(report.skipped(), report.name())));
+		}
+		return lines;
+	}
+
+	private static List<Path> findReports(Path root, Instant start) throws IOException {
+		try (Stream<Path> files = Files.find(root, MAX_DEPTH,
+				(file, attributes) -> file.toString().matches(".*surefire-reports.TEST-.*\\.xml")
+						&& !attributes.lastModifiedTime().toInstant().isBefore(start))) {
+			return files.sorted().toList();
+		}
+	}
+
+	static List<String> describeOmissions(String groups, boolean linted) {
+		List<Part> omitted = new ArrayList<>(
+				KINDS.stream().filter((kind) -> !groups.isBlank() && !groups.contains(kind.profile())).toList());
+		if (!linted) {
+			omitted.add(LINT);
+		}
+		if (omitted.isEmpty()) {
+			return List.of("This build left out no kind of test.");
+		}
+		List<String> lines = new ArrayList<>(List.of("This build left out:"));
+		omitted.forEach((part) -> lines.add("  -P%-14s %s".formatted(part.profile(), part.description())));
+		lines
+			.add("Add these options to ./mvnw verify. .ci/changed adds those that your changes need, and .ci/run all.");
+		return lines;
+	}
+
+	/**
+	 * Something that a build can leave out.
+	 *
+	 * @param profile the Maven profile that adds it
+	 * @param description what it checks
+	 */
+	private record Part(String profile, String description) {
+	}
+
+	/**
+	 * Surefire's report of one class.
+	 *
+	 * @param name the class
+	 * @param tests how many tests it has
+	 * @param skipped how many of them were skipped
+	 * @param seconds how long it took
+	 */
+	private record Report(String name, int tests, int skipped, double seconds) {
+
+		static Report read(Path file) throws IOException, ParserConfigurationException, SAXException {
+			Element suite = DocumentBuilderFactory.newInstance()
+				.newDocumentBuilder()
+				.parse(file.toFile())
+				.getDocumentElement();
+			return new Report(suite.getAttribute("name"), suite.getElementsByTagName("testcase").getLength(),
+					suite.getElementsByTagName("skipped").getLength(), Double.parseDouble(suite.getAttribute("time")));
+		}
+
+	}
+
+}

@@ -1,0 +1,54 @@
+package dev.workhorse.testsupport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link BuildSummary}.
+ */
+class BuildSummaryTests {
+
+	private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+	@TempDir
+	private Path root;
+
+	@Test
+	void slowestAndSkippedClassesOfThisBuildAreNamed() throws Exception {
+		report("core", "Quick", 0.25, "<testcase/><testcase><skipped/></testcase>", START);
+		report("core/nested", "Slow", 12, "<testcase/><testcase/>", START.plusSeconds(1));
+		report("core", "OfAnEarlierBuild", 99, "<testcase/>", START.minusSeconds(1));
+		assertThat(BuildSummary.describeTests(this.root, START)).map(String::strip)
+			.startsWith("3 tests ran. The slowest classes:", "12.0 s  Slow", "0.3 s  Quick")
+			.endsWith("1  Quick")
+			.hasSize(5);
+	}
+
+	@Test
+	void kindsThatDidNotRunAreNamedWithTheirOptions() {
+		assertThat(String.join("\n", BuildSummary.describeOmissions("none() | cost | none() | process", false)))
+			.contains("-Pschema", "-Pbrowser", "-Pcompatibility", "-Plint", ".ci/changed", ".ci/run")
+			.doesNotContain("-Pcost", "-Pprocess");
+	}
+
+	@Test
+	void buildWithoutAFilterAndWithTheLintersLeavesNothingOut() {
+		assertThat(BuildSummary.describeOmissions("", true)).containsExactly("This build left out no kind of test.");
+	}
+
+	private void report(String module, String name, double seconds, String tests, Instant written) throws IOException {
+		Path file = Files.createDirectories(this.root.resolve(module + "/target/surefire-reports"))
+			.resolve("TEST-" + name + ".xml");
+		Files.writeString(file, "<testsuite name='%s' time='%s'>%s</testsuite>".formatted(name, seconds, tests));
+		Files.setLastModifiedTime(file, FileTime.from(written));
+	}
+
+}
