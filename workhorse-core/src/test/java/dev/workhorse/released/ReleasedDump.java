@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 
 import javax.sql.DataSource;
 
@@ -45,13 +44,6 @@ public enum ReleasedDump {
 
 	public int version() {
 		return this.version;
-	}
-
-	/**
-	 * Return the names of the stored functions that the release's statements call.
-	 */
-	public List<String> calledFunctions() throws IOException {
-		return read("calls.txt").lines().toList();
 	}
 
 	public WorkhorseBuilder builder(DataSource dataSource) {

@@ -8,7 +8,6 @@ import java.util.function.BiConsumer;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.internal.sql.SchemaName;
 import liquibase.Liquibase;
 import liquibase.Scope;
 import liquibase.change.Change;
@@ -48,7 +47,7 @@ final class ChangelogRun extends SpringLiquibase {
 		setResourceLoader(new DefaultResourceLoader(ChangelogRun.class.getClassLoader()));
 		setChangeLog("classpath:dev/workhorse/db/" + file);
 		setLiquibaseSchema(schema);
-		setChangeLogParameters(Map.of("schema", SchemaName.inSql(schema)));
+		setChangeLogParameters(SchemaScripts.placeholders(schema));
 		// Liquibase caches "nothing to do" by database and contexts, and would skip other
 		// files and schemas. Our change sets name no context, so they run in any.
 		setContexts(UUID.randomUUID().toString());

@@ -23,7 +23,10 @@ import org.springframework.util.ClassUtils;
  */
 public final class JobSchema {
 
-	/** The version of the schema this code works with. */
+	/**
+	 * The version of the schema this code works with. {@code .ci/start-schema-version}
+	 * raises it.
+	 */
 	public static final int VERSION = 3;
 
 	private static final Logger logger = LoggerFactory.getLogger(JobSchema.class);
@@ -159,7 +162,7 @@ public final class JobSchema {
 		}
 		if (found < VERSION) {
 			Distribution.refuseOutdated(new JdbcTemplate(this.dataSource), this.name, found);
-			String preparation = (found == 0) ? "stop all nodes of the old release, then " : "";
+			String preparation = (found <= 1) ? "stop all nodes of the old release, then " : "";
 			throw new SchemaException(("Schema '%s' is at version %d, but version %d is needed; "
 					+ "%sset workhorse.schema.mode=migrate, or apply the SQL that \"%s --from=%2$d\" prints")
 				.formatted(this.name, found, VERSION, preparation, sqlCommand()), null);

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import dev.workhorse.internal.sql.SchemaName;
@@ -52,7 +53,8 @@ public final class SchemaScripts {
 	 * listed in a file because not every class loader can list a directory.
 	 */
 	static List<String> upgradeFiles(int version) {
-		String directory = "upgrade-" + version + "/";
+		// The example of the tests has no number, so it can never hide a real upgrade.
+		String directory = (version > JobSchema.VERSION) ? "upgrade-next/" : "upgrade-" + version + "/";
 		return read(directory + "files.txt").lines().sorted().map((name) -> directory + name).toList();
 	}
 
@@ -60,7 +62,15 @@ public final class SchemaScripts {
 		if (!SchemaName.isValid(schema)) {
 			throw new IllegalArgumentException("The schema must be %s, but is '%s'".formatted(SchemaName.RULE, schema));
 		}
-		return read(file).replace("${schema}", SchemaName.inSql(schema));
+		String sql = read(file);
+		for (Map.Entry<String, String> placeholder : placeholders(schema).entrySet()) {
+			sql = sql.replace("${" + placeholder.getKey() + "}", placeholder.getValue());
+		}
+		return sql;
+	}
+
+	static Map<String, String> placeholders(String schema) {
+		return Map.of("schema", SchemaName.inSql(schema), "next", String.valueOf(JobSchema.VERSION + 1));
 	}
 
 	static String read(String file) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -83,15 +84,23 @@ public final class SqlStatement {
 	 * Read the statement at a location on the class path.
 	 */
 	public static SqlStatement read(String path) {
-		String whole = withParts(path);
+		return read(path, SqlStatement::resource);
+	}
+
+	/**
+	 * Read a statement from somewhere other than the class path.
+	 * @param files returns the text of the statement or a part, given its path
+	 */
+	public static SqlStatement read(String path, UnaryOperator<String> files) {
+		String whole = withParts(path, files);
 		return new SqlStatement(path, SqlText.withoutComments(whole).strip(), false, false);
 	}
 
-	private static String withParts(String path) {
-		return INCLUDE.matcher(resource(path)).replaceAll((include) -> {
+	private static String withParts(String path, UnaryOperator<String> files) {
+		return INCLUDE.matcher(files.apply(path)).replaceAll((include) -> {
 			// A class loader does not resolve ".." inside a jar.
 			String part = StringUtils.cleanPath(StringUtils.applyRelativePath(path, include.group(1)));
-			return Matcher.quoteReplacement(withParts(part));
+			return Matcher.quoteReplacement(withParts(part, files));
 		});
 	}
 

@@ -1,14 +1,7 @@
 package dev.workhorse.internal.schema;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
-import dev.workhorse.internal.sql.SqlStatement;
 
 import org.springframework.util.Assert;
 
@@ -21,28 +14,11 @@ import org.springframework.util.Assert;
  */
 record FunctionFile(String path, String sql) {
 
-	static final Path DIRECTORY = Path.of("src/main/resources/dev/workhorse/db/functions");
-
-	private static final Pattern REMOVED_IN = Pattern.compile("removed-in-(\\d+)/.*");
-
-	static List<FunctionFile> all() throws IOException {
-		try (Stream<Path> files = Files.walk(DIRECTORY)) {
-			return files.map((file) -> DIRECTORY.relativize(file).toString().replace('\\', '/'))
-				.filter((path) -> path.endsWith(".sql") && !path.endsWith(".part.sql"))
-				.sorted()
-				.map(FunctionFile::read)
-				.toList();
-		}
-	}
-
-	private static FunctionFile read(String path) {
-		String sql = SqlStatement.read("dev/workhorse/db/functions/" + path).inSchema("${schema}").toString();
-		return new FunctionFile(path, sql.replaceAll("(?m) +$", "").replaceAll("\n{2,}", "\n") + "\n");
-	}
+	private static final Pattern FOR_VERSION = Pattern.compile("for-version-(\\d+)/.*");
 
 	FunctionFile {
 		String start = "create function ${schema}." + name(path) + "(";
-		Assert.isTrue(sql.startsWith(start) && sql.endsWith(";\n") && sql.split("create function").length == 2,
+		Assert.state(sql.startsWith(start) && sql.endsWith(";\n") && sql.split("create function").length == 2,
 				() -> "%s must have one statement, 'create function workhorse.%s(...) ...;'".formatted(path,
 						name(path)));
 	}
@@ -56,11 +32,15 @@ record FunctionFile(String path, String sql) {
 	}
 
 	/**
-	 * Whether the function serves only old nodes, and a version no longer has it.
+	 * Whether the function is kept only for nodes older than a version.
 	 */
-	boolean isRemovedIn(int version) {
-		Matcher removedIn = REMOVED_IN.matcher(this.path);
-		return removedIn.matches() && Integer.parseInt(removedIn.group(1)) <= version;
+	boolean servesOnlyNodesBefore(int version) {
+		Matcher forVersion = FOR_VERSION.matcher(this.path);
+		return forVersion.matches() && Integer.parseInt(forVersion.group(1)) < version;
+	}
+
+	boolean calls(String function) {
+		return this.sql.indexOf("${schema}." + function + "(", this.sql.indexOf('(')) > 0;
 	}
 
 	/**
@@ -68,8 +48,7 @@ record FunctionFile(String path, String sql) {
 	 * SQL function at once, and those of PL/pgSQL when they run.
 	 */
 	boolean needs(FunctionFile other) {
-		return !this.sql.contains("language plpgsql")
-				&& this.sql.indexOf("${schema}." + other.name() + "(", this.sql.indexOf('(')) > 0;
+		return !this.sql.contains("language plpgsql") && calls(other.name());
 	}
 
 	String createOrReplace() {

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.schema;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +35,14 @@ final class FunctionUpgrade {
 
 	/**
 	 * Return the statements, to be run in one transaction.
-	 * @param calledByOldNodes the names of the functions that must keep their signatures
+	 * @param supported the releases whose nodes must keep working
 	 */
-	List<String> statements(Set<String> calledByOldNodes) {
+	List<String> statements(List<ReleasedCalls> supported) {
 		List<String> statements = new ArrayList<>();
 		for (StoredFunction old : this.released) {
 			if (this.sources.values().stream().noneMatch(old::canBeReplacedBy)) {
-				Assert.state(!calledByOldNodes.contains(old.name()),
-						() -> ("Old nodes call %s%s. Keep its file in db/functions/removed-in-%d, and give a new "
-								+ "function another name or other argument types")
-							.formatted(old.name(), old.signature(), JobSchema.VERSION + 1));
+				refuseIfNodesCall(old, supported);
+				refuseIfFunctionsCall(old.name());
 				statements.add("drop function ${schema}.%s(%s);\n".formatted(old.name(),
 						old.argumentTypes().replace(SCHEMA + ".", "${schema}.")));
 			}
@@ -55,6 +54,27 @@ final class FunctionUpgrade {
 		Set<FunctionFile> visited = new HashSet<>();
 		changed.forEach((file) -> addAfterWhatItNeeds(file, changed, visited, statements));
 		return statements;
+	}
+
+	private static void refuseIfNodesCall(StoredFunction function, List<ReleasedCalls> supported) {
+		supported.stream()
+			.filter((release) -> release.functions().contains(function.identity()))
+			.max(Comparator.comparingInt(ReleasedCalls::version))
+			.ifPresent((release) -> {
+				throw new IllegalStateException(
+						"""
+								Nodes of %s call %s, so its parameters and result must stay.
+								Keep it in db/functions/for-version-%d, and give a successor another name or other argument types."""
+							.formatted(release.name(), function.identity(), release.version()));
+			});
+	}
+
+	// PostgreSQL would notice only when the caller runs.
+	private void refuseIfFunctionsCall(String name) {
+		Set<FunctionFile> files = this.sources.keySet();
+		List<String> callers = files.stream().filter((file) -> file.calls(name)).map(FunctionFile::path).toList();
+		Assert.state(callers.isEmpty() || files.stream().anyMatch((file) -> file.name().equals(name)),
+				() -> "Restore the function %s, or remove its calls from %s.".formatted(name, Names.of(callers)));
 	}
 
 	private void addAfterWhatItNeeds(FunctionFile file, List<FunctionFile> changed, Set<FunctionFile> visited,

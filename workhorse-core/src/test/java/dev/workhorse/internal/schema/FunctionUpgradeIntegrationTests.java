@@ -27,6 +27,11 @@ class FunctionUpgradeIntegrationTests {
 
 	private static final String RELEASED = "f(a ${schema}.pair) returns text language sql as $$ select 'a b' $$";
 
+	private static final List<ReleasedCalls> CALLS_F = List.of(new ReleasedCalls("1.0.0", 7, Set.of("f(pair)")),
+			new ReleasedCalls("1.1.0", 8, Set.of("f(pair)")), new ReleasedCalls("1.2.0", 9, Set.of("g()")));
+
+	private static final String OVERLOAD = "f(a int, b text[]) returns int language sql as $$ select 1 $$";
+
 	@AutoClose
 	private static final TestDatabase database = TestDatabase.create("empty", (dataSource) -> {
 	});
@@ -47,14 +52,14 @@ class FunctionUpgradeIntegrationTests {
 
 	@Test
 	void commentsAndLayoutAreNoDifference() {
-		assertThat(upgrade(Set.of("f"), RELEASED.replace("select", "\n  -- it's a comment\n  select\n"))).isEmpty();
+		assertThat(upgrade(CALLS_F, RELEASED.replace("select", "\n  -- it's a comment\n  select\n"))).isEmpty();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "sql as $$ select 'a  b'", "sql as $$ select 'a b--c'", "sql stable as $$ select 'a b'",
 			"sql set jit = off as $$ select 'a b'" })
 	void otherBodyOrAttributeReplacesTheFunction(String change) {
-		assertThat(upgrade(Set.of("f"), RELEASED.replace("sql as $$ select 'a b'", change))).singleElement()
+		assertThat(upgrade(CALLS_F, RELEASED.replace("sql as $$ select 'a b'", change))).singleElement()
 			.asString()
 			.startsWith("create or replace function ${schema}.f(");
 	}
@@ -64,22 +69,42 @@ class FunctionUpgradeIntegrationTests {
 			"f(a int) returns text", "g(a ${schema}.pair) returns text" })
 	void otherSignatureDropsTheFunctionUnlessOldNodesCallIt(String signature) {
 		String changed = signature + RELEASED.substring(RELEASED.indexOf(" language"));
-		assertThatIllegalStateException().isThrownBy(() -> upgrade(Set.of("f"), changed))
-			.withMessageContainingAll("Old nodes call f(", "removed-in-" + (JobSchema.VERSION + 1));
-		run("drop schema source cascade");
-		assertThat(upgrade(Set.of(), changed)).hasSize(2)
+		assertThatIllegalStateException().isThrownBy(() -> upgrade(CALLS_F, changed))
+			.withMessageContainingAll("Nodes of 1.1.0 call f(pair)", "for-version-8");
+		assertThat(upgrade(List.of(), changed)).hasSize(2)
 			.first()
 			.isEqualTo("drop function ${schema}.f(${schema}.pair);\n");
 	}
 
 	@Test
 	void overloadLeavesTheReleasedFunctionAlone() {
-		assertThat(upgrade(Set.of("f"), RELEASED, "f() returns int language sql as $$ select 1 $$")).hasSize(1);
+		assertThat(upgrade(CALLS_F, RELEASED, "f() returns int language sql as $$ select 1 $$")).hasSize(1);
+	}
+
+	@Test
+	void overloadThatNoNodeCallsIsDroppedAlthoughTheyCallItsName() {
+		run(file(OVERLOAD).sql());
+		assertThat(upgrade(CALLS_F, RELEASED)).containsExactly("drop function ${schema}.f(integer, text[]);\n");
+	}
+
+	@Test
+	void overloadThatNodesCallIsNotDroppedAlthoughItsNameStays() {
+		run(file(OVERLOAD).sql());
+		assertThatIllegalStateException().isThrownBy(() -> upgrade(CALLS_F, OVERLOAD))
+			.withMessageContaining("call f(pair)");
+	}
+
+	@Test
+	void functionThatAnotherCallsIsDroppedOnlyIfItHasASuccessor() {
+		String caller = "g() returns text language plpgsql as $$ begin return ${schema}.f(1, null); end $$";
+		assertThatIllegalStateException().isThrownBy(() -> upgrade(List.of(), caller))
+			.withMessage("Restore the function f, or remove its calls from topic/g.sql.");
+		assertThat(upgrade(List.of(), caller, OVERLOAD)).contains("drop function ${schema}.f(${schema}.pair);\n");
 	}
 
 	@Test
 	void sqlFunctionComesAfterThoseThatItCalls() {
-		assertThat(upgrade(Set.of(), RELEASED, "a() returns int language sql as $$ select ${schema}.b() $$",
+		assertThat(upgrade(List.of(), RELEASED, "a() returns int language sql as $$ select ${schema}.b() $$",
 				"b() returns int language sql as $$ select ${schema}.c() $$",
 				"c() returns int language plpgsql as $$ begin return ${schema}.a(); end $$"))
 			.extracting((sql) -> sql.charAt(sql.indexOf('(') - 1))
@@ -89,16 +114,16 @@ class FunctionUpgradeIntegrationTests {
 	@Test
 	void invalidFileIsNamed() {
 		assertThatIllegalStateException()
-			.isThrownBy(() -> upgrade(Set.of(), "g(a no_type) returns int language sql as $$ select 1 $$"))
+			.isThrownBy(() -> upgrade(List.of(), "g(a no_type) returns int language sql as $$ select 1 $$"))
 			.withMessageContainingAll("topic/g.sql", "no_type");
 	}
 
 	/**
 	 * Generate and apply an upgrade, and check that it leads to the given functions.
 	 */
-	private static List<String> upgrade(Set<String> calledByOldNodes, String... functions) {
+	private static List<String> upgrade(List<ReleasedCalls> supported, String... functions) {
 		List<FunctionFile> files = Stream.of(functions).map(FunctionUpgradeIntegrationTests::file).toList();
-		List<String> statements = new FunctionUpgrade(jdbc, files).statements(calledByOldNodes);
+		List<String> statements = new FunctionUpgrade(jdbc, files).statements(supported);
 		statements.forEach(FunctionUpgradeIntegrationTests::run);
 		assertThat(StoredFunction.in(jdbc, FunctionUpgrade.SCHEMA)).isEqualTo(StoredFunction.in(jdbc, "source"));
 		return statements;

@@ -1,10 +1,12 @@
 package dev.workhorse.internal.schema;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -40,7 +42,7 @@ record StoredFunction(String name, String argumentTypes, String signature, Strin
 	 * @param schema has the types that the functions use
 	 */
 	static Map<FunctionFile, StoredFunction> of(List<FunctionFile> files, JdbcTemplate jdbc, String schema) {
-		jdbc.execute("create schema source; set check_function_bodies = off");
+		jdbc.execute("drop schema if exists source cascade; create schema source; set check_function_bodies = off");
 		Map<FunctionFile, StoredFunction> functions = new LinkedHashMap<>();
 		for (FunctionFile file : files) {
 			long newest = jdbc.queryForObject("select max(oid) from pg_proc", Long.class);
@@ -48,12 +50,28 @@ record StoredFunction(String name, String argumentTypes, String signature, Strin
 				jdbc.execute(file.sql().replaceFirst("\\$\\{schema}", "source").replace("${schema}", schema));
 			}
 			catch (DataAccessException ex) {
-				throw new IllegalStateException(file.path() + ": " + ex.getMostSpecificCause().getMessage(), ex);
+				throw new IllegalStateException(
+						"Correct db/functions/%s: %s".formatted(file.path(), ex.getMostSpecificCause().getMessage()),
+						ex);
 			}
 			functions.put(file, find(jdbc, "source", newest).get(0));
 		}
 		jdbc.execute("reset check_function_bodies");
 		return functions;
+	}
+
+	/**
+	 * Name the functions that source files add to a schema, change or remove.
+	 */
+	static List<String> changed(List<FunctionFile> files, JdbcTemplate jdbc, String schema) {
+		List<StoredFunction> stored = in(jdbc, schema);
+		Collection<StoredFunction> wanted = of(files, jdbc, schema).values();
+		return Stream.concat(stored.stream(), wanted.stream())
+			.filter((function) -> !stored.contains(function) || !wanted.contains(function))
+			.map(StoredFunction::name)
+			.distinct()
+			.sorted()
+			.toList();
 	}
 
 	private static List<StoredFunction> find(JdbcTemplate jdbc, String schema, long afterOid) {
@@ -66,6 +84,13 @@ record StoredFunction(String name, String argumentTypes, String signature, Strin
 	private static String normalize(String definition) {
 		return LITERAL_OR_LAYOUT.matcher(definition.substring(definition.indexOf('(')))
 			.replaceAll((match) -> (match.group(1) != null) ? Matcher.quoteReplacement(match.group(1)) : " ");
+	}
+
+	/**
+	 * Return the name and the argument types, which identify it among its overloads.
+	 */
+	String identity() {
+		return "%s(%s)".formatted(this.name, this.argumentTypes.replaceAll("\\w+\\.", ""));
 	}
 
 	boolean canBeReplacedBy(StoredFunction other) {

@@ -1,31 +1,18 @@
 package dev.workhorse.internal.schema;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-
-import dev.workhorse.released.ReleasedDump;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.Assert;
 
 /**
- * Generates the files of the newest upgrade that nobody writes by hand.
+ * Completes the newest upgrade with the files that nobody writes by hand.
  */
 final class UnreleasedUpgrade {
-
-	static final String RESOURCE = "dev/workhorse/db/upgrade-" + JobSchema.VERSION;
-
-	static final Path DIRECTORY = Path.of("src/main/resources", RESOURCE);
 
 	static final String FUNCTIONS = "50-functions.sql";
 
@@ -38,72 +25,79 @@ final class UnreleasedUpgrade {
 			--changeset workhorse:%d-%s splitStatements:false
 			%s""";
 
-	private UnreleasedUpgrade() {
+	private final SchemaSources sources;
+
+	private final JdbcTemplate jdbc;
+
+	private final int version;
+
+	private final Path directory;
+
+	/**
+	 * Prepare the upgrade of a checkout.
+	 * @param jdbc a single connection to an empty database
+	 */
+	UnreleasedUpgrade(SchemaSources sources, JdbcTemplate jdbc) {
+		this.sources = sources;
+		this.jdbc = jdbc;
+		this.version = sources.version();
+		this.directory = sources.upgrade(this.version);
 	}
 
 	/**
-	 * Return the content of each generated file by its name.
-	 * @param jdbc a single connection to an empty database
+	 * Return the SQL of all its files, in the order in which they run.
 	 */
-	static Map<String, String> generate(JdbcTemplate jdbc) throws IOException {
-		SortedSet<String> names = handWritten();
-		createLastRelease(jdbc, names.headSet(FUNCTIONS));
-		List<FunctionFile> sources = FunctionFile.all();
-		sources.forEach((file) -> Assert.state(!file.isRemovedIn(JobSchema.VERSION),
-				() -> "Delete db/functions/%s, and raise oldest_supported_version()".formatted(file.path())));
-		FunctionUpgrade upgrade = new FunctionUpgrade(jdbc, sources);
-		List<String> statements = new ArrayList<>(upgrade.statements(calledByOldNodes(jdbc)));
+	SortedMap<Path, String> scripts() {
+		SortedMap<Path, String> scripts = handWritten();
+		TrialSchema lastRelease = new TrialSchema(this.sources, this.jdbc, FunctionUpgrade.SCHEMA, this.version - 1);
+		scripts.headMap(this.directory.resolve(FUNCTIONS)).forEach(lastRelease::apply);
+		List<FunctionFile> functions = this.sources.functions();
+		FunctionUpgrade upgrade = new FunctionUpgrade(this.jdbc, functions);
+		List<String> statements = new ArrayList<>(upgrade.statements(supportedReleases(functions)));
 
 		// Nodes take the upgrade for done once they see the version, so it comes last.
-		String version = statements.stream()
+		String setVersion = statements.stream()
 			.filter((sql) -> sql.startsWith("create or replace function ${schema}.schema_version("))
 			.findFirst()
-			.orElseThrow(() -> new IllegalStateException("Let schema_version.sql return " + JobSchema.VERSION));
-		statements.remove(version);
-		Map<String, String> files = new TreeMap<>();
-		files.put(VERSION, CHANGE_SET.formatted(JobSchema.VERSION, "version", version));
+			.orElseThrow(() -> new IllegalStateException("Let schema_version.sql return ${version}."));
+		statements.remove(setVersion);
+		scripts.put(this.directory.resolve(VERSION), CHANGE_SET.formatted(this.version, "version", setVersion));
 		if (!statements.isEmpty()) {
-			files.put(FUNCTIONS, CHANGE_SET.formatted(JobSchema.VERSION, "functions", String.join("\n", statements)));
+			scripts.put(this.directory.resolve(FUNCTIONS),
+					CHANGE_SET.formatted(this.version, "functions", String.join("\n", statements)));
 		}
-		names.addAll(files.keySet());
-		files.put("files.txt", String.join("\n", names) + "\n");
-		return files;
+		return scripts;
 	}
 
-	static boolean isFrozen() throws IOException {
-		return Files.readString(Path.of("src/test/resources/released/SHA256SUMS")).contains(RESOURCE + "/");
-	}
-
-	private static SortedSet<String> handWritten() throws IOException {
-		Files.createDirectories(DIRECTORY);
-		try (Stream<Path> files = Files.list(DIRECTORY)) {
-			return new TreeSet<>(files.map((file) -> file.getFileName().toString())
-				.filter((name) -> name.endsWith(".sql") && !name.equals(FUNCTIONS) && !name.equals(VERSION))
-				.toList());
-		}
-	}
-
-	private static void createLastRelease(JdbcTemplate jdbc, Set<String> earlierChanges) throws IOException {
-		String schema = FunctionUpgrade.SCHEMA;
-		jdbc.execute("create schema " + schema + ";" + SchemaScripts.read(SchemaScripts.CHANGELOG, schema)
-				+ SchemaScripts.upgradeInOneTransaction(schema, 1, JobSchema.VERSION - 1));
-		for (String name : earlierChanges) {
-			jdbc.execute(SchemaScripts
-				.withPlainIndexes(Files.readString(DIRECTORY.resolve(name)).replace("${schema}", schema)));
-		}
-	}
-
-	private static Set<String> calledByOldNodes(JdbcTemplate jdbc) throws IOException {
-		int oldest = jdbc.queryForObject("select source.oldest_supported_version()", Integer.class);
-		Assert.state(oldest < JobSchema.VERSION,
-				"oldest_supported_version() must include the last release, whose nodes run during the upgrade");
-		Set<String> names = new HashSet<>(Set.of("schema_version", "oldest_supported_version"));
-		for (ReleasedDump release : ReleasedDump.values()) {
-			if (release.version() >= oldest) {
-				names.addAll(release.calledFunctions());
+	private SortedMap<Path, String> handWritten() {
+		SortedMap<Path, String> scripts = new TreeMap<>();
+		for (Path file : SchemaSources.sqlFiles(this.directory)) {
+			if (!file.endsWith(FUNCTIONS) && !file.endsWith(VERSION)) {
+				String sql = SchemaSources.read(file);
+				List<String> violations = UpgradeRules.violationsOfFile(sql);
+				Assert.state(violations.isEmpty(),
+						() -> "Correct %s:\n%s.".formatted(this.sources.nameOf(file), violations.get(0)));
+				scripts.put(file, sql);
 			}
 		}
-		return names;
+		return scripts;
+	}
+
+	private List<ReleasedCalls> supportedReleases(List<FunctionFile> functions) {
+		int oldest = this.jdbc.queryForObject("select source.oldest_supported_version()", Integer.class);
+		Assert
+			.state(oldest < this.version,
+					() -> ("Let oldest_supported_version.sql return %d or less, "
+							+ "because the nodes of the last release run during the upgrade.")
+						.formatted(this.version - 1));
+		List<String> unused = functions.stream()
+			.filter((file) -> file.servesOnlyNodesBefore(oldest))
+			.map(FunctionFile::path)
+			.toList();
+		Assert.state(unused.isEmpty(),
+				() -> "Nodes before version %d are no longer supported. In db/functions, delete %s.".formatted(oldest,
+						Names.of(unused)));
+		return this.sources.releasesSince(oldest);
 	}
 
 }

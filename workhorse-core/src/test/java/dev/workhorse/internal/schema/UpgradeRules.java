@@ -40,6 +40,11 @@ final class UpgradeRules {
 	private UpgradeRules() {
 	}
 
+	static List<String> violationsOfFile(String sql) {
+		return (sql.startsWith("--liquibase formatted sql\n") && sql.endsWith(";\n")) ? violations(sql) : List
+			.of("Begin the file with the line '--liquibase formatted sql', and end it with a semicolon and a line break");
+	}
+
 	/**
 	 * The change sets that break the rules.
 	 * @param changelog the content of an upgrade file

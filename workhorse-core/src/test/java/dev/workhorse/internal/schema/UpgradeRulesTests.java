@@ -32,11 +32,12 @@ class UpgradeRulesTests {
 		StringBuilder upgrade = new StringBuilder();
 		for (String file : SchemaScripts.upgradeFiles(version)) {
 			String sql = SchemaScripts.read(file);
-			assertThat(sql).as(file).startsWith("--liquibase formatted sql\n").endsWith(";\n");
-			assertThat(UpgradeRules.violations(sql)).as(file).isEmpty();
-			upgrade.append(sql);
+			assertThat(UpgradeRules.violationsOfFile(sql)).as(file).isEmpty();
+			upgrade.append(SchemaScripts.read(file, "jobs"));
 		}
-		assertThat(upgrade).containsOnlyOnce(".schema_version()").endsWith("as 'select " + version + "';\n");
+		assertThat(upgrade).withFailMessage("Only the last statement of upgrade %d may name schema_version()", version)
+			.containsOnlyOnce(".schema_version()")
+			.endsWith("as 'select " + version + "';\n");
 	}
 
 	@Test
@@ -44,12 +45,20 @@ class UpgradeRulesTests {
 		for (int version = 1; version <= JobSchema.VERSION; version++) {
 			String directory = "upgrade-" + version + "/";
 			try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/workhorse/db", directory))) {
-				assertThat(SchemaScripts.upgradeFiles(version)).as(directory + "files.txt")
+				assertThat(SchemaScripts.upgradeFiles(version))
+					.withFailMessage("%sfiles.txt is stale. Run .ci/generate-schema", directory)
 					.containsExactlyInAnyOrderElementsOf(files.map((file) -> directory + file.getFileName())
 						.filter((name) -> name.endsWith(".sql"))
 						.toList());
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--changeset workhorse:x\ncomment on table t is '';\n",
+			"--liquibase formatted sql\n--changeset workhorse:x\ncomment on table t is '';" })
+	void fileNeedsItsHeaderAndItsLastLineBreak(String sql) {
+		assertThat(UpgradeRules.violationsOfFile(sql)).hasSize(1);
 	}
 
 	@Test

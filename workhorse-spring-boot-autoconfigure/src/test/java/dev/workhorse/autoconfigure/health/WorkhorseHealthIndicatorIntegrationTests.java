@@ -10,6 +10,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
@@ -50,7 +51,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 				.containsEntry("wakeUp", "listening")
 				.containsEntry("unhandledTypes", List.of())
 				.containsEntry("unreadablePayloads", Map.of())
-				.containsEntry("schemaVersion", 3)
+				.containsEntry("schemaVersion", JobSchema.VERSION)
 				.containsEntry("queues", Map.of("default", 0))
 				.containsEntry("types", workhorse.workerStatus().types());
 			assertThat(Duration.parse((String) details.get("sinceLastPoll"))).isLessThan(Duration.ofMinutes(1));
