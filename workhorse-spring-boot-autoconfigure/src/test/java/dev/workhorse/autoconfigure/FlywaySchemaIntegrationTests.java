@@ -57,7 +57,7 @@ class FlywaySchemaIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.1.0, 0, false, false", "0.1.0, 0, true, false", "0.2.0, 1, false, true", "0.3.0, 2, false, true",
-			"0.3.0, 2, true, false" })
+			"0.3.0, 2, true, false", "0.4.0, 3, false, true" })
 	void flywayUpgradesTheDatabaseOfARelease(String release, int version, boolean pepper, boolean split)
 			throws Exception {
 		restore(release, (pepper) ? "data-with-pepper.sql" : "data.sql");

@@ -7,7 +7,7 @@ import java.util.Map;
  * hint's kind. For them, the text after the sender is a queue name, or white space that
  * stands for a kind.
  * <p>
- * Remove this class in schema version 4, together with the support for those nodes.
+ * Remove this class when the support for nodes of schema version 2 ends.
  */
 public final class BlankHints {
 

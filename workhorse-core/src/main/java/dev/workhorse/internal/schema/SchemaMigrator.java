@@ -62,6 +62,7 @@ final class SchemaMigrator {
 
 	void migrate() {
 		try {
+			refuseUnsupportedNodes();
 			while (!isUpToDate()) {
 				advance();
 			}
@@ -84,6 +85,15 @@ final class SchemaMigrator {
 		}
 		return FailureAdvice.explain(failure, "give the database user the right to create and change it, "
 				+ "or apply the documented SQL yourself and set workhorse.schema.mode=validate");
+	}
+
+	// The upgrade from version 0 looks for its nodes itself.
+	private void refuseUnsupportedNodes() {
+		JdbcTemplate jdbc = new JdbcTemplate(this.dataSource);
+		Integer found = JobSchema.version(jdbc, this.schema, this.shared);
+		if (found != null && found > 0 && found < this.version) {
+			new UnsupportedNodes(jdbc, this.schema).refuseIfRunning(UnsupportedNodes.WATCH);
+		}
 	}
 
 	// During a rolling deployment nodes of the version before still start.

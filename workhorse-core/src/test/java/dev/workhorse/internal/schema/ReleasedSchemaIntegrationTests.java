@@ -49,7 +49,7 @@ class ReleasedSchemaIntegrationTests {
 	private JdbcTemplate jdbc;
 
 	@ParameterizedTest
-	@EnumSource(names = { "VERSION_0", "VERSION_1", "VERSION_2" })
+	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "VERSION_\\d+")
 	void nodesThatStartTogetherUpgradeToTheSchemaOfAFirstStart(ReleasedDump dump) throws Exception {
 		restore(dump);
 		DataSource pool = this.database

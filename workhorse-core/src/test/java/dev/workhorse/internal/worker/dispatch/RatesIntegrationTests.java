@@ -81,16 +81,14 @@ class RatesIntegrationTests {
 	}
 
 	@Test
-	void rateIsSharedWithNodesOfSchemaVersionOne() {
+	void startsOfSchemaVersionOneStillCountAfterTheUpgrade() {
 		String key = (this.perKey) ? "key" : "";
-		String free = "select workhorse.free_starts(?, ?, 4, 3600000)";
 		database.jdbc()
 			.update("insert into workhorse.start_rate values (?, ?, workhorse.clock() + interval '45 minutes')",
 					this.queue, key);
-		assertThat(database.jdbc().queryForObject(free, Integer.class, this.queue, key)).isOne();
 		enqueue(4, this.options);
 		assertThat(claim(4, HOUR).jobs()).hasSize(1);
-		assertThat(database.jdbc().queryForObject(free, Integer.class, this.queue, key)).isZero();
+		assertThat(claim(4, HOUR).jobs()).isEmpty();
 	}
 
 	private static void maintain() {
