@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   full:
-    name: Full-size tests on PostgreSQL ${{ matrix.postgres }}
+    name: Larger sizes and a new seed on PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
@@ -31,4 +31,4 @@ jobs:
         run: echo "SEED=$SRANDOM" | tee -a "$GITHUB_ENV"
       - run: >-
           .ci/run -Dworkhorse.test.full=true -Dpostgres.binaries.version=${{ matrix.postgres }}
-          -Dworkhorse.racing.seed="$SEED" -Dworkhorse.model.seed="$SEED"
+          -Dworkhorse.test.seed="$SEED"

@@ -1,0 +1,47 @@
+package dev.workhorse.testsupport;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@code .ci/kinds}, which tells {@code .ci/changed} what to run.
+ */
+class KindsScriptTests {
+
+	private static final Path ROOT = Path.of("..");
+
+	private static final String CORE = "workhorse-core/src/main/resources/dev/workhorse/";
+
+	private static final String TESTS = "workhorse-core/src/test/java/dev/workhorse/";
+
+	private static final String STARTER = "workhorse-spring-boot-autoconfigure/src/main/resources/dev/workhorse/";
+
+	@ParameterizedTest
+	@CsvSource({ "LICENSE, ''", "pom.xml, browser compatibility cost lint process schema", ".ci/run, scripts",
+			CORE + "db/functions/time/clock.sql, compatibility cost process schema",
+			CORE + "internal/worker/dispatch/claim-jobs.sql, compatibility cost process",
+			CORE + "internal/operations/query/list-jobs.sql, browser compatibility cost",
+			STARTER + "autoconfigure/actuate/page/holds.js, browser compatibility scripts",
+			TESTS + "ThrottleIntegrationTests.java, lint", TESTS + "TwoJvmRaceIntegrationTests.java, lint process",
+			TESTS + "growth/AbstractGrowthTests.java, cost lint", TESTS + "EnqueueingJvm.java, lint process",
+			TESTS + "chaos/SlotTraffic.java, lint process" })
+	void changedPathNeedsItsKinds(String path, String kinds) throws IOException, InterruptedException {
+		assertThat(Files.exists(ROOT.resolve(path))).as("%s exists", path).isTrue();
+		Process script = new ProcessBuilder(ROOT.resolve(".ci/kinds").toString()).redirectErrorStream(true).start();
+		try (Writer input = script.outputWriter()) {
+			input.write(path + "\n");
+		}
+		List<String> output = script.inputReader().lines().toList();
+		assertThat(String.join(" ", output)).isEqualTo(kinds);
+		assertThat(script.waitFor()).isZero();
+	}
+
+}
