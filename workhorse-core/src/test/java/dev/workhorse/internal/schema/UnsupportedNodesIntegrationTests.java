@@ -34,7 +34,7 @@ class UnsupportedNodesIntegrationTests {
 	@ValueSource(ints = { 1, 3 })
 	void schemaIsLeftAloneWhileANodeOfVersion1SendsHeartbeats(int version) throws Exception {
 		restore(ReleasedDump.VERSION_1);
-		new SchemaMigrator(this.database.dataSource(), "workhorse", version).migrate();
+		this.jdbc.execute(SchemaScripts.upgradeInOneTransaction("workhorse", 1, version));
 		CompletableFuture<Void> upgrade = upgradeBesideHeartbeats();
 		assertThatThrownBy(upgrade::join).cause()
 			.isInstanceOf(SchemaException.class)
