@@ -3,7 +3,6 @@ package dev.workhorse.internal.schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,12 @@ import javax.tools.ToolProvider;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.testsupport.ChildJvm;
 import dev.workhorse.testsupport.ChildJvmLaunch;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.PostgresServer;
 import org.assertj.core.api.AbstractStringAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.catchIllegalStateException;
 /**
  * Rehearses the first change after a release, on a copy of this checkout.
  */
+@Tag(Kind.SCHEMA)
 class SchemaCommandIntegrationTests {
 
 	private static final int RELEASED = JobSchema.VERSION;
@@ -66,8 +68,7 @@ class SchemaCommandIntegrationTests {
 
 		compileMigrator(classes);
 		try (CoreDatabase database = CoreDatabase.create()) {
-			// It goes on to the example, which must follow the new version without an
-			// edit.
+			// The example must follow the new version without an edit.
 			run(ChildJvm.of(MigratingJvm.class)
 				.classPath(classes)
 				.classPath(this.copy.sources.resources())
@@ -146,7 +147,7 @@ class SchemaCommandIntegrationTests {
 	@Test
 	void functionOfOldNodesIsDroppedOnlyOnceTheirSupportEnds() throws Exception {
 		this.copy.startNextVersion();
-		// A release of the last version but one calls a function that exists for good.
+		// No statement calls this function, so only the made-up release needs it.
 		Path release = Files.createDirectory(this.copy.sources.released().resolve("8.0.0"));
 		Files.writeString(release.resolve("schema.sql"), "workhorse.schema_version() select " + (RELEASED - 1));
 		Files.writeString(release.resolve("calls.txt"), "copy_grants\n");
@@ -203,7 +204,7 @@ class SchemaCommandIntegrationTests {
 
 	private static void run(ChildJvmLaunch launch) {
 		try (ChildJvm jvm = launch.start()) {
-			assertThat(jvm.exitCode(Duration.ofMinutes(10))).as(() -> String.join("\n", jvm.lines())).isZero();
+			assertThat(jvm.exitCode()).as(() -> String.join("\n", jvm.lines())).isZero();
 		}
 	}
 

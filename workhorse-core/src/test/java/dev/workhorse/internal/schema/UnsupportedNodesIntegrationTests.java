@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.released.ReleasedDump;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * No node upgrades the schema while nodes of 0.2.0 work on it.
  */
+@Tag(Kind.SCHEMA)
 class UnsupportedNodesIntegrationTests {
 
 	private static final String HEARTBEAT = "update workhorse.worker set alive_until = now() + interval '1 hour'";
