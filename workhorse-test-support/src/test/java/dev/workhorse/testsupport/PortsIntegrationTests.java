@@ -26,7 +26,7 @@ class PortsIntegrationTests {
 		}
 	}
 
-	static final class Reserver {
+	public static final class Reserver {
 
 		public static void main(String[] args) {
 			System.out.println("reserved " + Ports.reserve(Integer.parseInt(args[0])));
