@@ -12,6 +12,8 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.DatabaseClock;
@@ -33,6 +35,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * passed on to the next class.
  */
 public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback, AutoCloseable {
+
+	/** A new codec costs more than most tests. */
+	public static final PayloadCodec CODEC = new Jackson2PayloadCodec();
 
 	private final TestDatabase database;
 
@@ -118,7 +123,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	}
 
 	public WorkhorseBuilder builder() {
-		return Workhorse.builder(dataSource());
+		return Workhorse.builder(dataSource()).codec(CODEC);
 	}
 
 	public Queue queue() {

@@ -83,7 +83,7 @@ final class StoreSettings {
 		this.enqueue = builder.enqueueSettings();
 		this.worker = builder.workerSettings();
 		this.retention = builder.retention;
-		this.codec = builder.codec;
+		this.codec = builder.codec.get();
 		this.answerValidator = builder.answerValidator;
 		this.listeners = List.copyOf(builder.listeners);
 		this.keyOrigins = builder.keyOrigins;

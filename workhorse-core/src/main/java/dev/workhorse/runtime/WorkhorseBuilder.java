@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.Validator;
 
 /**
@@ -68,7 +69,7 @@ public final class WorkhorseBuilder {
 
 	UnaryOperator<String> placeholders = UnaryOperator.identity();
 
-	PayloadCodec codec = new Jackson2PayloadCodec();
+	Supplier<PayloadCodec> codec = SingletonSupplier.of(Jackson2PayloadCodec::new);
 
 	@Nullable Validator answerValidator;
 
@@ -214,7 +215,7 @@ public final class WorkhorseBuilder {
 	 * @return this builder
 	 */
 	public WorkhorseBuilder codec(PayloadCodec codec) {
-		this.codec = codec;
+		this.codec = () -> codec;
 		return this;
 	}
 

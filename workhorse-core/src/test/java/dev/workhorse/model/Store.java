@@ -62,7 +62,7 @@ final class Store implements AutoCloseable {
 
 	private static final int RESETS_PER_VACUUM = 40;
 
-	private final TestDatabase database = TestDatabase.create("model",
+	private final TestDatabase database = TestDatabase.create("core",
 			(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 
 	private final DataSource callers = pool(1);

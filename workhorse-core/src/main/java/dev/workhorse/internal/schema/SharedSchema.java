@@ -1,10 +1,12 @@
 package dev.workhorse.internal.schema;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Tells Workhorse's objects from those of an application in the same schema.
@@ -13,6 +15,13 @@ public final class SharedSchema {
 
 	private static final Pattern CREATED = Pattern.compile(
 			"create (?:or replace |unique |unlogged )?(?:table|view|function|domain|sequence|index) (?:if not exists )?(?:workhorse\\.)?(\\w+)");
+
+	/** A table {@code queue_rate} marks version 0. */
+	private static final Supplier<List<String>> RESERVED_NAMES = SingletonSupplier
+		.of(() -> Stream
+			.concat(Stream.of("queue_rate"),
+					CREATED.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
+			.toList());
 
 	private static final String FIND_TAKEN = """
 			select name
@@ -32,11 +41,7 @@ public final class SharedSchema {
 	 * The names of Workhorse's tables, indexes, functions and types.
 	 */
 	public static List<String> reservedNames() {
-		// a table queue_rate marks version 0
-		return Stream
-			.concat(Stream.of("queue_rate"),
-					CREATED.matcher(SchemaScripts.create("workhorse")).results().map((match) -> match.group(1)))
-			.toList();
+		return RESERVED_NAMES.get();
 	}
 
 	/**

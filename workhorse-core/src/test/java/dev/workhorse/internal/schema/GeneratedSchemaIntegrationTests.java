@@ -45,7 +45,7 @@ class GeneratedSchemaIntegrationTests {
 
 	@Test
 	void migratedFunctionsAreThoseOfTheSourceFiles() throws Exception {
-		try (CoreDatabase database = CoreDatabase.create();
+		try (CoreDatabase database = CoreDatabase.unused();
 				Connection connection = database.database().newConnection()) {
 			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 			assertThat(StoredFunction.changed(sources.functions(), jdbc, "workhorse"))
@@ -56,14 +56,14 @@ class GeneratedSchemaIntegrationTests {
 
 	@Test
 	void migratedTablesAreThoseOfTheSnapshot() throws IOException {
-		try (CoreDatabase database = CoreDatabase.create()) {
+		try (CoreDatabase database = CoreDatabase.unused()) {
 			assertThat(sources.snapshot()).hasContent(SchemaDescription.withoutFunctions(database.jdbc()));
 		}
 	}
 
 	@Test
 	void migratedSchemaHasEveryFunctionThatASupportedReleaseCalls() {
-		try (CoreDatabase database = CoreDatabase.create()) {
+		try (CoreDatabase database = CoreDatabase.unused()) {
 			int oldest = database.jdbc().queryForObject("select workhorse.oldest_supported_version()", Integer.class);
 			List<String> stored = StoredFunction.in(database.jdbc(), "workhorse")
 				.stream()

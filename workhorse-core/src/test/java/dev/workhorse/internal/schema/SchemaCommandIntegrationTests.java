@@ -67,7 +67,7 @@ class SchemaCommandIntegrationTests {
 		this.copy.generate();
 
 		compileMigrator(classes);
-		try (CoreDatabase database = CoreDatabase.create()) {
+		try (CoreDatabase database = CoreDatabase.unused()) {
 			// The example must follow the new version without an edit.
 			run(ChildJvm.of(MigratingJvm.class)
 				.classPath(classes)
