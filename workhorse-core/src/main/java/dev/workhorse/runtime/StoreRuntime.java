@@ -222,7 +222,8 @@ final class StoreRuntime {
 					occurrences, listeners);
 			return new WorkerPool(node,
 					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners,
-							List.of(this.maintenance, this.activity, database.notifications.notifier())),
+							List.of(this.maintenance, this.activity, database.notifications,
+									database.notifications.notifier())),
 					new HandlerSupport(transactions, codec, durable,
 							new Interceptors(interceptor, new ReceivedTimes(hasher))));
 		};

@@ -3,13 +3,18 @@ package dev.workhorse.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.NodeClock;
@@ -21,6 +26,7 @@ import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.internal.worker.dispatch.SteppedQueue;
 import dev.workhorse.internal.worker.lease.Heartbeat;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Polling;
 import org.awaitility.core.ConditionFactory;
 
@@ -171,8 +177,21 @@ public final class Loops {
 	}
 
 	/**
+	 * Move the node's clock, and wait for a round of each loop that becomes due.
+	 */
+	public void advanceAndRun(Duration time) {
+		Map<Loop, Long> rounds = this.parts.loops()
+			.stream()
+			.filter(Loop::isRunning)
+			.collect(Collectors.toMap(Function.identity(), Loop::rounds));
+		rounds.keySet().removeIf((loop) -> loop.overdue().plus(time).isNegative());
+		advance(time);
+		rounds.forEach((loop, before) -> await("a round of " + loop).until(() -> loop.rounds() > before));
+	}
+
+	/**
 	 * Move the clock that the nodes of this JVM share, and shorten the waits of the given
-	 * nodes' loops and timeouts by as much.
+	 * nodes' loops and timeouts by as much. Timeouts that are due run on this thread.
 	 */
 	public static void advance(Duration time, Collection<Loops> nodes) {
 		NodeClock.advance(time);
@@ -185,11 +204,32 @@ public final class Loops {
 
 	private static void advance(Duration time, ScheduledExecutorService timer) {
 		ScheduledThreadPoolExecutor executor = (ScheduledThreadPoolExecutor) timer;
-		for (Runnable task : new ArrayList<>(executor.getQueue())) {
-			if (executor.remove(task)) {
-				long left = ((Delayed) task).getDelay(TimeUnit.NANOSECONDS) - time.toNanos();
+		List<Runnable> tasks = new ArrayList<>(executor.getQueue());
+		tasks.sort(Comparator.comparing(Delayed.class::cast));
+		tasks.removeIf((task) -> !executor.remove(task));
+		for (Runnable task : tasks) {
+			long left = ((Delayed) task).getDelay(TimeUnit.NANOSECONDS) - time.toNanos();
+			if (left > 0) {
 				Future<?> unused = executor.schedule(task, left, TimeUnit.NANOSECONDS);
 			}
+			else {
+				task.run();
+			}
+		}
+	}
+
+	/**
+	 * Let time pass in the database and on nodes that stay healthy: they send each
+	 * heartbeat on time, and poll after it.
+	 */
+	public static void pass(Duration time, DatabaseClock clock, Collection<Loops> nodes) {
+		Duration beat = Collections.min(nodes.stream().map((node) -> node.loop(Heartbeat.class).interval()).toList());
+		for (Duration left = time; left.compareTo(Duration.ZERO) > 0; left = left.minus(beat)) {
+			Duration step = Collections.min(List.of(left, beat));
+			clock.advance(step);
+			advance(step, nodes);
+			nodes.forEach(Loops::heartbeat);
+			nodes.forEach(Loops::poll);
 		}
 	}
 

@@ -26,11 +26,13 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.worker.dispatch.JobPromoter;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -50,6 +52,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class SeveralStoresIntegrationTests {
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
 
 	@RegisterExtension
 	private static final CoreDatabase first = CoreDatabase.unused();
@@ -361,34 +365,54 @@ class SeveralStoresIntegrationTests {
 
 	@Test
 	void idleStoreLearnsOfAJobForLaterFromAnotherNode() {
-		Workhorse worker = start(this.tenants.builder().handler(this.handler));
+		Workhorse worker = startThatPollsEveryMinute();
 		Workhorse web = start(this.tenants.builder().workerEnabled(false));
-		Polling.await("all stores to skip a poll")
-			.until(() -> worker.workerStatus().sincePoll(), (since) -> since != null && since.toMillis() > 1_200);
+		Loops loops = rest(worker, "c");
 		web.inStore("c", () -> web.queue()
 			.enqueue(this.type, "later", EnqueueOptions.withoutKey().delay(Duration.ofMillis(10))));
-		Polling.await("a run before the next idle poll")
-			.atMost(Duration.ofSeconds(20))
-			.until(() -> this.ran.contains("later in c"));
+		awaitRunBeforeTheIdlePoll(loops, "later in c");
 	}
 
 	@Test
 	void idleStoreLearnsOfAJobThatANodeWithoutItsHandlerMadeReady() {
-		Workhorse worker = start(this.tenants.builder().handler(this.handler));
+		Workhorse worker = startThatPollsEveryMinute();
 		start(this.tenants.builder()
 			.pollInterval(Duration.ofMillis(10))
 			.handler(HandlerDefinition.of(first.unique("other"), String.class, (payload, job) -> null)));
 		UUID job = worker.inStore("c", () -> worker.queue()
 			.enqueue(this.type, "later", EnqueueOptions.withoutKey().delay(Duration.ofHours(1))));
-		Polling.await("the store to rest")
-			.until(() -> worker.stores()
-				.stream()
-				.allMatch((store) -> store.idleFor().compareTo(Duration.ofSeconds(5)) > 0));
+		Loops loops = rest(worker, "c");
 		// Only the other node sees it become due, as if that had won the race for it.
 		first.jdbc().update("update c.job_run set run_at = c.clock() where job_id = ?", job);
-		Polling.await("a run before the next idle poll")
-			.atMost(Duration.ofSeconds(15))
-			.until(() -> this.ran.contains("later in c"));
+		awaitRunBeforeTheIdlePoll(loops, "later in c");
+	}
+
+	private Workhorse startThatPollsEveryMinute() {
+		return start(this.tenants.builder().handler(this.handler).pollInterval(MINUTE).lease(Duration.ofHours(1)));
+	}
+
+	/** Move the clock until a store puts off its next poll for half an hour. */
+	private static Loops rest(Workhorse node, String store) {
+		Loops loops = node.inStore(store, () -> Loops.of(node));
+		Polling.await("the store to rest").untilAsserted(() -> {
+			loops.advance(Duration.ofSeconds(5));
+			loops.poll();
+			assertThat(untilPoll(loops)).isBetween(Duration.ofMinutes(20), Duration.ofMinutes(30));
+		});
+		return loops;
+	}
+
+	private void awaitRunBeforeTheIdlePoll(Loops loops, String run) {
+		Polling.await("a run before the next idle poll").until(() -> {
+			if (untilPoll(loops).compareTo(MINUTE) <= 0) {
+				loops.advance(MINUTE);
+			}
+			return this.ran.contains(run);
+		});
+	}
+
+	private static Duration untilPoll(Loops loops) {
+		return loops.loop(JobPromoter.class).overdue().negated();
 	}
 
 	@Test

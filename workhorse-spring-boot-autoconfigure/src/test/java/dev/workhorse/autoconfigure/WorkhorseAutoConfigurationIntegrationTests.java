@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -48,7 +47,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.mockito.Mockito.mock;
 
@@ -411,28 +409,33 @@ class WorkhorseAutoConfigurationIntegrationTests {
 
 		private final CompletableFuture<Void> started = new CompletableFuture<>();
 
-		private final CompletableFuture<Void> closing = new CompletableFuture<>();
+		private final CompletableFuture<Thread> closing = new CompletableFuture<>();
 
 		private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
 		private final JdbcTemplate jdbc;
 
-		SlowHandler(JdbcTemplate jdbc) {
+		private final Workhorse workhorse;
+
+		SlowHandler(JdbcTemplate jdbc, Workhorse workhorse) {
 			this.jdbc = jdbc;
+			this.workhorse = workhorse;
 		}
 
 		@JobHandler("slow")
 		List<Integer> slow() throws Exception {
 			this.started.complete(null);
-			this.closing.get(1, TimeUnit.MINUTES);
-			assertThatExceptionOfType(TimeoutException.class)
-				.isThrownBy(() -> this.stopped.get(300, TimeUnit.MILLISECONDS));
+			Thread closer = this.closing.get(1, TimeUnit.MINUTES);
+			Polling.await("a context that waits for the worker")
+				.until(() -> this.stopped.isDone() || (!this.workhorse.workerStatus().working()
+						&& closer.getState() == Thread.State.TIMED_WAITING));
+			assertThat(this.stopped).isNotDone();
 			return this.jdbc.queryForList("select 1", Integer.class);
 		}
 
 		@EventListener
 		void onClose(ContextClosedEvent event) {
-			this.closing.complete(null);
+			this.closing.complete(Thread.currentThread());
 		}
 
 		@Override

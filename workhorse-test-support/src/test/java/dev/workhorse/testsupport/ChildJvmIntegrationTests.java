@@ -1,8 +1,5 @@
 package dev.workhorse.testsupport;
 
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +38,9 @@ class ChildJvmIntegrationTests {
 			child.awaitLine("tick 3");
 			child.pause();
 			int printed = child.lines().size();
-			LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+			try (ChildJvm running = ChildJvm.of(Ticker.class).args("hello").env("GREETED", "world").start()) {
+				running.awaitLine("tick 30");
+			}
 			// what was in the pipe when the signal came may still have arrived
 			assertThat(child.lines()).hasSizeLessThanOrEqualTo(printed + 2);
 			int paused = child.lines().size();

@@ -1,22 +1,28 @@
 package dev.workhorse.internal.loop;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the durations on which loops and workers base their decisions. It is
- * {@link System#nanoTime()} until a test moves it, and like that it serves the whole JVM.
- * The deadline of a thread that blocks uses {@code nanoTime} itself, because no move
- * would wake the thread.
+ * {@link System#nanoTime()} until a test moves or stops it, and like that it serves the
+ * whole JVM. The deadline of a thread that blocks uses {@code nanoTime} itself, because
+ * no move would wake the thread.
  */
 public final class NodeClock {
 
 	private static volatile long advanced;
 
+	private static volatile @Nullable AtomicLong frozen;
+
 	private NodeClock() {
 	}
 
 	public static long nanos() {
-		return System.nanoTime() + advanced;
+		AtomicLong still = frozen;
+		return ((still != null) ? still.incrementAndGet() : System.nanoTime()) + advanced;
 	}
 
 	/**
@@ -27,6 +33,23 @@ public final class NodeClock {
 			throw new IllegalArgumentException("The node's clock cannot go back: " + time);
 		}
 		advanced += time.toNanos();
+	}
+
+	/**
+	 * Stop the clock, so that a slow machine looks like a fast one. Each reading still
+	 * adds a nanosecond, which keeps events in order. Only tests call it.
+	 */
+	public static synchronized void freeze() {
+		if (frozen == null) {
+			frozen = new AtomicLong(System.nanoTime());
+		}
+	}
+
+	/**
+	 * Let the clock run again, and catch up on the time for which it stood still.
+	 */
+	public static synchronized void thaw() {
+		frozen = null;
 	}
 
 }

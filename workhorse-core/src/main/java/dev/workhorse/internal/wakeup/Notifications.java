@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.loop.Loop;
-import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.internal.transaction.OwnConnections;
 import org.postgresql.PGConnection;
@@ -175,14 +174,14 @@ public final class Notifications extends Loop {
 	 */
 	private void forward(Statement statement, PGConnection postgres) throws SQLException {
 		this.echoed = true;
-		long nextEcho = NodeClock.nanos();
+		long nextEcho = System.nanoTime();
 		long shortSince = System.nanoTime();
 		long taken = 0;
 		while (isRunning() && System.nanoTime() - shortSince <= LONGEST_SHORTAGE.toNanos()) {
 			subscribe(statement);
-			if (NodeClock.nanos() - nextEcho >= 0 && !this.subscribed.isEmpty()) {
+			if (System.nanoTime() - nextEcho >= 0 && !this.subscribed.isEmpty()) {
 				askForEcho();
-				nextEcho = NodeClock.nanos() + ECHO_INTERVAL.toNanos();
+				nextEcho = System.nanoTime() + ECHO_INTERVAL.toNanos();
 			}
 			PGNotification[] received = postgres.getNotifications(LISTEN_MILLIS);
 			for (PGNotification notification : (received != null) ? received : new PGNotification[0]) {

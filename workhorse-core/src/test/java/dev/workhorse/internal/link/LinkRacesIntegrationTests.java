@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -221,11 +220,23 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 					return inner.execute((status) -> enqueue("keyed", key("k")));
 				}));
 			database.awaitLockWaiters(1);
-			assertThat(call).failsWithin(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300))
-				.withThrowableOfType(TimeoutException.class);
+			Polling.await("a longer wait than a suspended transaction allows")
+				.until(() -> call.isDone() || blocksForLongerThan(Session.MAX_WAIT_WHILE_SUSPENDED.plusMillis(300)));
+			assertThat(call).isNotDone();
 			return call;
 		});
 		assertThat(repeat.join()).isEqualTo(held[0]);
+	}
+
+	private static boolean blocksForLongerThan(Duration time) {
+		return database.jdbc()
+			.queryForObject(
+					"""
+							select count(*) > 0
+							from pg_locks
+							where waitstart < clock_timestamp() - cast(? as interval) and pg_backend_pid() = any (pg_blocking_pids(pid))
+							""",
+					Boolean.class, time.toString());
 	}
 
 	@Test

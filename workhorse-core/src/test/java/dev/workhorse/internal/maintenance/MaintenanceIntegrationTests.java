@@ -1,5 +1,9 @@
 package dev.workhorse.internal.maintenance;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
@@ -38,25 +42,33 @@ class MaintenanceIntegrationTests {
 
 	@Test
 	@Tag(Kind.PROCESS)
-	void nodeThatDiesHalfWayHarmsNothingAndAnotherGoesOn() {
+	void nodeThatDiesHalfWayHarmsNothingAndAnotherGoesOn() throws SQLException {
 		// seen elsewhere: riverqueue/river#1258
 		finished(5_000);
-		// so slow that it is killed within its second batch
+		// holds it up within its second batch
 		this.database.jdbc().execute("""
 				create function slow() returns trigger language plpgsql
-				as $$ begin perform pg_sleep(0.5); return null; end $$
+				as $$ begin
+				  perform pg_advisory_xact_lock(1) where (select count(*) from workhorse.job) < 4000;
+				  return null;
+				end $$
 				""");
 		this.database.jdbc()
 			.execute("create trigger slow after delete on workhorse.job for each statement execute function slow()");
-		try (ChildJvm child = ChildJvm.of(MaintainingJvm.class).args(this.database.database().jdbcUrl()).start()) {
-			Polling.await("the first batch is removed").until(() -> this.database.count("job") < 5_000);
-			child.kill9();
+		try (Connection blocker = this.database.database().newConnection();
+				Statement statement = blocker.createStatement()) {
+			statement.execute("select pg_advisory_lock(1)");
+			try (ChildJvm child = ChildJvm.of(MaintainingJvm.class).args(this.database.database().jdbcUrl()).start()) {
+				this.database.awaitLockWaiters(1);
+				child.kill9();
+			}
 		}
+		// waits for the session of the dead node
+		this.database.jdbc().execute("drop trigger slow on workhorse.job");
 		long left = this.database.count("job");
 		assertThat(left).isBetween(1_000L, 4_000L);
 		assertThat(left % 1_000).as("left over from half a batch").isZero();
 		this.database.checkInvariants();
-		this.database.jdbc().execute("drop trigger slow on workhorse.job");
 		Polling.await("another node has removed the rest").until(() -> {
 			maintenance().run();
 			return this.database.count("job") == 0;

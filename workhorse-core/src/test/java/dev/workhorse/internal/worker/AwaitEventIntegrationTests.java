@@ -155,7 +155,7 @@ class AwaitEventIntegrationTests {
 				// just about when its time is over
 				emit("race-" + (i - 15), i);
 			}
-			Nodes.pass(Duration.ofMillis(20));
+			Work.simulate(Duration.ofMillis(20));
 		}
 		Polling.await("all").until(() -> database.count("job_run where type = 'race'") == 0);
 		jobs.forEach((job) -> assertThat(this.nodes.job(job).result()).isEqualTo("\"same\""));

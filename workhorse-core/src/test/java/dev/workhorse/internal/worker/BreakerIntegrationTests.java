@@ -21,6 +21,8 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.pause.Breaker;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -197,7 +199,7 @@ class BreakerIntegrationTests {
 		advanceToProbe();
 		this.nodes.await(ids.get(0), JobState.RUNNING);
 		database.clock().advance(Duration.ofMinutes(4));
-		Nodes.pass(Duration.ofMillis(300));
+		this.nodes.pollAndClaim();
 		assertThat(this.nodes.job(ids.get(1)).state()).isEqualTo(JobState.READY);
 		database.clock().advance(MINUTE);
 		this.nodes.await(ids.get(1), JobState.SUCCEEDED);
@@ -288,11 +290,16 @@ class BreakerIntegrationTests {
 		open();
 		CountDownLatch end = new CountDownLatch(1);
 		List<Long> starts = new CopyOnWriteArrayList<>();
-		this.provider = (payload, job) -> starts.add(System.nanoTime())
+		this.provider = (payload, job) -> starts.add(NodeClock.nanos())
 				&& (payload == 0 || end.await(1, TimeUnit.MINUTES));
 		enqueue(4);
 		advanceToProbe();
-		Polling.await("all slots").until(() -> starts.size() == 4);
+		Polling.await("the probe and the first slot").until(() -> starts.size() >= 2);
+		Polling.await("all slots").until(() -> {
+			this.nodes.advance(Breaker.STEP.dividedBy(4));
+			this.nodes.pollAndClaim();
+			return starts.size() == 4;
+		});
 		end.countDown();
 		assertThat(Duration.ofNanos(starts.get(3) - starts.get(0))).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
 	}

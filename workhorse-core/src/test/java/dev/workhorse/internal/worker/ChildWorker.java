@@ -26,7 +26,7 @@ public final class ChildWorker {
 			.handler(HandlerDefinition.of(args[1], String.class, (payload, context) -> {
 				System.out.println("begun " + context.attempt());
 				if (!"quick".equals(payload)) {
-					Nodes.pass(time);
+					Work.simulate(time);
 				}
 				return "child";
 			}))

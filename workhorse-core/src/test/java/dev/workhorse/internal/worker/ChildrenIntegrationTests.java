@@ -311,12 +311,12 @@ class ChildrenIntegrationTests {
 		this.nodes.await(parent, JobState.WAITING);
 		UUID child = child(parent, "square");
 		this.nodes.await(child, JobState.SUCCEEDED);
-		Nodes.pass(Duration.ofMillis(5));
+		database.clock().advance(Duration.ofMillis(5));
 		eager.run();
 		assertThat(this.jobs.find(child)).isPresent();
 		assertThat(this.jobs.runNow(parent, new Audit("test", "now"))).isTrue();
 		assertThat(this.nodes.await(parent, JobState.SUCCEEDED).result()).isEqualTo("16");
-		Nodes.pass(Duration.ofMillis(5));
+		database.clock().advance(Duration.ofMillis(5));
 		eager.run();
 		assertThat(this.jobs.find(child)).isEmpty();
 		assertThat(this.jobs.find(parent)).isEmpty();

@@ -60,7 +60,7 @@ class ClaimedAheadIntegrationTests {
 	@ValueSource(booleans = { true, false })
 	void supersededExecutionIsNotStarted(boolean sameNode) {
 		String queue = "superseded-" + sameNode;
-		Workhorse node = start(queue, (sameNode) ? NO_HEARTBEAT : Nodes.LEASE);
+		Workhorse node = start(queue, (sameNode) ? NO_HEARTBEAT : Nodes.LONG_LEASE);
 		UUID old = claimedAhead(node, queue);
 		try (Logs logs = new Logs()) {
 			Workhorse caller = (sameNode) ? node : database.builder().build();
@@ -79,7 +79,7 @@ class ClaimedAheadIntegrationTests {
 	@ValueSource(booleans = { true, false })
 	void cancelledJobEndsWithoutBeingStarted(boolean sameNode) {
 		String queue = "cancelled-" + sameNode;
-		Workhorse node = start(queue, (sameNode) ? NO_HEARTBEAT : Nodes.LEASE);
+		Workhorse node = start(queue, (sameNode) ? NO_HEARTBEAT : Nodes.LONG_LEASE);
 		UUID job = claimedAhead(node, queue);
 		Jobs jobs = ((sameNode) ? node : database.builder().build()).jobs();
 		jobs.cancel(job, new Audit("ada", "a mistake"));
@@ -115,12 +115,14 @@ class ClaimedAheadIntegrationTests {
 		held.add(List.of(attempt));
 		assertThat(attempt.stage().begin()).isFalse();
 		database.jobs().cancel(job, new Audit("ada", "done"));
-		start("on-the-way", Nodes.LEASE);
+		start("on-the-way", Nodes.LONG_LEASE);
+		this.nodes.pass(Nodes.LONG_LEASE);
 		this.nodes.await(job, JobState.CANCELLED);
 	}
 
-	/** A node with one slot that has lately seen quick jobs only. */
+	/** A node with one slot that has seen a job take no time. */
 	private Workhorse start(String queue, Duration lease) {
+		this.nodes.freezeClock();
 		Workhorse node = this.nodes.start((builder) -> builder.workOn(queue, 1)
 			.lease(lease)
 			.workerDataSource(this.counter.dataSource())
@@ -130,10 +132,7 @@ class ClaimedAheadIntegrationTests {
 				}
 				return this.ran.add(payload);
 			})));
-		for (int i = 0; i < 30; i++) {
-			this.nodes.await(node.queue().enqueue("work", "x", EnqueueOptions.defaults().queue(queue)),
-					JobState.SUCCEEDED);
-		}
+		this.nodes.await(node.queue().enqueue("work", "x", EnqueueOptions.defaults().queue(queue)), JobState.SUCCEEDED);
 		return node;
 	}
 

@@ -17,7 +17,9 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -35,6 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag(Kind.PROCESS)
 class DatabaseOutageIntegrationTests {
+
+	private static final Duration OUTAGE = Nodes.LONG_LEASE.multipliedBy(2);
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
@@ -50,7 +56,7 @@ class DatabaseOutageIntegrationTests {
 			List<Workhorse> nodes = new ArrayList<>();
 			for (int i = 0; i < 2; i++) {
 				nodes.add(Workhorse.builder(dataSource)
-					.lease(Nodes.LEASE)
+					.lease(Nodes.LONG_LEASE)
 					.pollInterval(Duration.ofMillis(100))
 					.workOn("default", 4)
 					.listener(new WorkhorseListener() {
@@ -75,13 +81,20 @@ class DatabaseOutageIntegrationTests {
 				jobs.add(node.queue().enqueue("outage", (i % 2 == 0) ? "during" : "after"));
 			}
 			Polling.await("all run").until(() -> runs.size() == jobs.size());
+			List<Loops> loops = nodes.stream().map(Loops::of).toList();
+			DatabaseClock clock = installClockThatJumpsAtARestart(database.dataSource());
 			own.stop();
 			during.countDown();
-			Nodes.pass(Nodes.LEASE.multipliedBy(2));
+			Polling.await("three handlers return")
+				.until(() -> nodes.stream()
+					.mapToInt((each) -> each.workerStatus().inFlight().get("default"))
+					.sum() == 3);
+			Loops.advance(OUTAGE, loops);
 			own.start();
 			Polling.await("both work again")
 				.until(() -> nodes.stream().allMatch((each) -> each.workerStatus().working()));
-			Nodes.pass(Nodes.LEASE.multipliedBy(2));
+			loops.forEach(Loops::poll);
+			Loops.pass(Nodes.LONG_LEASE.multipliedBy(2), clock, loops);
 			after.countDown();
 			for (UUID job : jobs) {
 				JobDetails done = Polling.await("end of " + job)
@@ -95,6 +108,19 @@ class DatabaseOutageIntegrationTests {
 			nodes.forEach((each) -> each.stop(Duration.ofSeconds(5)));
 			Invariants.check(dataSource);
 		}
+	}
+
+	/** A clock cannot be moved while its server is down. */
+	private static DatabaseClock installClockThatJumpsAtARestart(DataSource dataSource) {
+		DatabaseClock clock = DatabaseClock.install(dataSource);
+		new JdbcTemplate(dataSource).execute("""
+				create or replace function workhorse.clock() returns timestamptz
+				language sql volatile
+				as $$
+				select clock_timestamp() + shift + cast(pg_postmaster_start_time() > '%s' as integer) * interval '%s'
+				from workhorse_test.clock_offset
+				$$""".formatted(clock.now(), OUTAGE));
+		return clock;
 	}
 
 	private static DataSource plain(TestDatabase database) {

@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.CoreDatabase;
@@ -12,6 +13,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -145,15 +147,18 @@ class DurableTransactionIntegrationTests {
 	@Test
 	void heldRunDoesNotCostALongTransactionalHandlerItsLease() {
 		AtomicInteger runs = new AtomicInteger();
-		this.nodes.start((node) -> node.lease(Duration.ofMillis(600))
-			.handler(Nodes.handling("long", String.class, (payload, job) -> {
-				runs.incrementAndGet();
+		Semaphore end = new Semaphore(0);
+		this.nodes.start((node) -> node.handler(Nodes.handling("long", String.class, (payload, job) -> {
+			runs.incrementAndGet();
 
-				job.checkpoint("first", String.class, () -> "first");
-				Nodes.pass(Duration.ofSeconds(2));
-				return "done";
-			}).inTransaction()));
+			job.checkpoint("first", String.class, () -> "first");
+			end.acquire();
+			return "done";
+		}).inTransaction()));
 		UUID job = database.queue().enqueue("long", "x", QUICK);
+		Polling.await("the step").until(end::hasQueuedThreads);
+		this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(3));
+		end.release(2);
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isEqualTo(1);
 		assertThat(runs).hasValue(1);
 	}

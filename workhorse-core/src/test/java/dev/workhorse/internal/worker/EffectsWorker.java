@@ -31,7 +31,7 @@ public final class EffectsWorker {
 			.pollInterval(Duration.ofMillis(50))
 			.handler(HandlerDefinition.of("effect", Integer.class, (payload, context) -> {
 				jdbc.update("insert into effect values (?, pg_backend_pid())", context.jobId());
-				Nodes.pass(Duration.ofMillis(TestSeed.shared().nextInt(20)));
+				Work.simulate(Duration.ofMillis(TestSeed.shared().nextInt(20)));
 				return payload;
 			}).inTransaction())
 			.build()

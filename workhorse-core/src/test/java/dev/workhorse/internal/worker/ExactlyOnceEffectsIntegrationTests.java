@@ -125,16 +125,16 @@ class ExactlyOnceEffectsIntegrationTests {
 		int first = random.nextInt(this.children.size());
 		for (int i = 0; i < this.children.size(); i++) {
 			int index = (first + i) % this.children.size();
-			Long running = database.jdbc()
-				.queryForObject(
-						"select count(*) from workhorse.job_run join workhorse.worker on worker.id = job_run.worker "
-								+ "where worker.name = ?",
-						Long.class, Long.toString(this.children.get(index).pid()));
-			if (running != null && running > 0) {
+			if (hasAttempts(this.children.get(index))) {
 				return index;
 			}
 		}
 		return -1;
+	}
+
+	private static boolean hasAttempts(ChildJvm child) {
+		return database.count("job_run join workhorse.worker on worker.id = job_run.worker where worker.name = '%d'"
+			.formatted(child.pid())) > 0;
 	}
 
 	private void strike(int victim, boolean pause) {
@@ -144,9 +144,9 @@ class ExactlyOnceEffectsIntegrationTests {
 			this.children.set(victim, start());
 			return;
 		}
-		// comes back as a zombie, after the others have begun its jobs again
+		// comes back as a zombie, after the others have taken over its jobs
 		child.pause();
-		Nodes.pass(LEASE.plusMillis(500));
+		Polling.await("the takeover").until(() -> !hasAttempts(child));
 		child.resume();
 	}
 

@@ -5,8 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.CoreDatabase;
@@ -32,10 +31,12 @@ class ExecutionLimitsIntegrationTests {
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(1);
+	private static final Duration TIMEOUT = Duration.ofHours(1);
 
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
+
+	private final Semaphore goOn = new Semaphore(0);
 
 	@Test
 	void handlerThatTakesTooLongIsInterruptedAndItsAttemptFailsOnce() {
@@ -51,53 +52,63 @@ class ExecutionLimitsIntegrationTests {
 	@Test
 	void timeoutOfTheHandlerHoldsForJobsWithoutOne() {
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("limited", String.class, (payload, context) -> {
-			new CountDownLatch(1).await(2, TimeUnit.SECONDS);
+			this.goOn.acquire();
 			return "in time";
-		}).executionTimeout(Duration.ofMillis(200)).maxAttempts(1)));
+		}).executionTimeout(TIMEOUT).maxAttempts(1)));
 		UUID job = database.queue().enqueue("limited", "x");
 		UUID own = database.queue()
-			.enqueue("limited", "x", EnqueueOptions.defaults().executionTimeout(Duration.ofMinutes(1)));
+			.enqueue("limited", "x", EnqueueOptions.defaults().executionTimeout(TIMEOUT.multipliedBy(2)));
+		Polling.await("both handlers").until(() -> this.goOn.getQueueLength() == 2);
+		this.nodes.advance(TIMEOUT);
 		assertThat(this.nodes.await(job, JobState.FAILED).errors()).singleElement()
-			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT0.2S"));
+			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT1H"));
+		this.goOn.release(2);
 		this.nodes.await(own, JobState.SUCCEEDED);
+	}
+
+	private void timeOut() {
+		Polling.await("the handler").until(this.goOn::hasQueuedThreads);
+		this.nodes.advance(TIMEOUT);
 	}
 
 	private UUID runTooLong() {
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("slow", String.class, (payload, context) -> {
 			if (context.attempt() == 1) {
-				new CountDownLatch(1).await();
+				this.goOn.acquire();
 			}
 			return "second";
 		})));
 		UUID job = database.queue().enqueue("slow", "x", options());
+		timeOut();
 		JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 		assertThat(done.attempt()).isEqualTo(2);
 		assertThat(done.errors()).singleElement()
-			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT1S"));
+			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT1H"));
 		return job;
 	}
 
 	@Test
 	void lateResultOfAHandlerThatIgnoresInterruptsIsRefusedAndItsThreadStaysTaken() {
-		CountDownLatch goOn = new CountDownLatch(1);
 		List<String> told = new CopyOnWriteArrayList<>();
 		try (Logs logs = new Logs()) {
 			Workhorse node = this.nodes.start((builder) -> builder.listener(listener(told))
 				.handler(HandlerDefinition.of("stubborn", String.class, (payload, context) -> {
-					while (context.attempt() == 1 && goOn.getCount() > 0) {
-						Thread.onSpinWait();
+					if (context.attempt() == 1) {
+						this.goOn.acquireUninterruptibly();
 					}
 					return "attempt " + context.attempt();
 				})));
 			UUID job = database.queue().enqueue("stubborn", "x", options());
+			timeOut();
 			JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
 			assertThat(done.result()).isEqualTo("\"attempt 2\"");
 			assertThat(node.workerStatus().inFlight()).containsEntry("default", 1);
 			assertThat(told).containsExactly("timeout of stubborn in default");
+			this.nodes.advance(Duration.ofSeconds(1));
 			Polling.await("said so").until(() -> logs.containing("keeps its slot in queue 'default'").size() == 1);
 			assertThat(logs.contexts("attempt 1 of job " + job)).hasSizeGreaterThan(1)
 				.allSatisfy((context) -> assertThat(context).containsEntry("workhorse.job", job.toString()));
-			goOn.countDown();
+			this.goOn.release();
 			Polling.await("the thread is free").until(() -> node.workerStatus().inFlight().get("default") == 0);
 			assertThat(this.nodes.job(job).result()).isEqualTo("\"attempt 2\"");
 			assertThat(told).containsExactly("timeout of stubborn in default", "late return of stubborn in default");
@@ -125,12 +136,12 @@ class ExecutionLimitsIntegrationTests {
 	@Test
 	void handlerThatReturnsInTimeIsLeftAlone() {
 		this.nodes.start((node) -> node.handler(HandlerDefinition.of("quick", String.class, (payload, context) -> {
-			Nodes.pass(Duration.ofMillis(50));
+			// past the timeout of the job before
+			this.nodes.advance(Duration.ofMinutes(40));
 			return Thread.currentThread().isInterrupted();
 		})));
 		for (int i = 0; i < 20; i++) {
-			UUID job = database.queue()
-				.enqueue("quick", "x", EnqueueOptions.defaults().executionTimeout(Duration.ofMinutes(1)));
+			UUID job = database.queue().enqueue("quick", "x", EnqueueOptions.defaults().executionTimeout(TIMEOUT));
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED).result()).isEqualTo("false");
 		}
 	}

@@ -3,8 +3,8 @@ package dev.workhorse.internal.worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -14,9 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.EnqueueRequest;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
@@ -60,27 +59,12 @@ class GracefulStopIntegrationTests {
 	}
 
 	/**
-	 * Start a node and run short jobs until it claims them ahead, however slow the first
-	 * ones were.
+	 * Start a node that has seen a job take no time.
 	 */
 	private Workhorse startThatClaimsAhead(String queue, HandlerDefinition handler) {
-		AtomicInteger largestClaim = new AtomicInteger();
-		Workhorse node = this.nodes
-			.start((builder) -> builder.workOn(queue, 1).handler(handler).listener(new WorkhorseListener() {
-
-				@Override
-				public void onClaim(String name, int claimed) {
-					largestClaim.accumulateAndGet(claimed, Math::max);
-				}
-
-			}));
-		EnqueueRequest shortJob = new EnqueueRequest(queue, "x", EnqueueOptions.defaults().queue(queue));
-		Polling.await("short jobs are claimed ahead").until(() -> {
-			largestClaim.set(0);
-			node.queue().enqueueAll(Collections.nCopies(30, shortJob));
-			Polling.await("they have run").until(() -> database.count("job_run where queue = '" + queue + "'") == 0);
-			return largestClaim.get() > 10;
-		});
+		this.nodes.freezeClock();
+		Workhorse node = this.nodes.start((builder) -> builder.workOn(queue, 1).handler(handler));
+		this.nodes.await(node.queue().enqueue(queue, "x", EnqueueOptions.defaults().queue(queue)), JobState.SUCCEEDED);
 		return node;
 	}
 
@@ -99,8 +83,8 @@ class GracefulStopIntegrationTests {
 		});
 		UUID blocked = jobs.remove(0);
 		Polling.await("jobs are claimed ahead")
-			.until(() -> node.workerStatus().inFlight().getOrDefault("grace", 0) > 5);
-		CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ofSeconds(60)));
+			.until(() -> this.waiting.get() == 1 && node.workerStatus().inFlight().getOrDefault("grace", 0) > 5);
+		CompletableFuture<Void> stop = CompletableFuture.runAsync(() -> node.stop(Duration.ofMinutes(10)));
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.READY)).returns(0, JobDetails::attempt);
 		}
@@ -108,7 +92,7 @@ class GracefulStopIntegrationTests {
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);
 		}
-		Nodes.pass(Nodes.LEASE.multipliedBy(2));
+		this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(2));
 		assertThat(this.nodes.job(blocked)).returns(JobState.RUNNING, JobDetails::state)
 			.returns(1, JobDetails::attempt);
 		// answers while it stops
@@ -192,11 +176,12 @@ class GracefulStopIntegrationTests {
 		HikariDataSource pool = database.database().newDataSource((config) -> config.setMaximumPoolSize(8));
 		try (Logs logs = new Logs()) {
 			Workhorse node = Workhorse.builder(pool)
-				.lease(Nodes.LEASE)
+				.lease(Nodes.LONG_LEASE)
 				.pollInterval(Duration.ofMillis(10))
 				.workOn("closed", 4)
 				.handler(handler("closed", end, new AtomicInteger()))
 				.build();
+			Set<Thread> others = Thread.getAllStackTraces().keySet();
 			node.start();
 			UUID blocked = node.queue().enqueue("closed", "block", EnqueueOptions.defaults().queue("closed"));
 			this.nodes.await(blocked, JobState.RUNNING);
@@ -205,7 +190,10 @@ class GracefulStopIntegrationTests {
 			}
 			node.stop(Duration.ofMillis(100));
 			pool.close();
-			Nodes.pass(Duration.ofMillis(500));
+			Polling.await("the end of the node's threads")
+				.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+					.filteredOn((thread) -> !others.contains(thread))
+					.noneMatch((thread) -> thread.getName().startsWith("workhorse-")));
 			assertThat(logs.warnings()).singleElement().asString().startsWith("Releasing 1 jobs");
 			assertThat(this.nodes.job(blocked)).returns(JobState.READY, JobDetails::state);
 			end.countDown();
@@ -230,6 +218,7 @@ class GracefulStopIntegrationTests {
 		node.stop(Duration.ofMillis(500));
 		end.countDown();
 		this.nodes.start((builder) -> builder.workOn("down", 2).handler(handler("down", end, new AtomicInteger())));
+		this.nodes.pass(Nodes.LONG_LEASE);
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(2, JobDetails::attempt);
 	}
 
@@ -255,6 +244,7 @@ class GracefulStopIntegrationTests {
 		}
 		end.countDown();
 		this.nodes.start((builder) -> builder.workOn("gone", 2).handler(handler("gone", end, new AtomicInteger())));
+		this.nodes.pass(Nodes.LONG_LEASE);
 		this.nodes.await(job, JobState.SUCCEEDED);
 	}
 
@@ -271,6 +261,10 @@ class GracefulStopIntegrationTests {
 		});
 		Polling.await("jobs are claimed ahead").until(() -> node.workerStatus().inFlight().getOrDefault("wait", 0) > 5);
 		this.nodes.start((builder) -> builder.workOn("wait", 1).handler(handler("wait", end, new AtomicInteger())));
+		this.nodes.advance(Duration.ofSeconds(1));
+		Polling.await("their release").until(() -> node.workerStatus().inFlight().get("wait") == 1);
+		// polls find the jobs that the other node was not told of
+		NodeClock.thaw();
 		UUID blocked = jobs.remove(0);
 		for (UUID job : jobs) {
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);

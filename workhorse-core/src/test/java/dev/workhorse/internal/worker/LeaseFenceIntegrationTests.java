@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.CoreDatabase;
@@ -16,6 +18,7 @@ import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
@@ -40,6 +43,7 @@ class LeaseFenceIntegrationTests {
 	void staleResultIsRefusedAfterTakeover() {
 		// seen elsewhere: jobrunr/jobrunr#811, #1118, #1283, #763
 		Outage outage = new Outage(database.dataSource());
+		AtomicBoolean begun = new AtomicBoolean();
 		CountDownLatch stale = new CountDownLatch(1);
 		List<UUID> lost = new CopyOnWriteArrayList<>();
 		List<Boolean> known = new CopyOnWriteArrayList<>();
@@ -53,15 +57,18 @@ class LeaseFenceIntegrationTests {
 					}
 
 				}).handler(HandlerDefinition.of("cut", String.class, (payload, context) -> {
+					begun.set(true);
 					stale.await();
 					known.add(context.isLeaseLost());
 					return "stale";
 				})));
 			UUID job = cut.queue().enqueue("cut", "x", EnqueueOptions.defaults().queue("cut"));
-			this.nodes.await(job, JobState.RUNNING);
+			Polling.await("the handler").until(begun::get);
 			outage.begin();
-			this.nodes.start((node) -> node.workOn("cut", 2)
+			Loops.of(cut).heartbeat();
+			Workhorse live = this.nodes.start((node) -> node.workOn("cut", 2)
 				.handler(HandlerDefinition.of("cut", String.class, (payload, context) -> "live")));
+			Loops.pass(Nodes.LONG_LEASE, database.clock(), List.of(Loops.of(live)));
 			JobDetails taken = this.nodes.await(job, JobState.SUCCEEDED);
 			outage.end();
 			Polling.await("lease lost").until(() -> lost.contains(job));
@@ -150,7 +157,8 @@ class LeaseFenceIntegrationTests {
 				.handler(HandlerDefinition.of("gone", String.class, (payload, context) -> runs.incrementAndGet())));
 		}
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(2, JobDetails::attempt);
-		Nodes.pass(Duration.ofMillis(300));
+		this.nodes.pollAndClaim();
+		assertThat(database.count("job_run where queue = 'gone'")).isZero();
 		assertThat(runs).hasValue(1);
 	}
 
@@ -158,14 +166,18 @@ class LeaseFenceIntegrationTests {
 	void healthyHeartbeatKeepsALongHandlersLease() {
 		// seen elsewhere: HangfireIO/Hangfire#1960, #1197; celery/celery#5306
 		AtomicInteger runs = new AtomicInteger();
+		Semaphore end = new Semaphore(0);
 		for (int i = 0; i < 2; i++) {
 			this.nodes.start((node) -> node.workOn("long", 1)
 				.handler(HandlerDefinition.of("long", String.class, (payload, context) -> {
-					Nodes.pass(Nodes.LEASE.multipliedBy(3));
+					end.acquire();
 					return runs.incrementAndGet();
 				})));
 		}
 		UUID job = database.queue().enqueue("long", "x", EnqueueOptions.defaults().queue("long"));
+		Polling.await("the handler").until(end::hasQueuedThreads);
+		this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(3));
+		end.release(2);
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt)
 			.returns(List.of(), JobDetails::errors);
 		assertThat(runs).hasValue(1);
@@ -187,7 +199,7 @@ class LeaseFenceIntegrationTests {
 
 				})
 				.handler(HandlerDefinition.of("short", Integer.class, (payload, context) -> {
-					Nodes.pass(Duration.ofMillis(1));
+					Work.simulate(Duration.ofMillis(1));
 					return null;
 				})));
 			Queue queue = node.queue();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Invariants;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -146,7 +148,7 @@ class LimitsIntegrationTests {
 				database.jdbc()
 					.queryForList("select job_id from workhorse.job_run where state = 'ready' limit 5"
 							+ " for update skip locked");
-				Nodes.pass(Duration.ofMillis(5));
+				Work.simulate(Duration.ofMillis(5));
 			});
 			return database.count("job_run where queue = 'locked'") == 0;
 		});
@@ -169,6 +171,7 @@ class LimitsIntegrationTests {
 	 * How many jobs a node with one slot has claimed at once, each of another key.
 	 */
 	private int largestClaim(UnaryOperator<WorkhorseBuilder> limit) {
+		this.nodes.freezeClock();
 		AtomicInteger largest = new AtomicInteger();
 		Workhorse node = this.nodes.start((builder) -> limit.apply(builder.workOn("quick", 1))
 			.handler(HandlerDefinition.of("quick", Integer.class, (payload, context) -> payload))
@@ -181,13 +184,12 @@ class LimitsIntegrationTests {
 
 			}));
 		EnqueueOptions.Schedulable options = EnqueueOptions.defaults().queue("quick");
-		for (int i = 0; i < 20 && largest.get() <= 10; i++) {
-			database.queue()
-				.enqueueAll(IntStream.range(0, 60)
-					.mapToObj((key) -> new EnqueueRequest("quick", key, options.concurrencyKey("key-" + key)))
-					.toList());
-			Polling.await("all have run").until(() -> database.count("job_run where queue = 'quick'") == 0);
-		}
+		database.queue()
+			.enqueueAll(IntStream.range(0, 60)
+				.mapToObj((key) -> new EnqueueRequest("quick", key, options.concurrencyKey("key-" + key)))
+				.toList());
+		this.nodes.pollAndClaim();
+		Polling.await("all have run").until(() -> database.count("job_run where queue = 'quick'") == 0);
 		node.stop(Duration.ZERO);
 		return largest.get();
 	}
@@ -201,7 +203,7 @@ class LimitsIntegrationTests {
 			String name = String.valueOf(payload);
 			int now = running.computeIfAbsent(name, (key) -> new AtomicInteger()).incrementAndGet();
 			most.computeIfAbsent(name, (key) -> new AtomicInteger()).accumulateAndGet(now, Math::max);
-			Nodes.pass(time);
+			Work.simulate(time);
 			running.get(name).decrementAndGet();
 			return null;
 		});
@@ -288,16 +290,17 @@ class LimitsIntegrationTests {
 		for (int i = 0; i < 40; i++) {
 			database.queue().enqueue("rated", i, EnqueueOptions.defaults().queue("rated"));
 		}
-		long begin = System.nanoTime();
+		Instant begin = freezeClock();
 		for (int i = 0; i < 2; i++) {
 			this.nodes.start((node) -> node.workOn("rated", 16)
 				.limitRate("rated", 10, Duration.ofSeconds(1))
 				.handler(HandlerDefinition.of("rated", Integer.class, (payload, context) -> starts.incrementAndGet())));
 		}
 		Polling.await("a full bucket has started").until(() -> starts.get() >= 10);
-		Polling.await("all have started").until(() -> starts.get() == 40);
+		Duration taken = runAll("rated", begin);
+		assertThat(starts).hasValue(40);
 		// ten at once, then ten a second
-		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(2_800));
+		assertThat(taken).isGreaterThan(Duration.ofMillis(2_800));
 	}
 
 	@ParameterizedTest
@@ -305,6 +308,7 @@ class LimitsIntegrationTests {
 	void startCountsFromTheCallOfAHandlerThatBeginsLate(boolean perKey) {
 		String queue = database.unique("late");
 		Duration period = Duration.ofHours(1);
+		Duration late = Duration.ofMillis(600);
 		AtomicReference<Instant> called = new AtomicReference<>();
 		database.queue().enqueue("late", 1, EnqueueOptions.defaults().queue(queue).concurrencyKey("key"));
 		this.nodes.start((node) -> ((perKey) ? node.workOn(queue, 1).limitRatePerKey(queue, 1, period)
@@ -314,7 +318,8 @@ class LimitsIntegrationTests {
 
 				@Override
 				public void onAttemptStart(WorkhorseListener.AttemptStarted started) {
-					Nodes.pass(Duration.ofMillis(600));
+					database.clock().advance(late);
+					NodeClock.advance(late);
 					called.set(Attempts.jdbc(database).now());
 				}
 
@@ -331,7 +336,7 @@ class LimitsIntegrationTests {
 			String key = (i < 30) ? "many" : "few";
 			database.queue().enqueue("rated-key", key, EnqueueOptions.defaults().queue("keys").concurrencyKey(key));
 		}
-		long begin = System.nanoTime();
+		Instant begin = freezeClock();
 		for (int i = 0; i < 2; i++) {
 			this.nodes.start(
 					(node) -> node.workOn("keys", 16)
@@ -341,32 +346,30 @@ class LimitsIntegrationTests {
 									.computeIfAbsent(String.valueOf(key), (name) -> new AtomicInteger())
 									.incrementAndGet())));
 		}
-		Polling.await("all have started").until(() -> database.count("job_run where queue = 'keys'") == 0);
+		Duration taken = runAll("keys", begin);
 		// ten at once, then ten a second
-		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(Duration.ofMillis(1_900),
-				Duration.ofSeconds(10));
+		assertThat(taken).isBetween(Duration.ofMillis(1_900), Duration.ofSeconds(10));
 		assertThat(starts.get("many")).hasValue(30);
 	}
 
 	@Test
 	void nextStartOfAKeyWaitsNeitherForAPollNorForAnEnd() {
 		AtomicInteger starts = new AtomicInteger();
-		Duration work = Duration.ofSeconds(4);
+		CountDownLatch end = new CountDownLatch(1);
 		for (int i = 0; i < 5; i++) {
 			database.queue().enqueue("paced", i, EnqueueOptions.defaults().queue("paced").concurrencyKey("one"));
 		}
-		long begin = System.nanoTime();
 		this.nodes.start((node) -> node.pollInterval(Duration.ofMinutes(1))
-			.lease(Duration.ofMinutes(5))
+			.lease(Duration.ofHours(1))
 			.workOn("paced", 10)
 			.limitRatePerKey("paced", 1, Duration.ofMillis(100))
 			.handler(HandlerDefinition.of("paced", Integer.class, (payload, context) -> {
 				starts.incrementAndGet();
-				Nodes.pass(work);
+				end.await();
 				return null;
 			})));
 		Polling.await("all have started").until(() -> starts.get() == 5);
-		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(work);
+		end.countDown();
 		Polling.await("all have run").until(() -> database.count("job_run where queue = 'paced'") == 0);
 	}
 
@@ -376,15 +379,38 @@ class LimitsIntegrationTests {
 		for (int i = 0; i < 60; i++) {
 			database.queue().enqueue("rates", i, EnqueueOptions.defaults().queue("rates"));
 		}
-		long begin = System.nanoTime();
+		Instant begin = freezeClock();
 		for (int rate : List.of(1, 20)) {
 			this.nodes.start((node) -> node.workOn("rates", 16)
 				.limitRate("rates", rate, Duration.ofSeconds(1))
 				.handler(HandlerDefinition.of("rates", Integer.class, (payload, context) -> starts.incrementAndGet())));
 		}
-		Polling.await("all have started").until(() -> starts.get() == 60);
-		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(Duration.ofMillis(1_900),
-				Duration.ofSeconds(20));
+		Duration taken = runAll("rates", begin);
+		assertThat(starts).hasValue(60);
+		assertThat(taken).isBetween(Duration.ofMillis(1_900), Duration.ofSeconds(20));
+	}
+
+	private static Instant freezeClock() {
+		database.clock().freezeAt(database.clock().now());
+		return database.clock().now();
+	}
+
+	/**
+	 * Move the frozen clock whenever the nodes have run what they may.
+	 * @return how long the jobs of the queue took by that clock
+	 */
+	private Duration runAll(String queue, Instant begin) {
+		String runs = "job_run where queue = '" + queue + "'";
+		Polling.await("all have run").until(() -> {
+			this.nodes.pollAndClaim();
+			Polling.await("the claimed jobs").until(() -> database.count(runs + " and state = 'running'") == 0);
+			if (database.count(runs) == 0) {
+				return true;
+			}
+			database.clock().advance(Duration.ofMillis(250));
+			return false;
+		});
+		return Duration.between(begin, database.clock().now());
 	}
 
 	private static UUID enqueue(String payload, String group) {

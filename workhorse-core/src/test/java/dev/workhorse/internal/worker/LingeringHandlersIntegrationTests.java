@@ -28,9 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LingeringHandlersIntegrationTests {
 
-	private static final Duration SEVERAL_POLLS = Duration.ofMillis(300);
-
-	private static final Duration TIMEOUT = Duration.ofMillis(100);
+	private static final Duration TIMEOUT = Duration.ofHours(1);
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.create();
@@ -61,6 +59,7 @@ class LingeringHandlersIntegrationTests {
 		UUID first = invoke(1, (timesOut) ? options.executionTimeout(TIMEOUT) : options);
 		Polling.await().until(() -> this.begun.contains(1));
 		if (timesOut) {
+			timeOut();
 			this.nodes.await(first, JobState.SCHEDULED);
 		}
 		assertWaitsForTheFirstHandler(invoke(2, options));
@@ -71,6 +70,7 @@ class LingeringHandlersIntegrationTests {
 	void latestWaitsForAHandlerThatTimedOut(int attempts) {
 		start((node) -> node);
 		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(attempts));
+		timeOut();
 		this.nodes.await(first, (attempts == 1) ? JobState.FAILED : JobState.SCHEDULED);
 		assertWaitsForTheFirstHandler(invoke(2, InvokeOptions.latest("thing")));
 	}
@@ -79,9 +79,10 @@ class LingeringHandlersIntegrationTests {
 	void redriveOfALatestJobWaitsForItsHandlerThatTimedOut() {
 		start((node) -> node);
 		UUID first = invoke(1, InvokeOptions.latest("thing").executionTimeout(TIMEOUT).maxAttempts(1));
+		timeOut();
 		this.nodes.await(first, JobState.FAILED);
 		database.jobs().redrive(first, this.name, new Audit("ada", "it hangs"));
-		Polling.await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		assertNothingElseStarts();
 		this.gate.release(2);
 		Polling.await().until(() -> this.begun.equals(List.of(1, 1)));
 	}
@@ -94,6 +95,7 @@ class LingeringHandlersIntegrationTests {
 		UUID second = invoke(2, InvokeOptions.dedupeKey("thing"));
 		stopped.stop(Duration.ZERO);
 		start((node) -> node.limitTotal(this.name, 1));
+		this.nodes.pass(Nodes.LONG_LEASE);
 		this.nodes.await(second, JobState.SUCCEEDED);
 		Polling.await().until(() -> lingering() == 0);
 	}
@@ -118,17 +120,28 @@ class LingeringHandlersIntegrationTests {
 		start((node) -> node);
 		Polling.await().until(() -> database.jdbc().update("""
 				insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, cause, since)
-				select gen_random_uuid(), 1, id, ?, 'work', 'lease-lost', now() - interval '1 minute'
+				select gen_random_uuid(), 1, id, ?, 'work', 'lease-lost', now() - interval '1 hour'
 				from workhorse.worker
 				""", this.name) == 1);
 		Polling.await().until(() -> lingering() == 0);
 	}
 
 	private void assertWaitsForTheFirstHandler(UUID second) {
-		Polling.await().during(SEVERAL_POLLS).until(() -> this.begun.equals(List.of(1)));
+		assertNothingElseStarts();
 		this.gate.release();
 		this.nodes.await(second, JobState.SUCCEEDED);
 		assertThat(lingering()).isZero();
+	}
+
+	private void assertNothingElseStarts() {
+		this.nodes.pollAndClaim();
+		assertThat(database.count("job_run where state = 'running' and queue = '" + this.name + "'")).isZero();
+		assertThat(this.begun).containsExactly(1);
+	}
+
+	private void timeOut() {
+		Polling.await("the handler").until(this.gate::hasQueuedThreads);
+		this.nodes.advance(TIMEOUT);
 	}
 
 	private long lingering() {

@@ -3,7 +3,7 @@ package dev.workhorse.internal.worker;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -39,6 +39,7 @@ class LockedRowsIntegrationTests {
 	void lockedRowsDelayNobodyAndKeepTheirLease() throws SQLException {
 		CountDownLatch during = new CountDownLatch(1);
 		CountDownLatch after = new CountDownLatch(1);
+		AtomicInteger waiting = new AtomicInteger();
 		AtomicInteger returned = new AtomicInteger();
 		Workhorse node = null;
 		for (int i = 0; i < 2; i++) {
@@ -46,6 +47,7 @@ class LockedRowsIntegrationTests {
 				.handler(HandlerDefinition.of("locked", String.class, (payload, context) -> {
 					String kind = String.valueOf(payload);
 					if (!kind.equals("short")) {
+						waiting.incrementAndGet();
 						(kind.equals("during") ? during : after).await();
 					}
 					returned.incrementAndGet();
@@ -60,25 +62,26 @@ class LockedRowsIntegrationTests {
 		for (UUID job : List.of(endsDuring, endsAfter, neighbour)) {
 			this.nodes.await(job, JobState.RUNNING);
 		}
+		Polling.await("the handlers").until(() -> waiting.get() == 3);
 		UUID ready = queue.enqueue("other", "x", options);
 		UUID scheduled = queue.enqueue("locked", "short",
-				EnqueueOptions.defaults().queue("locked").runAt(Instant.now().plusSeconds(1)));
+				EnqueueOptions.defaults().queue("locked").delay(Nodes.LONG_LEASE.dividedBy(3)));
 		try (Connection connection = database.database().newConnection()) {
 			connection.setAutoCommit(false);
 			for (UUID job : List.of(endsDuring, endsAfter, ready, scheduled)) {
 				lock(connection, job);
 			}
 			during.countDown();
-			long start = System.nanoTime();
+			this.nodes.pass(Nodes.LONG_LEASE.dividedBy(3));
 			for (int i = 0; i < 200; i++) {
 				queue.enqueue("locked", "short", options);
 			}
 			UUID delayed = queue.enqueue("locked", "short",
-					EnqueueOptions.defaults().queue("locked").runAt(Instant.now().plusMillis(500)));
+					EnqueueOptions.defaults().queue("locked").delay(Duration.ofMillis(100)));
 			Polling.await("neighbours are done").until(() -> returned.get() == 202);
 			this.nodes.await(delayed, JobState.SUCCEEDED);
 			Polling.await("the ends of neighbours are stored").until(() -> database.count("job_outcome") == 201);
-			Nodes.pass(Nodes.LEASE.multipliedBy(2).minusNanos(System.nanoTime() - start));
+			this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(2));
 			assertThat(this.nodes.job(endsDuring)).returns(JobState.RUNNING, JobDetails::state);
 			assertThat(leaseIsOver(endsAfter)).as("the lease of the locked row is over").isTrue();
 			Polling.await("the lease of its neighbour is renewed").until(() -> !leaseIsOver(neighbour));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -14,8 +14,11 @@ import javax.sql.DataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
@@ -23,12 +26,16 @@ import dev.workhorse.testsupport.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The nodes of one test, all in this JVM. Long enough leases for a busy machine, short
- * enough to wait for their end.
+ * The nodes of one test, all in this JVM. Their leases outlast any stall of the machine,
+ * so a test that needs one to expire moves the clocks.
  */
 final class Nodes implements AutoCloseable {
 
+	/** A lease that is short enough to wait for its end. */
 	static final Duration LEASE = Duration.ofSeconds(2);
+
+	/** The lease of a node, unless the test sets another. */
+	static final Duration LONG_LEASE = Duration.ofSeconds(270);
 
 	/** How long is waited for what should take no time. */
 	static final Duration PATIENCE = Polling.TIMEOUT;
@@ -37,23 +44,73 @@ final class Nodes implements AutoCloseable {
 
 	private final List<Workhorse> running = new ArrayList<>();
 
+	private final List<Loops> workers = new CopyOnWriteArrayList<>();
+
 	Nodes(CoreDatabase database) {
 		this.database = database;
 	}
 
 	/**
-	 * Start a node with a lease of two seconds that polls every 50 ms.
+	 * Start a node that polls every 50 ms, and sends heartbeats as often as with a short
+	 * lease.
 	 */
 	Workhorse start(UnaryOperator<WorkhorseBuilder> customizer) {
 		return start(this.database.dataSource(), customizer);
 	}
 
 	Workhorse start(DataSource dataSource, UnaryOperator<WorkhorseBuilder> customizer) {
-		WorkhorseBuilder builder = Workhorse.builder(dataSource).lease(LEASE).pollInterval(Duration.ofMillis(50));
+		WorkhorseBuilder builder = Workhorse.builder(dataSource).lease(LONG_LEASE).pollInterval(Duration.ofMillis(50));
 		Workhorse node = customizer.apply(builder).build();
 		node.start();
 		this.running.add(node);
+		if (!node.hasStores() && node.workerStatus().working()) {
+			Loops loops = Loops.of(node);
+			this.workers.add(loops);
+			beatOften(loops.loop(Heartbeat.class));
+		}
 		return node;
+	}
+
+	private static void beatOften(Heartbeat heartbeat) {
+		if (heartbeat.interval().equals(LONG_LEASE.dividedBy(3))) {
+			heartbeat.adjustWaits((wait) -> LEASE.dividedBy(3));
+			heartbeat.wake(LEASE.dividedBy(3));
+		}
+	}
+
+	/**
+	 * Let each worker poll and then claim, so that a job that could start has been
+	 * claimed.
+	 */
+	void pollAndClaim() {
+		workers().forEach(Loops::poll);
+		workers().forEach(Loops::dispatch);
+	}
+
+	/**
+	 * Stop the workers' clock until the end of the test. Handlers then take no time, jobs
+	 * that are claimed ahead never go stale, and workers poll only on request.
+	 */
+	void freezeClock() {
+		NodeClock.freeze();
+	}
+
+	/**
+	 * Move the workers' clock, but not that of the database.
+	 */
+	void advance(Duration time) {
+		Loops.advance(time, workers());
+	}
+
+	/**
+	 * Let time pass in the database and on the workers, which stay healthy.
+	 */
+	void pass(Duration time) {
+		Loops.pass(time, this.database.clock(), workers());
+	}
+
+	private List<Loops> workers() {
+		return this.workers.stream().filter((loops) -> loops.loop(Heartbeat.class).isRunning()).toList();
 	}
 
 	/**
@@ -77,16 +134,6 @@ final class Nodes implements AutoCloseable {
 	}
 
 	/**
-	 * Let real time pass, for example the length of a lease.
-	 */
-	static void pass(Duration duration) {
-		long end = System.nanoTime() + duration.toNanos();
-		while (System.nanoTime() - end < 0) {
-			LockSupport.parkNanos(end - System.nanoTime());
-		}
-	}
-
-	/**
 	 * A handler that takes its payload as the declared type.
 	 */
 	static <P> HandlerDefinition handling(String type, Class<P> payloadType, TypedHandler<P> handler) {
@@ -95,6 +142,7 @@ final class Nodes implements AutoCloseable {
 
 	@Override
 	public void close() {
+		NodeClock.thaw();
 		this.running.forEach((node) -> node.stop(Duration.ZERO));
 		this.running.clear();
 	}

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.worker;
 
-import java.time.Duration;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
@@ -11,6 +10,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.PausedQueue;
 import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -44,11 +44,24 @@ class PauseIntegrationTests {
 		UUID waiting = database.queue().enqueue("any", 1, EnqueueOptions.defaults().queue("paused"));
 		UUID other = database.queue().enqueue("any", 2, EnqueueOptions.defaults().queue("open"));
 		this.nodes.await(other, JobState.SUCCEEDED);
-		Nodes.pass(Duration.ofMillis(300));
+		this.nodes.pollAndClaim();
 		assertThat(this.nodes.job(waiting).state()).isEqualTo(JobState.READY);
 		assertThat(this.jobs.resume("paused")).isTrue();
 		assertThat(this.jobs.resume("paused")).isFalse();
 		this.nodes.await(waiting, JobState.SUCCEEDED);
+	}
+
+	@Test
+	void claimTakesNothingFromAPausedQueue() {
+		Loops loops = Loops.of(this.nodes.start((node) -> node.manual()
+			.workOn("stepped", 1)
+			.handler(HandlerDefinition.of("stepped", Integer.class, (payload, context) -> payload))));
+		UUID job = database.queue().enqueue("stepped", 1, EnqueueOptions.defaults().queue("stepped"));
+		this.jobs.pause("stepped", new Audit("ada", "provider is down"));
+		loops.poll();
+		assertThat(loops.claim("stepped")).isEmpty();
+		this.jobs.resume("stepped");
+		assertThat(loops.claim("stepped")).containsExactly(job);
 	}
 
 	@Test

@@ -2,14 +2,16 @@ package dev.workhorse.internal.worker;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -33,6 +35,10 @@ class StatementBudgetIntegrationTests {
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
 
+	private final AtomicInteger begun = new AtomicInteger();
+
+	private final Semaphore end = new Semaphore(0);
+
 	@Test
 	void drainsShortJobsInBatches() {
 		int jobs = 2_000;
@@ -45,6 +51,7 @@ class StatementBudgetIntegrationTests {
 		StatementCounter counter = StatementCounter.on(database.dataSource());
 		AtomicInteger mostInHand = new AtomicInteger();
 		AtomicInteger ran = new AtomicInteger();
+		this.nodes.freezeClock();
 		this.nodes.start((node) -> node.workerDataSource(counter.dataSource())
 			.pollInterval(Duration.ofSeconds(1))
 			.listener(new WorkhorseListener() {
@@ -67,20 +74,17 @@ class StatementBudgetIntegrationTests {
 
 	@Test
 	void doesNotClaimSlowJobsAhead() {
-		CountDownLatch end = new CountDownLatch(1);
 		for (int i = 0; i < 12; i++) {
 			database.queue().enqueue("slow", i, EnqueueOptions.defaults().queue("slow"));
 		}
 		Workhorse node = this.nodes.start((builder) -> builder.workOn("slow", 3)
-			.handler(HandlerDefinition.of("slow", Integer.class, (payload, context) -> {
-				Nodes.pass(Duration.ofMillis((end.getCount() > 0) ? 250 : 0));
-				return null;
-			})));
-		for (int i = 0; i < 20; i++) {
+			.handler(HandlerDefinition.of("slow", Integer.class, (payload, context) -> block())));
+		for (int begun = 3; begun <= 12; begun++) {
+			awaitSlowHandlers(node, begun);
 			assertThat(node.workerStatus().inFlight().getOrDefault("slow", 0)).isLessThanOrEqualTo(3);
-			Nodes.pass(Duration.ofMillis(20));
+			this.end.release();
 		}
-		end.countDown();
+		this.end.release(2);
 		Polling.await("all run").until(() -> database.count("job_run") == 0);
 	}
 
@@ -105,13 +109,14 @@ class StatementBudgetIntegrationTests {
 			database.queue().enqueue("next", i, EnqueueOptions.defaults().queue("narrow"));
 		}
 		// polls and heartbeats come later than the test is patient
-		this.nodes.start((builder) -> builder.pollInterval(Duration.ofMinutes(1))
-			.lease(Duration.ofMinutes(5))
+		Workhorse node = this.nodes.start((builder) -> builder.pollInterval(Duration.ofMinutes(1))
+			.lease(Duration.ofHours(1))
 			.workOn("narrow", 1)
-			.handler(HandlerDefinition.of("next", Integer.class, (payload, context) -> {
-				Nodes.pass(Duration.ofMillis(20));
-				return null;
-			})));
+			.handler(HandlerDefinition.of("next", Integer.class, (payload, context) -> block())));
+		for (int begun = 1; begun <= 5; begun++) {
+			awaitSlowHandlers(node, begun);
+			this.end.release();
+		}
 		Polling.await("all run").until(() -> database.count("job_run") == 0);
 	}
 
@@ -120,26 +125,42 @@ class StatementBudgetIntegrationTests {
 				"claim");
 	}
 
+	private Object block() throws InterruptedException {
+		this.begun.incrementAndGet();
+		this.end.acquire();
+		return null;
+	}
+
+	/** Let the handlers take 250 ms, and the dispatcher claim what it may. */
+	private void awaitSlowHandlers(Workhorse node, int begun) {
+		Polling.await(begun + " starts").until(() -> this.begun.get() >= begun);
+		Loops loops = Loops.of(node);
+		loops.advance(Duration.ofMillis(250));
+		loops.dispatch();
+	}
+
 	@Test
 	void idleNodeSendsFewStatements() {
 		StatementCounter counter = StatementCounter.on(database.dataSource());
-		this.nodes.start((node) -> node.workerDataSource(counter.dataSource())
+		Workhorse idle = this.nodes.start((node) -> node.workerDataSource(counter.dataSource())
 			.pollInterval(Duration.ofSeconds(1))
-			.lease(Duration.ofSeconds(30))
+			.lease(Duration.ofMinutes(30))
 			.workOn("one", 5)
 			.workOn("two", 5)
 			.handler(HandlerDefinition.of("idle", Integer.class, (payload, context) -> null)));
 		Polling.await("the statements of the start are over")
 			.until(() -> Collections.frequency(
 					counter.sql().stream().map(StatementBudgetIntegrationTests::kind).toList(), "promotion") >= 2);
-		long start = System.nanoTime();
+		long start = NodeClock.nanos();
 		counter.reset();
-		Nodes.pass(Duration.ofSeconds(3));
+		for (int i = 0; i < 12; i++) {
+			Loops.of(idle).advanceAndRun(Duration.ofMillis(250));
+		}
 		assertThat(counter.sql().stream().map(StatementBudgetIntegrationTests::kind).distinct())
 			.as("one question for all queues and all the rest")
 			.containsExactly("promotion");
 		assertThat(counter.statements())
-			.isLessThanOrEqualTo((int) Duration.ofNanos(System.nanoTime() - start).toSeconds() + 1);
+			.isLessThanOrEqualTo((int) Duration.ofNanos(NodeClock.nanos() - start).toSeconds() + 1);
 	}
 
 	private static String kind(String sql) {

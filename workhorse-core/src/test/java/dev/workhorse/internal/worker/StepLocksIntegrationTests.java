@@ -89,11 +89,16 @@ class StepLocksIntegrationTests {
 				this.gate.acquireUninterruptibly();
 			}
 		});
-		assertSecondAttemptAloneCounts(database.queue()
+		UUID job = database.queue()
 			.enqueue(this.type, 1,
 					EnqueueOptions.defaults()
-						.executionTimeout(Duration.ofSeconds(2))
-						.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(500)))));
+						.executionTimeout(Duration.ofHours(1))
+						.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(500))));
+		Polling.await("the steps").until(this.gate::hasQueuedThreads);
+		this.nodes.advance(Duration.ofHours(1));
+		// the time that the handler has to heed its interrupt
+		this.nodes.advance(Duration.ofSeconds(1));
+		assertSecondAttemptAloneCounts(job);
 	}
 
 	@Test

@@ -193,7 +193,7 @@ class SupersedeIntegrationTests {
 				}
 				jobs.forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
 				// the lease of the neighbour is renewed all the time
-				Nodes.pass(Nodes.LEASE.plusSeconds(1));
+				this.nodes.pass(Nodes.LONG_LEASE.multipliedBy(2));
 				assertThat(this.nodes.job(neighbour)).returns(JobState.RUNNING, JobDetails::state)
 					.returns(1, JobDetails::attempt);
 				release(neighbour);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -17,9 +18,11 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.worker.attempt.ProgressWriter;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
@@ -257,22 +260,24 @@ class TransactionalHandlerIntegrationTests {
 
 	@Test
 	void attemptThatTookTooLongLeavesNoEffects() {
-		CountDownLatch goOn = new CountDownLatch(1);
+		Semaphore goOn = new Semaphore(0);
 		Workhorse node = this.nodes.start((builder) -> builder.handler(transactional("slow", (payload, context) -> {
 			effect(context, "attempt " + context.attempt());
-			while (context.attempt() == 1 && goOn.getCount() > 0) {
-				Thread.onSpinWait();
+			if (context.attempt() == 1) {
+				goOn.acquireUninterruptibly();
 			}
 			return null;
 		})));
-		UUID job = enqueue("slow", options().executionTimeout(Duration.ofSeconds(1)));
+		UUID job = enqueue("slow", options().executionTimeout(Duration.ofHours(1)));
+		Polling.await("the effect").until(goOn::hasQueuedThreads);
+		this.nodes.advance(Duration.ofHours(1));
 		JobDetails done = this.nodes.await(job, JobState.SUCCEEDED);
-		goOn.countDown();
+		goOn.release();
 		awaitIdle(node);
 		assertThat(effects(job)).containsExactly("attempt 2");
 		assertThat(this.nodes.job(job)).isEqualTo(done);
 		assertThat(done.errors()).singleElement()
-			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT1S"));
+			.satisfies((error) -> assertThat(error.message()).contains("did not return within PT1H"));
 	}
 
 	@Test
@@ -281,7 +286,7 @@ class TransactionalHandlerIntegrationTests {
 		this.nodes.start(
 				(node) -> node.workOn("default", 4).listener(ends).handler(transactional("race", (payload, context) -> {
 					effect(context, "attempt " + context.attempt());
-					Nodes.pass(Duration.ofMillis((context.attempt() < 10) ? 20 : 0));
+					Work.simulate(Duration.ofMillis((context.attempt() < 10) ? 20 : 0));
 					return null;
 				})));
 		List<UUID> jobs = Stream
@@ -316,16 +321,19 @@ class TransactionalHandlerIntegrationTests {
 
 	@Test
 	void handlersCommitWithinTheGrace() {
-		CountDownLatch begun = new CountDownLatch(1);
+		Semaphore end = new Semaphore(0);
 		Workhorse node = this.nodes.start((builder) -> builder.handler(transactional("grace", (payload, context) -> {
 			effect(context, "kept");
-			begun.countDown();
-			Nodes.pass(Duration.ofMillis(300));
+			end.acquire();
 			return null;
 		})));
 		UUID job = enqueue("grace");
-		Polling.await("begun").until(() -> begun.getCount() == 0);
-		node.stop(Duration.ofSeconds(20));
+		Polling.await("begun").until(end::hasQueuedThreads);
+		Thread stop = new Thread(() -> node.stop(Duration.ofMinutes(10)));
+		stop.start();
+		Polling.await("a stop that waits for the handler").until(() -> !stop.isAlive() || isIn(stop, "parkNanos"));
+		end.release();
+		Polling.await("the stop").until(() -> !stop.isAlive());
 		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.SUCCEEDED);
 		assertThat(effects(job)).containsExactly("kept");
 	}
@@ -353,22 +361,30 @@ class TransactionalHandlerIntegrationTests {
 		assertThat(effects(job)).isEmpty();
 	}
 
+	private static boolean isIn(Thread thread, String method) {
+		return Stream.of(thread.getStackTrace()).anyMatch((frame) -> frame.getMethodName().equals(method));
+	}
+
 	@Test
 	void stricterIsolationOfThePoolDoesNotCollideWithHeartbeats() {
 		try (HikariDataSource strict = database.database()
 			.newDataSource((config) -> config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"))) {
+			Semaphore end = new Semaphore(0);
 			Workhorse node = Workhorse.builder(strict)
 				.workerDataSource(database.dataSource())
-				.lease(Nodes.LEASE)
+				.lease(Nodes.LONG_LEASE)
 				.pollInterval(Duration.ofMillis(50))
 				.handler(transactional("strict", (payload, context) -> {
 					effect(new JdbcTemplate(strict), context, "attempt " + context.attempt());
-					Nodes.pass(Duration.ofMillis(900));
+					end.acquire();
 					return null;
 				}))
 				.build();
 			node.start();
 			UUID job = enqueue("strict");
+			Polling.await("the snapshot").until(end::hasQueuedThreads);
+			Loops.of(node).heartbeat();
+			end.release(2);
 			assertThat(this.nodes.await(job, JobState.SUCCEEDED)).returns(1, JobDetails::attempt);
 			node.stop(Duration.ofSeconds(5));
 			assertThat(effects(job)).containsExactly("attempt 1");
@@ -381,7 +397,12 @@ class TransactionalHandlerIntegrationTests {
 				Logs logs = new Logs()) {
 			Workhorse node = Workhorse.builder(pool).handler(transactional("tells", (payload, context) -> {
 				context.progress("nearly");
-				Nodes.pass(Duration.ofMillis(200));
+				Polling.await("the writer")
+					.until(() -> Thread.getAllStackTraces()
+						.keySet()
+						.stream()
+						.anyMatch((thread) -> thread.getName().equals("workhorse-progress")
+								&& isIn(thread, "getConnection")));
 				context.progress("done");
 				return null;
 			})).build();
@@ -397,15 +418,19 @@ class TransactionalHandlerIntegrationTests {
 	@Test
 	void lastProgressOfAnAttemptThatIsRolledBackIsStored() {
 		jdbc.update("insert into checked values ('progress')");
-		this.nodes.start((node) -> node.handler(transactional("told", (payload, context) -> {
+		Semaphore end = new Semaphore(0);
+		Workhorse worker = this.nodes.start((node) -> node.handler(transactional("told", (payload, context) -> {
 			context.progress("first");
 			// what comes soon after that is left to the end
-			Nodes.pass(Duration.ofMillis(50));
+			end.acquire();
 			context.progress("told");
 			jdbc.update("insert into checked values ('progress')");
 			return null;
 		})));
 		UUID job = enqueue("told", options().maxAttempts(1));
+		Polling.await("the first progress").until(end::hasQueuedThreads);
+		Loops.of(worker).step(ProgressWriter.class);
+		end.release();
 		assertThat(this.nodes.await(job, JobState.FAILED).progress()).isEqualTo("\"told\"");
 	}
 

@@ -7,6 +7,8 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueRequest;
+import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -42,11 +44,15 @@ class UnstoredEndsIntegrationTests {
 		AtomicInteger ran = new AtomicInteger();
 		database.transaction().executeWithoutResult((status) -> {
 			database.jdbc().execute("lock table workhorse.job_outcome in access exclusive mode");
-			this.nodes.start((node) -> node.lease(Duration.ofSeconds(30))
+			Workhorse worker = this.nodes.start((node) -> node.lease(Duration.ofMinutes(30))
 				.workOn("default", 4)
 				.handler(Nodes.handling("fast", Integer.class, (number, job) -> ran.incrementAndGet())));
 			Polling.await("many unstored ends").until(() -> ran.get() >= 2_000);
-			Nodes.pass(Duration.ofSeconds(1));
+			Polling.await("a round that claims nothing").until(() -> {
+				int before = ran.get();
+				Loops.of(worker).dispatch();
+				return worker.workerStatus().inFlight().get("default") == 0 && ran.get() == before;
+			});
 			assertThat(ran).hasValueLessThanOrEqualTo(MOST);
 		});
 		Polling.await("all stored")

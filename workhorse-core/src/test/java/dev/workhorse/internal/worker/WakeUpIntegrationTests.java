@@ -20,7 +20,10 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.wakeup.Notifications;
+import dev.workhorse.internal.wakeup.Notifier;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
@@ -115,7 +118,7 @@ class WakeUpIntegrationTests {
 			accepting.queue().enqueue("many", "x", EnqueueOptions.defaults().queue("many"));
 			status.setRollbackOnly();
 		});
-		Nodes.pass(Duration.ofMillis(200));
+		Loops.of(accepting).step(Notifier.class);
 		assertThat(counter.statements()).isZero();
 		database.transaction().executeWithoutResult((status) -> {
 			for (int i = 0; i < 300; i++) {
@@ -123,7 +126,7 @@ class WakeUpIntegrationTests {
 			}
 		});
 		Polling.await("a hint").until(() -> counter.statements() > 0);
-		Nodes.pass(Duration.ofMillis(200));
+		Loops.of(accepting).step(Notifier.class);
 		assertThat(counter.statements()).isBetween(1, 3);
 		this.nodes.start((node) -> node.workOn("many", 2).handler(handler("many")));
 		jobs.forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
@@ -147,6 +150,7 @@ class WakeUpIntegrationTests {
 		Polling.await("found by polling")
 			.atMost(SOON)
 			.until(() -> this.nodes.job(polled).state() == JobState.SUCCEEDED);
+		Loops.of(worker).loop(Notifications.class).wake();
 		Polling.await("listening again").atMost(SOON).until(() -> worker.workerStatus().listening());
 	}
 
@@ -161,6 +165,7 @@ class WakeUpIntegrationTests {
 			UUID polled = database.queue().enqueue("pooled", "x", EnqueueOptions.defaults().queue("pooled"));
 			this.nodes.await(polled, JobState.SUCCEEDED);
 			pooler.pooling = false;
+			Loops.of(worker).loop(Notifications.class).wake();
 			Polling.await("listening").until(() -> worker.workerStatus().listening());
 		}
 	}
@@ -204,7 +209,8 @@ class WakeUpIntegrationTests {
 	@Test
 	void expiredLeaseIsTakenOverBeforeThePoll() {
 		Queue queue = database.queue();
-		this.nodes.start((node) -> node.pollInterval(SLOW).workOn("expired", 2).handler(handler("expired")));
+		this.nodes.start(
+				(node) -> node.lease(Nodes.LEASE).pollInterval(SLOW).workOn("expired", 2).handler(handler("expired")));
 		UUID job = queue.enqueue("expired", "x",
 				EnqueueOptions.defaults().queue("expired").runAt(Instant.now().plusSeconds(3600)));
 		database.jdbc().update("""
