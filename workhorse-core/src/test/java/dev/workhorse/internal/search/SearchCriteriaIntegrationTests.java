@@ -1,0 +1,74 @@
+package dev.workhorse.internal.search;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.SearchHit;
+import dev.workhorse.recurring.Recurrence;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Each criterion of a search also applies if another one supplies the candidates.
+ */
+class SearchCriteriaIntegrationTests extends AbstractStoreTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	SearchCriteriaIntegrationTests() {
+		super(database);
+	}
+
+	@Test
+	void criteriaNarrowAListOfIds() {
+		UUID parent = runParent("parent", "unhandled");
+		UUID member = enqueue("work", LATER.tags("ada").queue("other"));
+		UUID waiter = enqueue("work", NOW.after(member));
+		UUID[] all = { parent, child(parent), member, waiter };
+		assertThat(hits(JobSearch.all().childrenOf(parent), all)).containsExactly(child(parent));
+		assertThat(hits(JobSearch.all().membersOf(waiter), all)).containsExactly(member);
+		assertThat(hits(JobSearch.all().inWorkflowOf(waiter), all)).containsExactly(waiter, member);
+		assertThat(hits(JobSearch.of(JobFilter.all().tagged("ada")), all)).containsExactly(member);
+		assertThat(hits(JobSearch.of(JobFilter.all().inQueue("other")), all)).containsExactly(member);
+	}
+
+	@Test
+	void deadLetterIsNotRetrying() {
+		UUID letter = enqueueAndRun("call");
+		UUID retrying = run("call", TWICE);
+		assertThat(hits(JobSearch.all().retrying(), letter, retrying)).containsExactly(retrying);
+	}
+
+	@Test
+	void erasureNamesOnlyRecurringJobsThatMeetTheOtherCriteriaToo() {
+		Recurrence hourly = Recurrence.every(HOUR).tags("shop");
+		this.node.recurringJobs().put("hers", "work", "ada", hourly);
+		this.node.recurringJobs().put("other type", "call", "ada", hourly);
+		this.node.recurringJobs().put("other queue", "work", "ada", hourly.queue("other"));
+		this.node.recurringJobs().put("other tag", "work", "ada", Recurrence.every(HOUR));
+		JobSearch search = JobSearch.of(JobFilter.all().ofType("work").inQueue("default").tagged("shop"))
+			.matching("ada")
+			.inPayloads();
+		assertThat(this.jobs.erase(search, ADA).recurringJobs().items()).containsExactly("hers");
+	}
+
+	@Test
+	void hitLeavesOutALargePayloadEvenIfItIsStoredCompressed() {
+		UUID large = this.node.queue().enqueue("work", "x".repeat(100_000));
+		assertThat(this.jobs.search(JobSearch.all().among(List.of(large)), null, 1).hits())
+			.extracting(SearchHit::payload)
+			.containsOnlyNulls();
+	}
+
+	private List<UUID> hits(JobSearch search, UUID... among) {
+		return this.jobs.search(search.among(List.of(among)), null, 10).hits().stream().map(SearchHit::id).toList();
+	}
+
+}
