@@ -26,8 +26,7 @@ with selected as (
     )
     select found.due_at, replace(cast(found.id as text), '-', '') as hex
     from (
-      -- a wait without a timeout has no finite due time
-      select least(greatest(run_at, placed_at), '9999-12-31') as due_at, coalesce(place_id, job_id) as id
+      select greatest(run_at, placed_at) as due_at, coalesce(place_id, job_id) as id
       from workhorse.job_run
       where job_id = given.id
       union all
