@@ -59,7 +59,7 @@ class RestartedWindowsIntegrationTests extends AbstractStoreTests {
 
 	private UUID afterAWait(Supplier<UUID> request) {
 		return database.transaction().execute((status) -> {
-			request.get();
+			assertThat(request.get()).isNotNull();
 			CompletableFuture<UUID> waiting = CompletableFuture.supplyAsync(request);
 			database.awaitLockWaiters(1);
 			CompletableFuture.runAsync(() -> database.clock().advance(WAIT)).join();
