@@ -133,6 +133,25 @@ class AwaitedEventsIntegrationTests extends AbstractStatementTests {
 				  name""").column()).containsExactly("a/b", null, null);
 	}
 
+	@Test
+	void cursorMovesOnlyToAChildAndOnlyInTheFirstWaitOfItsJob() {
+		UUID job = job();
+		UUID other = job();
+		awaitChild(other, "a", job());
+		awaitChild(other, "0", job());
+		awaitChild(job, "a", finished("succeeded"));
+		await(job, "b", "ended_at = null");
+		stillWaits(job);
+		assertThat(cursors()).containsOnlyNulls();
+		awaitChild(job, "aa", job());
+		whileLocked("select from workhorse.job_wait where name = 'a' and job_id = '%s' for update".formatted(job),
+				() -> stillWaits(job));
+		assertThat(cursors()).containsOnlyNulls();
+		stillWaits(job);
+		assertThat(select("select job_id, name from workhorse.job_wait where check_from = 'aa'").row())
+			.containsExactly(job, "a");
+	}
+
 	private void others(int count) {
 		IntStream.range(0, count).forEach((i) -> event("paid", "{}", -50, true));
 	}

@@ -11,7 +11,6 @@ import dev.workhorse.internal.worker.Rows;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,12 +49,15 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "[1]", "{\"other\": 1}" })
-	void payloadWithoutTheNamedMembersBecomesAnEmptyObject(String payload) {
+	@CsvSource(delimiter = '|',
+			value = { "[1] | {}", "{\"other\": 1} | {}", "{\"id\": 1, \"other\": 1} | {\"id\": 1}" })
+	void subscriberThatNamesMembersGetsAnObjectWithOnlyThose(String payload, String reduced) {
 		subscribe("a").with("payload_fields", List.of("id")).run();
+		subscribe("b").run();
 		event(payload, NOW);
 		dispatch();
-		assertThat(select("select payload from workhorse.job").value()).isEqualTo("{}");
+		assertThat(select("select payload from workhorse.job order by type").column()).containsExactly(reduced,
+				payload);
 	}
 
 	@Test
@@ -96,6 +98,20 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	@Test
 	void keyThatWasHashedWithAnOutdatedSecretIsNotStored() {
 		assertThat(emit().with("secret_check", "outdated").run().row()).containsExactly(null, null, null);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "emit-event, 7s, 7s", "emit-event, , 9s", "forget-event, 7s, 7s", "forget-event, , 9s" })
+	void waitForAKeyIsBoundedOnlyIfAsked(String statement, String maxWait, String lockTimeout) {
+		UUID held = event("{}", NOW);
+		execute("update workhorse.event set dispatched_at = ?", at(-99));
+		Call call = (statement.equals("emit-event")) ? emit()
+				: statement("event/forget-event").with("held", held).with("retention_ms", 60_000);
+		assertThat(inTransaction(() -> {
+			execute("set local lock_timeout = '9s'");
+			call.with("max_wait", maxWait).run();
+			return select("show lock_timeout").value();
+		})).isEqualTo(lockTimeout);
 	}
 
 	private Call emit() {

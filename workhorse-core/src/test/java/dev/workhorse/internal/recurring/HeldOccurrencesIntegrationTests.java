@@ -107,6 +107,26 @@ class HeldOccurrencesIntegrationTests extends AbstractStatementTests {
 			.isZero();
 	}
 
+	@Test
+	void eachScheduleIsJudgedByItsOwnLastJob() {
+		UUID foreign = finished("succeeded");
+		setJob(foreign, "payload = '2'");
+		execute("insert into workhorse.removed_recurring_job (name, last_job_id) values ('removed', ?)", job());
+		schedule("other", "last_job_id = ?", foreign);
+		UUID outdated = held(-180);
+		setRun(outdated, "schedule = 'other'");
+		UUID unscheduled = held(-120);
+		setRun(unscheduled, "schedule = 'unknown'");
+		schedule("s", "last_job_id = ?", finished("succeeded"));
+		UUID own = held(-60);
+		assertThat(release().count()).isEqualTo(2);
+		assertThat(
+				select("select job_id from workhorse.job_run where schedule is not null and state = 'ready'").column())
+			.containsExactlyInAnyOrder(unscheduled, own);
+		assertThat(select("select job_id from workhorse.job_outcome where state = 'superseded'").column())
+			.containsExactly(outdated);
+	}
+
 	private UUID occurrence(String schedule, int planned) {
 		UUID job = job();
 		setJob(job, "occurrence = ?", "{\"name\": \"%s\", \"planned\": \"%s\"}".formatted(schedule, at(planned)));

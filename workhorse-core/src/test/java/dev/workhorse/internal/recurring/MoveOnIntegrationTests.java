@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.internal.worker.AbstractStatementTests;
 import dev.workhorse.internal.worker.Call;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,19 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What {@code move-on.sql} stores after the occurrences that were due.
  */
 class MoveOnIntegrationTests extends AbstractStatementTests {
+
+	@BeforeEach
+	void otherJobsAndSchedules() {
+		finished("succeeded");
+		schedule("other", "last_job_id = ?", job());
+	}
+
+	@Test
+	void otherSchedulesStayAsTheyAre() {
+		replace(job(), job());
+		assertThat(select("select next_at from workhorse.recurring_job where name = 'other'").value()).isEqualTo(NOW);
+		assertThat(this.database.count("job where newer_id is not null")).isOne();
+	}
 
 	@Test
 	void scheduleWithoutANextTimeIsPaused() {
@@ -87,7 +101,7 @@ class MoveOnIntegrationTests extends AbstractStatementTests {
 	}
 
 	private List<Object> stored(String columns) {
-		return select("select %s from workhorse.recurring_job".formatted(columns)).row();
+		return select("select %s from workhorse.recurring_job where name = 's'".formatted(columns)).row();
 	}
 
 	private Call moveOn() {

@@ -2,6 +2,7 @@ package dev.workhorse.internal.recurring;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.worker.AbstractStatementTests;
 import dev.workhorse.internal.worker.Call;
@@ -108,6 +109,28 @@ class StoredSchedulesIntegrationTests extends AbstractStatementTests {
 		assertThat(list.with("troubled", true).run().column("name")).containsExactly("failed", "late", "unsuccessful");
 		assertThat(list.with("troubled", false).with("from", "recovered").run().column("name"))
 			.containsExactly("recovered", "running", "unsuccessful");
+	}
+
+	@Test
+	void otherSchedulesStayAsTheyAre() {
+		schedule("other", "next_at = null, paused = '{}'");
+		execute("insert into workhorse.removed_recurring_job (name, last_job_id) values ('other', ?)", job());
+		schedule("s");
+		assertThat(act("resume-recurring-job")).isEmpty();
+		assertThat(act("run-recurring-job-now")).containsExactly("s");
+		statement("recurring/restore-last-jobs").with("name", List.of("s")).run();
+		assertThat(select("select last_job_id from workhorse.recurring_job").column()).containsOnlyNulls();
+		assertThat(act("remove-recurring-job")).containsExactly("s");
+	}
+
+	@Test
+	void eachRestoredScheduleGetsItsOwnLastJob() {
+		List<UUID> last = List.of(job(), job());
+		execute("insert into workhorse.removed_recurring_job (name, last_job_id) values ('a', ?), ('b', ?)",
+				last.toArray());
+		Stream.of("a", "b").forEach(this::schedule);
+		statement("recurring/restore-last-jobs").with("name", List.of("a", "b")).run();
+		assertThat(select("select last_job_id from workhorse.recurring_job order by name").column()).isEqualTo(last);
 	}
 
 	private Object nextAt() {

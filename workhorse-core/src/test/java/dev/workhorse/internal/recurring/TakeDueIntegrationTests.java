@@ -106,6 +106,14 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 				running, at((givesWay) ? -120 : -60));
 	}
 
+	@Test
+	void otherReadyJobsDoNotGiveWay() {
+		job();
+		schedule("s", "last_job_id = ?", running().jobId());
+		assertThat(seenDuring(take()::run, "select from workhorse.job_run for update skip locked").count())
+			.isEqualTo(2);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "job", "job_run" })
 	void lockedLastJobCountsAsRunning(String table) {

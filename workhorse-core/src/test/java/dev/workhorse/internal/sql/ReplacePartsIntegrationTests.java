@@ -59,7 +59,7 @@ class ReplacePartsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, false, 3, ", "2, false, 3, 3", "3, false, 4, 4", "2, true, 3, 2" })
+	@CsvSource({ "0, false, 3, ", "1, false, 3, 2", "2, false, 3, 3", "3, false, 4, 4", "2, true, 3, 2" })
 	void newPayloadRunsAtLeastOnce(int attempt, boolean suspended, String maxAttempts, String minAttempts) {
 		replaceJob(job(), attempt, suspended, true);
 		assertThat(stored("options ->> 'maxAttempts', options ->> 'minAttempts'")).containsExactly(maxAttempts,
@@ -80,6 +80,16 @@ class ReplacePartsIntegrationTests extends AbstractStatementTests {
 		setJob(job, "key_mode = ?, key_expires_at = ?", mode, at(3));
 		replaceJob(job, 0, false, false);
 		assertThat(stored("key_expires_at")).containsExactly(at(expires));
+	}
+
+	@Test
+	void otherJobsStayAsTheyAre() {
+		job();
+		UUID job = job();
+		replaceRun(job, "'other' as queue");
+		replaceJob(job, 0, false, false);
+		assertThat(select("select job_id from workhorse.job_run where queue = 'other'").column()).containsExactly(job);
+		assertThat(select("select id from workhorse.job where replacements > 0").column()).containsExactly(job);
 	}
 
 	/** The given columns replace those of a dedupe request that is due at once. */

@@ -37,7 +37,9 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 	void cancellationNamesAnAttemptOnlyIfOneWasRunning() {
 		end(job("attempt = 1"), "cancelled", "true as in_history");
 		end(running().jobId(), "cancelled", "true as in_history");
-		assertThat(select("select attempt from workhorse.job_event order by job_id").column()).containsExactly(null, 1);
+		end(job("attempt = 2"), "failed", "true as in_history");
+		assertThat(select("select attempt from workhorse.job_event order by job_id").column()).containsExactly(null, 1,
+				2);
 	}
 
 	@ParameterizedTest
@@ -100,8 +102,18 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 	void purgeLeavesAJobThatWasClaimed() {
 		Stream.of("scheduled", "ready", "waiting").forEach((state) -> job("state = ?", state));
 		UUID claimed = running().jobId();
-		select("with purging as (select id from workhorse.job), %s select from gone".formatted(part("purge")));
-		assertThat(select("select id from workhorse.job").column()).containsExactly(claimed);
+		UUID other = job();
+		select("with purging as (select id from workhorse.job where id <> ?), %s select from gone"
+			.formatted(part("purge")), other);
+		assertThat(select("select id from workhorse.job").column()).containsExactlyInAnyOrder(claimed, other);
+	}
+
+	@Test
+	void supersededJobSaysByWhatInsteadOfItsLastFailure() {
+		UUID job = job();
+		end(job, "superseded", "cast('{\"type\": \"last\"}' as jsonb) as error, 'the next one' as superseded_by");
+		assertThat(outcome(job, "error ->> 'type', error ->> 'message'")).containsExactly("superseded",
+				"superseded by the next one");
 	}
 
 	private void end(UUID job, String state, String columns, Object... values) {

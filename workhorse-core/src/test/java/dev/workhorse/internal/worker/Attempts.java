@@ -44,7 +44,7 @@ final class Attempts {
 		});
 	}
 
-	private static DurableExecution durable(CoreDatabase database) {
+	static DurableExecution durable(CoreDatabase database) {
 		CallerTransaction transaction = new CallerTransaction(database.dataSource(), "workhorse");
 		Jackson2PayloadCodec codec = new Jackson2PayloadCodec();
 		KeyHasher hasher = new KeyHasher(() -> new byte[32]);

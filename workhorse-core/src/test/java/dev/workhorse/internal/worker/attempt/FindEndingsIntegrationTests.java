@@ -51,6 +51,8 @@ class FindEndingsIntegrationTests extends AbstractStatementTests {
 		Lease lease = putBack();
 		history(lease.jobId(), "postponed", 1, "{\"fence\": %d}".formatted(fence));
 		history(job(), "postponed", 1, "{\"fence\": 7}");
+		history(lease.jobId(), "cancel-requested", 1, "{\"fence\": 7}");
+		finished("failed");
 		assertThat(endings(lease, 1)).containsExactly(ending);
 	}
 

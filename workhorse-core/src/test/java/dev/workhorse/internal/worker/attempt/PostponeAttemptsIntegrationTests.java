@@ -49,6 +49,8 @@ class PostponeAttemptsIntegrationTests extends AbstractStatementTests {
 	void retryByAnOperatorRestartsTheCount() {
 		Lease lease = postponedBefore(20, -60);
 		history(lease.jobId(), "retried", 0, null);
+		postponedBefore(5, -60);
+		assertThat(select("select from workhorse.postponement(?)", lease.jobId()).count()).isZero();
 		assertThat(postpone(lease, 0).value("postponed")).isEqualTo(true);
 		assertThat(select("select times, since from workhorse.postponement(?)", lease.jobId()).row()).containsExactly(1,
 				NOW);

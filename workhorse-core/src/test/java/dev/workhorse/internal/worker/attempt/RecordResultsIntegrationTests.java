@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.util.List;
+import java.util.UUID;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.worker.AbstractStatementTests;
@@ -90,6 +91,21 @@ class RecordResultsIntegrationTests extends AbstractStatementTests {
 		assertThat(whileLocked("select from workhorse.job_run for key share", locked::run).count()).isZero();
 		assertThat(call(statement, takenOver()).run().count()).isZero();
 		assertThat(call(statement, putBack()).run().count()).isZero();
+	}
+
+	@Test
+	void eachAttemptOfABatchEndsInItsOwnWay() {
+		UUID other = running().jobId();
+		Lease[] batch = { running(), running(), running() };
+		Rows recorded = statement("worker/attempt/record-results").with(batch)
+			.with("attempts", List.of(1, 1, 1))
+			.with("ends", List.of("failed", "retried", "released"))
+			.with("delays_ms", List.of(0, 5_000, 0))
+			.run();
+		assertThat(recorded.column("ending")).containsExactlyInAnyOrder("failed", "retried", "released");
+		assertThat(select("select state from workhorse.job_run order by job_id").column()).containsExactly("running",
+				"scheduled", "ready");
+		assertThat(run(other, "worker")).containsExactly(NODE);
 	}
 
 	private Rows record(Lease lease, String ending) {

@@ -8,6 +8,7 @@ import dev.workhorse.internal.worker.Rows;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,12 +33,13 @@ class SuspendAttemptsIntegrationTests extends AbstractStatementTests {
 			.isZero();
 	}
 
-	@Test
-	void suspensionKeepsTheAttemptAndForgetsCrashes() {
-		Lease lease = running("crashes = 2, ahead = true");
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void suspensionKeepsTheAttemptAndForgetsCrashes(boolean ahead) {
+		Lease lease = running("crashes = 2, ahead = ?", ahead);
 		suspend(lease, SLEEP);
 		assertThat(run(lease.jobId(), "state, attempt, suspended, crashes, ahead")).containsExactly("waiting", 1, true,
-				0, true);
+				0, ahead);
 	}
 
 	@ParameterizedTest

@@ -71,7 +71,8 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		job("run_at = ?", at(-1));
 		UUID second = job("run_at = ?, concurrency_key = 'a'", at(-2));
 		UUID first = job("priority = 1");
-		assertThat(claim().with("max_jobs", 2).run().column("job_id")).containsExactlyInAnyOrder(first, second);
+		UUID third = job("run_at = ?, concurrency_key = 'b'", at(-2));
+		assertThat(claim().with("max_jobs", 3).run().column("job_id")).containsExactlyInAnyOrder(first, second, third);
 	}
 
 	@ParameterizedTest
@@ -109,6 +110,13 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		lingering("key_hash = sha256('key')");
 		setJob(job(), "key_hash = sha256('key'), key_exclusive = true");
 		assertThat(claim().run().count()).isZero();
+	}
+
+	@Test
+	void onlyTheLastJobTellsWhereTheNextClaimContinues() {
+		job("run_at = ?", at(-2));
+		job("run_at = ?", at(-1));
+		assertThat(claim().run().column("last_run_at")).containsExactlyInAnyOrder(null, at(-1));
 	}
 
 	private Call claim() {

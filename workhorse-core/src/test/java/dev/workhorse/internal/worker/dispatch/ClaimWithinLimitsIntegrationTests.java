@@ -1,7 +1,9 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.worker.AbstractStatementTests;
@@ -233,6 +235,88 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 		keyed("a");
 		assertThat(perKey(1).with("running", 1).run().row("capacity", "at_key", "early")).containsExactly(0, null,
 				null);
+	}
+
+	@Test
+	void keyGivesAFreeJobOfItsQueueAndOfAKnownType() {
+		job("concurrency_key = 'a', queue = 'other'");
+		job("concurrency_key = 'a', type = 'unknown'");
+		job("concurrency_key = 'a', attempt = 1");
+		UUID free = keyed("a");
+		assertThat(whileLocked("select from workhorse.job_run where attempt = 1 for update", perKey(1)::run)
+			.column("job_id")).containsExactly(free);
+	}
+
+	@Test
+	void onlyKeysOfThisQueueThatGiveNothingCountAsSkipped() {
+		job("concurrency_key = 'a', queue = 'other'");
+		Stream.of("b", "b", "c").forEach(this::keyed);
+		assertThat(perKey(2).with("max_skipped_keys", 1).with("max_jobs", 3).run().column("early"))
+			.containsExactly(false, false, false);
+	}
+
+	@Test
+	void turnsStopAtTheKeyThatFillsTheClaim() {
+		job("concurrency_key = 'a', priority = 1");
+		Stream.of("b", "b", "c").forEach(this::keyed);
+		job("concurrency_key = 'a', queue = 'other', priority = 1");
+		assertThat(perKey(2).with("max_jobs", 3).run().column("at_key")).containsExactly("b", "b", "b");
+	}
+
+	@Test
+	void keyCountsOnlyItsJobsOfThePriorityWhoseTurnItIs() {
+		job("concurrency_key = 'a', priority = 1");
+		keyed("a");
+		job("concurrency_key = 'b', priority = 1");
+		assertThat(perKey(2).with("max_jobs", 2).run().column("limited_key")).containsExactly("a", "b");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "state = 'scheduled'", "type = 'unknown'" })
+	void orderedKeyWhoseFirstJobCannotStartGivesWayToTheNextKey(String first) {
+		job("concurrency_key = 'a', " + first);
+		keyed("a");
+		keyed("b");
+		assertThat(perKey(1).with("ordered", true).with("max_jobs", 1).run().value("limited_key")).isEqualTo("b");
+	}
+
+	@Test
+	void claimTellsWhenTheFirstKeyThatHasUsedUpItsRateMayStartAgain() {
+		execute("""
+				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+				values ('q', 'a', ?, 0, 2, ?), ('q', 'b', ?, 0, 2, ?), ('q', 'c', ?, 0, 1, ?), ('q', '', ?, 0, 2, ?)""",
+				at(-1), NOW, at(-2), NOW, at(-3), NOW, at(-4), NOW);
+		Stream.of("a", "b", "c").forEach(this::keyed);
+		assertThat(perKey(1).with("starts_per_key", 2)
+			.with("period_ms_per_key", 10_000)
+			.run()
+			.row("limited_key", "rate_free_ms")).containsExactly("c", 8_000);
+	}
+
+	@Test
+	void lowerOfConcurrencyAndRateCounts() {
+		assertThat(claim().with("running", 2).with("starts", 5).with("period_ms", 1_000).run().value("capacity"))
+			.isEqualTo(2);
+		assertThat(claim().with("running", 5).with("starts", 3).with("period_ms", 1_000).run().value("capacity"))
+			.isEqualTo(3);
+	}
+
+	@Test
+	void olderJobsWithoutAKeyDoNotCrowdOutThoseWithOne() {
+		IntStream.range(0, 24).forEach((i) -> {
+			job("run_at = ?", at(-1));
+			keyed("key-" + i);
+		});
+		// The choice is random, and takes no job with a key once in 3e13 claims.
+		assertThat(perKey(1).with("max_jobs", 24).run().column("limited_key")).hasSize(24).anyMatch(Objects::nonNull);
+	}
+
+	@Test
+	void turnsWhoseJobsWereLockedSayThatOtherKeysMayHaveSome() {
+		keyed("a");
+		keyed("b");
+		assertThat(whileLocked("select from workhorse.job_run for update", perKey(1).with("max_jobs", 1)::run)
+			.row("job_id", "early")).containsExactly(null, true);
 	}
 
 	private UUID keyed(String key) {

@@ -25,8 +25,9 @@ class JobsOfATypeIntegrationTests extends AbstractStatementTests {
 		job("type = 'known', concurrency_key = " + key);
 		job("type = 'unknown', concurrency_key = " + key);
 		job("attempt = 1, concurrency_key = " + key);
+		job("type = 'unknown', concurrency_key = " + key);
 		job("priority = 1, concurrency_key = " + key);
-		Rows found = candidates(4);
+		Rows found = candidates(3);
 		assertThat(found.column("attempt")).containsExactly(1, 2);
 		assertThat(found.column("options")).containsExactly(null, "{\"maxAttempts\": \"5\"}");
 	}
@@ -41,6 +42,8 @@ class JobsOfATypeIntegrationTests extends AbstractStatementTests {
 
 	@Test
 	void crowdedQueueIsReadInSlices() {
+		job("queue = 'other'");
+		job("state = 'scheduled'");
 		job("type = 'unknown'");
 		UUID last = job("type = 'unknown'");
 		job();

@@ -186,9 +186,42 @@ class PromoteJobsIntegrationTests extends AbstractStatementTests {
 	void lingeringHandlerExpiresWithItsNode(int aliveUntil, boolean reportsReturns, boolean expired) {
 		node(NODE, at(aliveUntil));
 		execute("update workhorse.worker set reports_returns = ?", reportsReturns);
+		node(newId(), at(30));
 		lingering("queue = 'q'");
 		running();
 		assertThat(poll().run().value("leases_expired")).isEqualTo(expired);
+	}
+
+	@Test
+	void jobBehindAnEndedOneIsReadyIfItIsDue() {
+		UUID job = job("state = 'waiting', after_id = ?, run_at = ?", finished("succeeded"), at(-9));
+		request(job, "wake", NOW);
+		promote().run();
+		assertThat(run(job, "state, run_at")).containsExactly("ready", at(-9));
+	}
+
+	@Test
+	void requestWakesOnlyItsJob() {
+		sleeper();
+		UUID job = sleeper();
+		request(job, "wake", NOW);
+		promote().run();
+		assertThat(ready()).containsExactly(job);
+	}
+
+	@Test
+	void pollFindsASingleJob() {
+		job();
+		assertThat(promote().with("queues", List.of("q")).run().value("queues")).isEqualTo(List.of("q"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-9, -5, -1", "-5, -9, -1", "-1, -5, -9" })
+	void workIsLeftSinceTheEarliestJobRequestOrLink(int due, int requested, int noticed) {
+		job("state = 'scheduled', run_at = ?", at(due));
+		request(job(), "cancel-children", at(requested));
+		execute("insert into workhorse.link_notice (job_id, noted_at) values (?, ?)", newId(), at(noticed));
+		assertThat(promote().with("max_jobs", 1).run().value("work_left_since")).isEqualTo(at(-9));
 	}
 
 	private UUID sleeper() {

@@ -108,6 +108,17 @@ class RecoverLeasesIntegrationTests extends AbstractStatementTests {
 		assertThat(outcome(cancelled.jobId(), "state, keep_until")).containsExactly("cancelled", at(5));
 	}
 
+	@Test
+	void leasesOfOneNodeAreFoundAndRecoveredEachByItself() {
+		node(NODE, at(30));
+		Lease locked = expired("attempt = 2");
+		Lease free = expired("attempt = 1");
+		assertThat(whileLocked("select from workhorse.job_run where attempt = 2 for update", this::findExpired)
+			.column("job_id")).containsExactly(free.jobId());
+		recover(free);
+		assertThat(run(locked.jobId(), "state")).containsExactly("running");
+	}
+
 	private Lease expired(String assignments, Object... values) {
 		return running("lease_until = '%s', %s".formatted(at(-1), assignments), values);
 	}

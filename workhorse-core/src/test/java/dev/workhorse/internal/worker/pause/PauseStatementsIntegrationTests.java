@@ -33,6 +33,7 @@ class PauseStatementsIntegrationTests extends AbstractStatementTests {
 
 	@Test
 	void handlerOfAnErasedJobPausesNothing() {
+		job();
 		UUID erased = finished("cancelled");
 		setJob(erased, "options = '{\"erased\": true}'");
 		extend(erased);

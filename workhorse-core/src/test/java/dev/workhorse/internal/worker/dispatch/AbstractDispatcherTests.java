@@ -1,0 +1,78 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.operations.QueueLimits;
+import org.junit.jupiter.api.BeforeEach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Dispatchers whose rounds and handlers run on the test's thread, when it says so.
+ */
+abstract class AbstractDispatcherTests extends AbstractPartsTests {
+
+	private final Map<Loop, Runnable> rounds = new HashMap<>();
+
+	OldSnapshot snapshot;
+
+	@BeforeEach
+	void forgetEarlierLoops() {
+		this.rounds.clear();
+		this.snapshot = new OldSnapshot();
+	}
+
+	/** Slots without threads, so that claimed jobs stay in the executor's queue. */
+	QueueSlots slots(int size) {
+		return new QueueSlots(size, (task) -> null, this.timer);
+	}
+
+	/** A dispatcher of the queue {@code q} that has not yet learned of overrides. */
+	QueueDispatcher started(QueueSettings settings, QueueSlots slots) {
+		return start(new QueueDispatcher("q", settings,
+				(current) -> new JobClaimer("q", current, this.claims, this.handlers, this.snapshot), this.runner,
+				slots, this.pauses));
+	}
+
+	QueueDispatcher dispatcher(QueueSettings settings, QueueSlots slots) {
+		QueueDispatcher dispatcher = started(settings, slots);
+		dispatcher.override(QueueLimits.none());
+		return dispatcher;
+	}
+
+	QueueDispatcher dispatcher(int concurrency, QueueSlots slots) {
+		return dispatcher(QueueSettings.DEFAULTS.withConcurrency(concurrency), slots);
+	}
+
+	<T extends Loop> T start(T loop) {
+		loop.runOn((round, delay) -> {
+			this.rounds.put(loop, round);
+			return new CompletableFuture<Void>();
+		});
+		loop.start();
+		return loop;
+	}
+
+	/** Run the next round, whether or not it is due. */
+	void step(Loop loop) {
+		this.rounds.get(loop).run();
+		assertThat(loop.isFailing()).as("failing").isFalse();
+	}
+
+	/**
+	 * Whether the loop has been woken, or has asked for its next round within a second.
+	 */
+	static boolean isDue(Loop loop) {
+		return loop.overdue().plusSeconds(1).compareTo(Duration.ZERO) >= 0;
+	}
+
+	static void runNextTask(QueueSlots slots) {
+		slots.executor().getQueue().remove().run();
+	}
+
+}

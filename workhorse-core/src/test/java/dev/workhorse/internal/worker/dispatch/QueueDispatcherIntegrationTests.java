@@ -1,0 +1,287 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
+import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
+import dev.workhorse.operations.QueueLimits;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * When a {@link QueueDispatcher} claims, and when it leaves jobs to others.
+ */
+class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
+
+	private static final List<String> WORK = List.of("work");
+
+	@Test
+	void newNodeClaimsNothingAndTakesNoOfferBeforeItsFirstPoll() {
+		QueueDispatcher dispatcher = started(QueueSettings.DEFAULTS, slots(10));
+		job();
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isZero();
+		assertThat(offer(dispatcher, "q", WORK)).isFalse();
+		dispatcher.override(QueueLimits.none());
+		assertThat(isDue(dispatcher)).isTrue();
+	}
+
+	@Test
+	void offerIsTakenOnlyByARunningDispatcherWithSlotsAndHandlersForIt() {
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		assertThat(offer(dispatcher, "other", WORK)).isFalse();
+		assertThat(offer(dispatcher, "q", List.of("work", "work"))).isFalse();
+		assertThat(offer(dispatcher, "q", List.of("unknown"))).isFalse();
+		assertThat(offer(dispatcher, "q", WORK)).isTrue();
+		dispatcher.stop();
+		step(dispatcher);
+		assertThat(this.told).containsExactly("passed on");
+		assertThat(offer(dispatcher, "q", WORK)).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void offerIsPassedOnOnlyIfTheClaimMayHaveLeftJobs(int jobs) {
+		QueueDispatcher dispatcher = dispatcher(2, slots(2));
+		jobs(jobs, "priority = 0");
+		offer(dispatcher, "q", WORK);
+		step(dispatcher);
+		assertThat(this.told).hasSize(jobs - 1);
+		assertThat(dispatcher.needsWakeUp()).isEqualTo(jobs == 1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void endOfAJobWakesItOnlyAfterAFullClaim(int jobs) {
+		QueueSlots slots = slots(2);
+		QueueDispatcher dispatcher = dispatcher(2, slots);
+		jobs(jobs, "priority = 0");
+		step(dispatcher);
+		runNextTask(slots);
+		assertThat(isDue(dispatcher)).isEqualTo(jobs == 2);
+	}
+
+	@Test
+	void onlyNewsOfItsOwnQueueWakesIt() {
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		step(dispatcher);
+		dispatcher.onReady("other");
+		dispatcher.onFreed("other", "a");
+		assertThat(isDue(dispatcher)).isFalse();
+		dispatcher.onFreed("q", "a");
+		assertThat(isDue(dispatcher)).isTrue();
+	}
+
+	@Test
+	void claimsNothingWhileResultsPileUp() {
+		Attempt attempt = attempt();
+		Collections.nCopies(2_000, AttemptResult.released(attempt)).forEach(this.recorder::record);
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		job();
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isZero();
+		assertThat(isDue(dispatcher)).isTrue();
+	}
+
+	@Test
+	void jobsOfABatchShareASlotSoItClaimsAgainAtOnce() {
+		handle(batchOf(2, (items) -> {
+		}));
+		QueueDispatcher dispatcher = dispatcher(2, slots(2));
+		jobs(4, "priority = 0");
+		assertThat(dispatcher.runOnce()).isZero();
+		assertThat(dispatcher.inFlight()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void quickJobsAreClaimedAheadUnlessThreadsAreSpare(boolean recovering) {
+		QueueSlots slots = slots(500);
+		QueueDispatcher dispatcher = dispatcher(500, slots);
+		job();
+		step(dispatcher);
+		runNextTask(slots);
+		if (recovering) {
+			pause("until = ?, probe_at = ?", NOW, at(9));
+			checkPauses(true);
+			execute("delete from workhorse.queue_control");
+			checkPauses(false);
+		}
+		jobs(501, "priority = 0");
+		step(dispatcher);
+		assertThat(this.database.count("job_run where ahead")).isEqualTo((recovering) ? 0 : 1);
+	}
+
+	@Test
+	void breakerThatHasClosedGivesFewSlotsAndAddsOneEachStep() {
+		QueueDispatcher dispatcher = dispatcher(1_000, slots(1_000));
+		pause("until = ?, probe_at = ?", NOW, at(9));
+		checkPauses(true);
+		checkPauses(false);
+		step(dispatcher);
+		assertThat(dispatcher.freeSlots()).isLessThan(1_000);
+		assertThat(isDue(dispatcher)).isTrue();
+	}
+
+	@Test
+	void probeWaitsForAPollAndAFreeSlot() {
+		QueueSlots slots = slots(1);
+		QueueDispatcher dispatcher = dispatcher(1, slots);
+		jobs(2, "priority = 0");
+		step(dispatcher);
+		pause("until = ?, probe_at = ?", NOW, NOW);
+		checkPauses(true);
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isOne();
+		assertThat(dispatcher.needsWakeUp()).isTrue();
+		runNextTask(slots);
+		this.pauses.breaker("q").onProbeTaken();
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isZero();
+		checkPauses(true);
+		step(dispatcher);
+		assertThat(this.held.all()).filteredOn(Attempt::isProbe).hasSize(1);
+		assertThat(this.pauses.probesDue()).isEmpty();
+	}
+
+	@Test
+	void handlerThatBeginsLateMovesItsStartBeforeTheNextClaim() {
+		QueueSlots slots = slots(5);
+		QueueDispatcher dispatcher = dispatcher(
+				QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))), slots);
+		job();
+		step(dispatcher);
+		NodeClock.advance(Duration.ofSeconds(5));
+		this.database.clock().advance(Duration.ofSeconds(5));
+		runNextTask(slots);
+		assertThat(isDue(dispatcher)).isTrue();
+		step(dispatcher);
+		assertThat(select("select at from workhorse.start_log").value()).isEqualTo(at(5));
+	}
+
+	@Test
+	void recallReleasesJobsAhead() {
+		QueueSlots slots = slots(100);
+		QueueDispatcher dispatcher = withOneJobAhead(slots);
+		dispatcher.onRecall();
+		assertThat(lastJobBegins(slots)).isFalse();
+	}
+
+	@Test
+	void recallWakesIt() {
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		step(dispatcher);
+		dispatcher.onRecall();
+		assertThat(isDue(dispatcher)).isTrue();
+	}
+
+	@Test
+	void overrideChangesTheSlotsAndLimitsAndReleasesJobsAhead() {
+		QueueSlots slots = slots(100);
+		QueueDispatcher dispatcher = withOneJobAhead(slots);
+		dispatcher.override(QueueLimits.none().withConcurrency(200).withTotalConcurrency(102));
+		jobs(5, "priority = 0");
+		step(dispatcher);
+		assertThat(slots.size()).isEqualTo(200);
+		assertThat(lastJobBegins(slots)).isFalse();
+		assertThat(this.database.count("job_run where state = 'ready'")).isEqualTo(4);
+	}
+
+	@Test
+	void itComesBackForAJobAheadAndReleasesItOnceItIsStale() {
+		QueueSlots slots = slots(100);
+		QueueDispatcher dispatcher = withOneJobAhead(slots);
+		IntStream.range(0, 100).forEach((i) -> slots.executor().getQueue().remove());
+		step(dispatcher);
+		assertThat(isDue(dispatcher)).isTrue();
+		NodeClock.advance(Duration.ofSeconds(1));
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isEqualTo(100);
+	}
+
+	@Test
+	void itStoresTheOpeningOfItsBreaker() {
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		IntStream.range(0, THRESHOLD).forEach((i) -> this.pauses.onFailure("q", "Timeout", Duration.ZERO));
+		step(dispatcher);
+		assertThat(this.database.count("queue_control")).isOne();
+	}
+
+	@Test
+	void roundWithoutAFreeSlotLeavesItToTheEndOfAJobToWakeIt() {
+		QueueSlots slots = slots(1);
+		QueueDispatcher dispatcher = dispatcher(1, slots);
+		slots.take(1);
+		step(dispatcher);
+		assertThat(dispatcher.needsWakeUp()).isFalse();
+	}
+
+	@Test
+	void probeOfABatchHandlerIsABatchOfOne() {
+		List<Integer> sizes = new ArrayList<>();
+		handle(batchOf(5, (items) -> sizes.add(items.size())));
+		QueueSlots slots = slots(1);
+		QueueDispatcher dispatcher = dispatcher(1, slots);
+		jobs(2, "priority = 0");
+		pause("until = ?, probe_at = ?", NOW, NOW);
+		checkPauses(true);
+		step(dispatcher);
+		runNextTask(slots);
+		assertThat(sizes).containsExactly(1);
+	}
+
+	@Test
+	void newsReachesTheRoundsOfALimitedQueue() {
+		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
+		dispatcher.onReady("q");
+		assertThat(dispatcher.claimer().limited().takeOutdated()).isTrue();
+		jobs(PostgresClaims.MAX_SKIPPED_KEYS, "concurrency_key = job_id, type = 'unknown'");
+		job("concurrency_key = 'z'");
+		dispatcher.onFreed("q", "z");
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isOne();
+	}
+
+	/**
+	 * A dispatcher whose handler has proven quick, with a job for each slot and one more.
+	 */
+	private QueueDispatcher withOneJobAhead(QueueSlots slots) {
+		QueueDispatcher dispatcher = dispatcher(slots.size(), slots);
+		job();
+		step(dispatcher);
+		runNextTask(slots);
+		this.recorder.runOnce();
+		jobs(slots.size() + 1, "priority = 0");
+		step(dispatcher);
+		assertThat(this.database.count("job_run where ahead")).isOne();
+		return dispatcher;
+	}
+
+	private boolean lastJobBegins(QueueSlots slots) {
+		Object ahead = select("select job_id from workhorse.job_run where ahead").value();
+		List.copyOf(slots.executor().getQueue()).get(100).run();
+		return this.held.all()
+			.stream()
+			.anyMatch((attempt) -> attempt.jobId().equals(ahead) && attempt.stage().hasBegun());
+	}
+
+	private void checkPauses(boolean anyStored) {
+		this.pauses.check(anyStored, (queue) -> {
+		});
+	}
+
+	private boolean offer(QueueDispatcher dispatcher, String queue, List<String> types) {
+		return dispatcher.offer(queue, types, () -> this.told.add("passed on"));
+	}
+
+}

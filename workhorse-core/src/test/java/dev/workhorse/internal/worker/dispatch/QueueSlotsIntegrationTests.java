@@ -1,0 +1,139 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.Unstalled;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How the dispatchers of several stores share the {@link QueueSlots} of a node.
+ */
+class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
+
+	@Test
+	void singleStoreNeedsNoTurnAndHasItsOwnConcurrency() {
+		QueueSlots slots = slots(4);
+		QueueDispatcher only = dispatcher(2, slots);
+		assertThat(slots.size()).isEqualTo(2);
+		assertThat(slots.beginTurn(only)).isTrue();
+		assertThat(this.timer.getQueue()).isEmpty();
+	}
+
+	@Test
+	void severalStoresShareAtLeastTheConfiguredSlots() {
+		QueueSlots slots = slots(4);
+		dispatcher(1, slots);
+		dispatcher(2, slots);
+		assertThat(slots.size()).isEqualTo(4);
+		QueueDispatcher large = dispatcher(9, slots);
+		assertThat(slots.executor().getCorePoolSize()).isEqualTo(9);
+		slots.leave(large);
+		assertThat(slots.executor().getMaximumPoolSize()).isEqualTo(4);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void nextStoreIsWokenWhenATurnEndsOrExpires(boolean expires) {
+		QueueSlots slots = slots(4);
+		QueueDispatcher first = dispatcher(4, slots);
+		QueueDispatcher second = dispatcher(4, slots);
+		assertThat(slots.beginTurn(first)).isTrue();
+		second.offer("q", List.of("work"), () -> this.told.add("passed on"));
+		step(second);
+		assertThat(isDue(second)).isFalse();
+		assertThat(this.told).containsExactly("passed on");
+		if (expires) {
+			fireTimer();
+		}
+		else {
+			slots.endTurn(first, false);
+		}
+		assertThat(isDue(second)).isTrue();
+		assertThat(slots.beginTurn(second)).isTrue();
+	}
+
+	@Test
+	void shareIsRoundedUpAndAStoreWhoseClaimHangsLosesIt() {
+		assertThat(Unstalled.within(Duration.ofSeconds(1), () -> {
+			QueueSlots slots = slots(5);
+			List.of(dispatcher(5, slots), dispatcher(5, slots)).forEach(slots::beginTurn);
+			int shared = slots.share();
+			NodeClock.advance(Duration.ofSeconds(1));
+			return List.of(shared, slots.share());
+		})).containsExactly(3, 5);
+	}
+
+	@Test
+	void storeThatHoldsItsShareMissesItsTurn() {
+		QueueSlots slots = slots(4);
+		QueueDispatcher busy = dispatcher(4, slots);
+		QueueDispatcher idle = dispatcher(4, slots);
+		jobs(2, "priority = 0");
+		step(busy);
+		step(idle);
+		slots.take(2);
+		slots.endTurn(busy, true);
+		slots.endTurn(idle, true);
+		assertThat(isDue(idle)).as("without a free slot").isFalse();
+		slots.release();
+		assertThat(isDue(idle)).isTrue();
+		assertThat(slots.beginTurn(busy)).isFalse();
+	}
+
+	@Test
+	void slowJobsTakeOnlyTheShareOfTheirStore() {
+		assertThat(Unstalled.within(Duration.ofSeconds(1), () -> {
+			jobs(4, "priority = 0");
+			QueueSlots slots = slots(4);
+			QueueDispatcher first = dispatcher(4, slots);
+			List.of(first, dispatcher(4, slots)).forEach(slots::beginTurn);
+			step(first);
+			return first.inFlight();
+		})).isEqualTo(2);
+	}
+
+	@Test
+	void slotsOfJobsWhoseDatabaseHangsAreReplaced() {
+		QueueSlots slots = slots(2);
+		slots.take(2);
+		slots.replace(2);
+		assertThat(slots.free()).isEqualTo(2);
+		assertThat(slots.executor().getCorePoolSize()).isEqualTo(4);
+		slots.replace(0);
+		assertThat(slots.free()).isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 4, 3, true", "2, 2, 3, true", "0, 2, 3, false", "0, 4, 1, false" })
+	void storeAsksForAnotherTurnOnlyIfItLacksSlotsOfTheNode(int taken, int concurrency, int jobs, boolean asks) {
+		QueueSlots slots = slots(4);
+		dispatcher(1, slots);
+		QueueDispatcher store = dispatcher(concurrency, slots);
+		slots.take(taken);
+		jobs(jobs, "priority = 0");
+		step(store);
+		slots.release();
+		assertThat(isDue(store)).isEqualTo(asks);
+	}
+
+	@Test
+	void quickJobsMayExceedTheShareOfTheirStore() {
+		QueueSlots slots = slots(100);
+		QueueDispatcher quick = dispatcher(100, slots);
+		job();
+		step(quick);
+		runNextTask(slots);
+		jobs(60, "priority = 0");
+		List.of(quick, dispatcher(100, slots)).forEach(slots::beginTurn);
+		step(quick);
+		assertThat(this.database.count("job_run where state = 'running' and not ahead")).isEqualTo(61);
+	}
+
+}

@@ -1,0 +1,149 @@
+package dev.workhorse.internal.worker.pause;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.Unstalled;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests for {@link Breaker}.
+ */
+class BreakerTests {
+
+	private final Breaker breaker = new Breaker(2);
+
+	private final List<String> stored = new ArrayList<>();
+
+	@Test
+	void opensOnceAtTheThresholdAndRecallsJobsAtOnce() {
+		AtomicInteger recalls = new AtomicInteger();
+		this.breaker.onRecall(recalls::incrementAndGet);
+		fail(1);
+		assertThat(recalls).hasValue(0);
+		assertThat(openings()).isEmpty();
+		fail(1);
+		assertThat(recalls).hasValue(1);
+		assertThat(openings()).containsExactly("2 failures in a row, the last with Timeout");
+		fail(1);
+		assertThat(openings()).hasSize(1);
+	}
+
+	@Test
+	void successEndsTheRow() {
+		fail(1);
+		this.breaker.onSuccess();
+		fail(1);
+		assertThat(openings()).isEmpty();
+	}
+
+	@Test
+	void breakerWithoutAThresholdNeverOpens() {
+		Breaker never = new Breaker(0);
+		never.onFailure("Timeout", Duration.ZERO);
+		never.storeOpening(this.stored::add);
+		assertThat(this.stored).isEmpty();
+	}
+
+	@Test
+	void failuresDoNotCountWhileItIsOpen() {
+		this.breaker.update(true, false);
+		fail(2);
+		assertThat(openings()).isEmpty();
+	}
+
+	@Test
+	void failuresOfAttemptsFromBeforeItClosedDoNotCount() {
+		NodeClock.advance(Duration.ofHours(2));
+		openAndClose(this.breaker);
+		this.breaker.onFailure("Timeout", Duration.ofHours(1));
+		this.breaker.onFailure("Timeout", Duration.ofHours(1));
+		assertThat(openings()).isEmpty();
+		fail(2);
+		assertThat(openings()).hasSize(1);
+	}
+
+	@Test
+	void closingForgetsEarlierFailures() {
+		fail(1);
+		openAndClose(this.breaker);
+		fail(1);
+		assertThat(openings()).isEmpty();
+	}
+
+	@Test
+	void pollThatFindsItStillClosedChangesNothing() {
+		fail(1);
+		this.breaker.update(false, false);
+		assertThat(this.breaker.slots(1_000)).isEqualTo(1_000);
+		fail(1);
+		assertThat(openings()).hasSize(1);
+	}
+
+	@Test
+	void openingThatCouldNotBeStoredIsStoredNextTime() {
+		fail(2);
+		assertThatIllegalStateException().isThrownBy(() -> this.breaker.storeOpening((reason) -> {
+			throw new IllegalStateException();
+		}));
+		assertThat(openings()).hasSize(1);
+	}
+
+	@Test
+	void probeIsTriedOnceForEachPoll() {
+		this.breaker.update(true, true);
+		assertThat(this.breaker.isProbeDue()).isTrue();
+		this.breaker.onProbeTaken();
+		assertThat(this.breaker.isProbeDue()).isFalse();
+	}
+
+	@Test
+	void slotsReturnWithEachStepAndSuccessAndBeginAnewAfterTheNextOutage() {
+		assertThat(Unstalled.within(Breaker.STEP, () -> {
+			Breaker recovering = new Breaker(2);
+			List<Integer> slots = new ArrayList<>();
+			openAndClose(recovering);
+			slots.add(recovering.slots(10));
+			recovering.onSuccess();
+			slots.add(recovering.slots(10));
+			NodeClock.advance(Breaker.STEP.multipliedBy(2));
+			slots.add(recovering.slots(10));
+			recovering.update(true, false);
+			slots.add(recovering.slots(10));
+			recovering.update(false, false);
+			slots.add(recovering.slots(10));
+			return slots;
+		})).containsExactly(1, 2, 4, 10, 1);
+	}
+
+	@Test
+	void higherConcurrencyAppliesAtOnceAfterTheRecovery() {
+		openAndClose(this.breaker);
+		NodeClock.advance(Breaker.STEP.multipliedBy(5));
+		assertThat(this.breaker.slots(3)).isEqualTo(3);
+		assertThat(this.breaker.slots(1_000)).isEqualTo(1_000);
+	}
+
+	private static void openAndClose(Breaker breaker) {
+		breaker.update(true, false);
+		breaker.update(false, false);
+	}
+
+	private void fail(int times) {
+		for (int i = 0; i < times; i++) {
+			this.breaker.onFailure("Timeout", Duration.ZERO);
+		}
+	}
+
+	private List<String> openings() {
+		this.breaker.storeOpening(this.stored::add);
+		return this.stored;
+	}
+
+}

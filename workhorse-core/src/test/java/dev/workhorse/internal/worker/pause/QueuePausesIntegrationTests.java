@@ -1,0 +1,95 @@
+package dev.workhorse.internal.worker.pause;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Whom {@link QueuePauses} wakes and recalls.
+ */
+class QueuePausesIntegrationTests extends AbstractPartsTests {
+
+	@Test
+	void pauseThatHasEndedWakesItsQueueAndTheOtherNodes() {
+		pause("until = ?", NOW);
+		assertThat(check(true)).containsExactly("q");
+		assertThat(this.told).containsExactly("pause change");
+		assertThat(check(true)).isEmpty();
+	}
+
+	@Test
+	void pauseThatAnotherNodeHasEndedClosesTheBreakerAndWakesTheQueue() {
+		pause("until = ?, probe_at = ?", NOW, at(1));
+		assertThat(check(true)).isEmpty();
+		assertThat(check(true)).isEmpty();
+		assertThat(this.pauses.breaker("q").isOpen()).isTrue();
+		assertThat(check(false)).containsExactly("q");
+		assertThat(this.pauses.breaker("q").isOpen()).isFalse();
+	}
+
+	@Test
+	void jobsAreRecalledOnceWhenAPauseIsFirstSeen() {
+		AtomicInteger recalls = recalls();
+		pause("until = ?", at(9));
+		check(true);
+		check(true);
+		assertThat(recalls).hasValue(1);
+	}
+
+	@Test
+	void queueIsWokenWhenAProbeIsDue() {
+		pause("until = ?, probe_at = ?", NOW, NOW);
+		assertThat(check(true)).isEmpty();
+		assertThat(this.pauses.probesDue()).isEmpty();
+		job();
+		assertThat(check(true)).containsExactly("q");
+		assertThat(this.pauses.probesDue()).containsExactly("q");
+	}
+
+	@Test
+	void nextCheckIsForThePauseThatEndsFirst() {
+		this.pauses.pause("a", Duration.ofSeconds(9), "work", job());
+		this.pauses.pause("b", Duration.ofSeconds(5), "work", job());
+		assertThat(this.pauses.check(true, (queue) -> {
+		})).hasSeconds(5);
+	}
+
+	@Test
+	void pauseAndOpeningRecallJobsAndTellTheOtherNodes() {
+		AtomicInteger recalls = recalls();
+		this.pauses.pause("q", MINUTE, "work", job());
+		assertThat(recalls).hasValue(1);
+		IntStream.range(0, THRESHOLD).forEach((i) -> this.pauses.onFailure("q", "Timeout", Duration.ZERO));
+		this.pauses.storeOpening("q");
+		this.pauses.endProbe("q", running(), true);
+		assertThat(recalls).hasValue(3);
+		assertThat(this.told).containsExactly("pause change", "pause change", "pause change");
+	}
+
+	@Test
+	void pauseWithoutANextTimeNeedsNoCheck() {
+		pause("probe_at = ?", NOW);
+		assertThat(this.pauses.check(true, (queue) -> {
+		})).isNull();
+	}
+
+	private AtomicInteger recalls() {
+		AtomicInteger recalls = new AtomicInteger();
+		this.pauses.breaker("q").onRecall(recalls::incrementAndGet);
+		return recalls;
+	}
+
+	private List<String> check(boolean anyStored) {
+		List<String> woken = new ArrayList<>();
+		this.pauses.check(anyStored, woken::add);
+		return woken;
+	}
+
+}
