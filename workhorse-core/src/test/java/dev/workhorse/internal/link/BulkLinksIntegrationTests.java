@@ -20,6 +20,7 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,7 +157,7 @@ class BulkLinksIntegrationTests extends AbstractLinkTests {
 		database.transaction().executeWithoutResult((status) -> {
 			enqueue("second", NOW.after(prerequisite));
 			assertThat(CompletableFuture.supplyAsync(() -> this.jobs.completeBulk(action, AUDIT).applied()))
-				.succeedsWithin(Duration.ofSeconds(30))
+				.succeedsWithin(Polling.TIMEOUT)
 				.isEqualTo(1L);
 		});
 	}

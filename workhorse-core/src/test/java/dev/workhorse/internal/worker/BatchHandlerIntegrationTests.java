@@ -27,6 +27,7 @@ import dev.workhorse.internal.worker.attempt.BatchBudget;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -255,7 +256,7 @@ class BatchHandlerIntegrationTests {
 			items.forEach((item) -> item.context().checkpoint("step", Integer.class, item::payload));
 			if (payloads(items).contains(2)) {
 				CompletableFuture.runAsync(() -> database.conductor().invoke(this.type, 3, keyed))
-					.get(30, TimeUnit.SECONDS);
+					.get(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}
 		}));
 		assertThat(this.calls).containsExactly(List.of(0, 1, 2), List.of(0, 1, 3));

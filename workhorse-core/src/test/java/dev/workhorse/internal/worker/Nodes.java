@@ -37,9 +37,6 @@ final class Nodes implements AutoCloseable {
 	/** The lease of a node, unless the test sets another. */
 	static final Duration LONG_LEASE = Duration.ofSeconds(270);
 
-	/** How long is waited for what should take no time. */
-	static final Duration PATIENCE = Polling.TIMEOUT;
-
 	private final CoreDatabase database;
 
 	private final List<Workhorse> running = new ArrayList<>();
@@ -59,7 +56,10 @@ final class Nodes implements AutoCloseable {
 	}
 
 	Workhorse start(DataSource dataSource, UnaryOperator<WorkhorseBuilder> customizer) {
-		WorkhorseBuilder builder = Workhorse.builder(dataSource).lease(LONG_LEASE).pollInterval(Duration.ofMillis(50));
+		WorkhorseBuilder builder = Workhorse.builder(dataSource)
+			.codec(CoreDatabase.CODEC)
+			.lease(LONG_LEASE)
+			.pollInterval(Duration.ofMillis(50));
 		Workhorse node = customizer.apply(builder).build();
 		node.start();
 		this.running.add(node);

@@ -96,11 +96,14 @@ class StatementBudgetIntegrationTests {
 			.pollInterval(Duration.ofMinutes(1))
 			.workOn("calm", 5)
 			.handler(HandlerDefinition.of("single", Integer.class, (payload, context) -> null)));
+		Polling.await("listening").until(() -> node.workerStatus().listening());
+		this.nodes.pollAndClaim();
+		int ofTheStart = claims(counter);
 		for (int i = 0; i < jobs; i++) {
 			node.queue().enqueue("single", i, EnqueueOptions.defaults().queue("calm"));
 			Polling.await("ended").until(() -> database.count("job_run") == 0);
 		}
-		assertThat(claims(counter)).as("claims for %d jobs, and some of the start", jobs).isBetween(jobs, jobs + 5);
+		assertThat(claims(counter) - ofTheStart).as("claims for %d jobs", jobs).isBetween(jobs, jobs + 5);
 	}
 
 	@Test

@@ -108,7 +108,7 @@ class StepLocksIntegrationTests {
 		Polling.await().until(this.gate::hasQueuedThreads);
 		assertThat(
 				CompletableFuture.supplyAsync(() -> database.jobs().cancelAndInterrupt(job, new Audit("ada", "Hangs"))))
-			.succeedsWithin(Nodes.PATIENCE)
+			.succeedsWithin(Polling.TIMEOUT)
 			.isEqualTo(CancelOutcome.REQUESTED);
 		this.nodes.await(job, JobState.CANCELLED);
 		assertThat(database.jobs().steps(job)).isEmpty();
@@ -125,7 +125,7 @@ class StepLocksIntegrationTests {
 		Polling.await().until(this.gate::hasQueuedThreads);
 		CompletableFuture<UUID> next = CompletableFuture
 			.supplyAsync(() -> database.conductor().invoke(this.type, 2, later));
-		assertThat(next).succeedsWithin(Nodes.PATIENCE);
+		assertThat(next).succeedsWithin(Polling.TIMEOUT);
 		this.gate.release();
 		assertThat(this.nodes.await(job, JobState.SUCCEEDED).attempt()).isOne();
 		assertThat(database.payload(next.join())).isEqualTo("3");

@@ -114,7 +114,7 @@ final class Browser implements AutoCloseable {
 		this.answers.put(id, answer);
 		this.socket.sendText(json.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true)
 			.join();
-		return answer.get(30, TimeUnit.SECONDS);
+		return answer.get(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 	}
 
 	void open(String address) throws Exception {

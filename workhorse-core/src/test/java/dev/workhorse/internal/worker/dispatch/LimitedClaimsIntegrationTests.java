@@ -145,7 +145,7 @@ class LimitedClaimsIntegrationTests {
 			enqueue("work", OPTIONS.concurrencyKey("late"));
 			return waiting;
 		});
-		LimitedClaim late = claim.get(10, TimeUnit.SECONDS);
+		LimitedClaim late = claim.get(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		assertThat(late.jobs()).isEmpty();
 		assertThat(late.skippedBusyKey()).isTrue();
 		assertThat(claim(settings, null, 2).jobs()).hasSize(1);
