@@ -9,13 +9,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.handler.SuspendExecution;
 import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.observation.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.UnexpectedRollbackException;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 /**
  * Which statements {@link PostgresAttempts} chooses for a result, and what they tell its
@@ -120,6 +128,42 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 			.containsExactly("java.io.IOException", "node", "line");
 		assertThat(error.get("stack").asText()).contains("Caused by: java.io.IOException: gone")
 			.doesNotContain("truncated");
+	}
+
+	@Test
+	void payloadLeavesTheMemoryOfItsAttemptOnceItIsRead() {
+		Attempt attempt = attempt();
+		assertThat(attempt.job().payload()).isNull();
+		assertThat(attempt.takePayload()).isEqualTo("1");
+		assertThatNullPointerException().isThrownBy(attempt::takePayload);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rethrown, FAILED", "other, FAILED", "commit, RETRIED", "statement, RETRIED", "marked, FAILED" })
+	void waitWhoseTransactionRolledBackIsRetriedOnlyIfTheCommitFailed(String thrown, AttemptOutcome outcome) {
+		handle(work((payload, job) -> {
+			try {
+				this.database.transaction().executeWithoutResult((status) -> {
+					job.checkpoint("step", Integer.class, () -> 1);
+					job.sleep("nap", MINUTE);
+				});
+			}
+			catch (SuspendExecution wait) {
+				switch (thrown) {
+					case "other" -> throw new IOException();
+					case "commit" -> throw new TransactionSystemException("commit");
+					case "statement" -> throw new DataIntegrityViolationException("deferred");
+					case "marked" -> throw new UnexpectedRollbackException("marked");
+					default -> throw wait;
+				}
+			}
+			return payload;
+		}));
+		UUID job = job();
+		runAndRecord(job);
+		assertThat(this.database.count("job_wait")).isZero();
+		assertThat(this.database.count("job_outcome where state = 'failed'"))
+			.isEqualTo((outcome == AttemptOutcome.FAILED) ? 1 : 0);
 	}
 
 	private void postponeEveryJob() {

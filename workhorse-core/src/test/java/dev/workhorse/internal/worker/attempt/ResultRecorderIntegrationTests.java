@@ -73,9 +73,11 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void claimsStopWhileResultsTakeTooMuchMemory() {
-		AttemptResult result = AttemptResult.succeeded(attempt(), "1".repeat(HeapShare.UNRECORDED_RESULTS / 200 + 1),
+	void claimsStopWhileUnrecordedResultsTakeTooMuchMemory() {
+		AttemptResult result = AttemptResult.succeeded(attempt(), " ".repeat(HeapShare.UNRECORDED_RESULTS / 200) + "1",
 				Duration.ZERO);
+		this.recorder.record(result);
+		this.recorder.runOnce();
 		Collections.nCopies(99, result).forEach(this.recorder::record);
 		assertThat(this.recorder.isSaturated()).isFalse();
 		this.recorder.record(result);

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.testsupport.Polling;
@@ -112,6 +114,38 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		});
 		ThreadState.logAs(attempt, () -> this.seen.add(MDC.get("workhorse.job")));
 		assertThat(this.seen).containsExactly(attempt.jobId().toString());
+	}
+
+	@Test
+	void exceptionOfAHandlerThatWasStoppedIsNoFailure() {
+		Attempt attempt = call(false, () -> {
+			this.held.all().forEach(Attempt::abandon);
+			throw new IllegalStateException();
+		});
+		assertThat(attempt.error()).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void lateReturnAndALostLeaseWakeTheRecorderToReportThem(boolean batch) {
+		AtomicReference<Runnable> round = new AtomicReference<>();
+		this.recorder.runOn((next, delay) -> {
+			round.set(next);
+			return new CompletableFuture<Void>();
+		});
+		this.recorder.start();
+		call(batch, () -> {
+			fireTimer();
+			Thread.interrupted();
+			round.get().run();
+			round.get().run();
+			this.seen.add(this.recorder.overdue().isNegative());
+		});
+		assertThat(this.seen).containsExactly(true);
+		assertThat(this.recorder.overdue().isNegative()).isFalse();
+		round.get().run();
+		this.held.lost(attempt(), true);
+		assertThat(this.recorder.overdue().isNegative()).isFalse();
 	}
 
 	private Attempt call(boolean batch, Runnable handler) {

@@ -30,13 +30,16 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 
 	private HandlerSpeed speed;
 
+	private QueueDispatcher dispatcher;
+
 	private DispatchedJobs dispatched;
 
 	@BeforeEach
 	void oneSlot() {
 		this.slots = slots(1);
 		this.speed = new HandlerSpeed();
-		this.dispatched = new DispatchedJobs(dispatcher(1, this.slots), this.runner, this.slots, this.speed);
+		this.dispatcher = dispatcher(1, this.slots);
+		this.dispatched = new DispatchedJobs(this.dispatcher, this.runner, this.slots, this.speed);
 	}
 
 	@ParameterizedTest
@@ -83,6 +86,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 
 	@Test
 	void staleJobIsReleasedWithoutAThreadAndEndsClaimsAhead() {
+		step(this.dispatcher);
 		this.speed.record(1);
 		this.slots.take(1);
 		Attempt attempt = dispatch(attempt(), true);
@@ -91,6 +95,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 		this.dispatched.releaseStale();
 		assertThat(attempt.stage().hasEnded()).isTrue();
 		assertThat(this.dispatched.inFlight()).isZero();
+		assertThat(isDue(this.dispatcher)).isTrue();
 		assertThat(this.speed.jobsWithin(Duration.ofMillis(50), 1, 500)).isZero();
 	}
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.workhorse.internal.json.LimitsJson;
 import dev.workhorse.internal.link.LinkChecker;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -13,6 +14,7 @@ import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
+import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,6 +229,15 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		assertThat(this.dispatchers.events().runOnce()).isZero();
 		assertThat(this.dispatchers.events().runOnce()).isPositive();
 		assertThat(this.told).containsExactly("ready q", "scheduled PT0S", "ready q");
+	}
+
+	@Test
+	void pollPassesOverridesOnToTheDispatchers() {
+		execute("insert into workhorse.queue_override (queue, limits, changes) values ('q', ?, '[]')",
+				LimitsJson.write(QueueLimits.none().withConcurrency(2)));
+		this.promoter.runOnce();
+		step(this.dispatcher);
+		assertThat(this.dispatcher.slots()).isEqualTo(2);
 	}
 
 	private Promotion promoteUnderAnOldSnapshot(boolean pollIsDue) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.Unstalled;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
@@ -238,6 +239,18 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		claim(5);
 		this.database.clock().advance(MINUTE.multipliedBy(2));
 		assertThat(claim(5).untilNext()).isZero();
+	}
+
+	@Test
+	void nextSliceWaitsOnceAllKeysWereSeen() {
+		usedUpKeys(OpenKeys.MIN_KEYS);
+		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
+		tracked.refresh("q");
+		assertThat(Unstalled.within(LONG, () -> {
+			NodeClock.advance(LONG);
+			tracked.refresh("q");
+			return tracked.untilNext();
+		})).isPositive();
 	}
 
 	/**

@@ -150,6 +150,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		assertThat(dispatcher.inFlight()).isZero();
 		checkPauses(true);
 		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isOne();
 		assertThat(this.held.all()).filteredOn(Attempt::isProbe).hasSize(1);
 		assertThat(this.pauses.probesDue()).isEmpty();
 	}
@@ -160,6 +161,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		QueueDispatcher dispatcher = dispatcher(
 				QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))), slots);
 		job();
+		step(dispatcher);
 		step(dispatcher);
 		NodeClock.advance(Duration.ofSeconds(5));
 		this.database.clock().advance(Duration.ofSeconds(5));

@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.Unstalled;
@@ -134,6 +135,31 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 		List.of(quick, dispatcher(100, slots)).forEach(slots::beginTurn);
 		step(quick);
 		assertThat(this.database.count("job_run where state = 'running' and not ahead")).isEqualTo(61);
+	}
+
+	@Test
+	void storeThatStopsGivesUpItsTurnAndItsPlaceInLine() {
+		QueueSlots slots = slots(4);
+		List<QueueDispatcher> stores = Stream.generate(() -> dispatcher(4, slots)).limit(3).toList();
+		stores.forEach(this::step);
+		stores.forEach(slots::beginTurn);
+		slots.leave(stores.get(1));
+		slots.endTurn(stores.get(1), true);
+		slots.leave(stores.get(0));
+		assertThat(stores).extracting(AbstractDispatcherTests::isDue).containsExactly(false, false, true);
+	}
+
+	@Test
+	void storeThatWaitsIsWokenWhenSlotsAreReplacedAndNobodyPassesIt() {
+		QueueSlots slots = slots(4);
+		List<QueueDispatcher> stores = Stream.generate(() -> dispatcher(4, slots)).limit(3).toList();
+		stores.forEach(this::step);
+		slots.take(4);
+		slots.endTurn(stores.get(0), true);
+		assertThat(slots.beginTurn(stores.get(1))).isFalse();
+		slots.replace(4);
+		slots.release();
+		assertThat(stores).extracting(AbstractDispatcherTests::isDue).containsExactly(true, false, false);
 	}
 
 }
