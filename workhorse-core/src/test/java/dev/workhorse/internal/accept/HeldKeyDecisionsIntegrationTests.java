@@ -1,5 +1,6 @@
 package dev.workhorse.internal.accept;
 
+import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
@@ -8,7 +9,11 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Throttle;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeOutcome;
+import dev.workhorse.conductor.InvokeRequest;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -141,6 +146,55 @@ class HeldKeyDecisionsIntegrationTests extends AbstractStoreTests {
 		runDue();
 		invoke("call", InvokeOptions.latest("k"));
 		assertThat(database.count("lingering_handler")).isZero();
+	}
+
+	@Test
+	void changedPayloadIsWarnedOfUnlessTheHolderWasErased() {
+		InvokeOptions erased = InvokeOptions.dedupeKey("erased");
+		apply(BulkAction.erase(), invoke("work", erased));
+		invoke("work", InvokeOptions.dedupeKey("done"));
+		runDue();
+		try (Logs logs = new Logs()) {
+			invoke("work", erased);
+			invoke("work", InvokeOptions.dedupeKey("done"));
+			assertThat(logs.containing("WARN")).isEmpty();
+			this.node.conductor().invoke("work", "changed", InvokeOptions.dedupeKey("done"));
+			assertThat(logs.containing("WARN")).hasSize(1);
+		}
+	}
+
+	@Test
+	void jobBehindAnotherTakesTheRequestOfALaterSlot() {
+		handle("slow", (text, job) -> {
+			job.sleep("pause", DAY);
+			return null;
+		});
+		InvokeOptions slot = InvokeOptions.debounce(HOUR);
+		this.jobs.runNow(invoke("slow", slot), ADA);
+		runDue();
+		UUID behind = invoke("slow", slot);
+		database.clock().advance(HOUR);
+		assertThat(invoke("slow", slot)).isEqualTo(behind);
+	}
+
+	@Test
+	void deadLetterRetainsItsKeyAsLongAsFailedJobsAreKept() {
+		UUID letter = invoke("call", InvokeOptions.dedupeKey("k"));
+		runDue();
+		database.clock().advance(RetentionSettings.DEFAULTS.failed().minusSeconds(1));
+		assertThat(invoke("call", InvokeOptions.dedupeKey("k"))).isEqualTo(letter);
+	}
+
+	@Test
+	void requestAsksAgainIfTheKeyIsReleasedWhileItWaits() {
+		InvokeOptions key = InvokeOptions.dedupeKey("k");
+		UUID released = invoke("work", key);
+		List<InvokeRequest> batch = List.of(new InvokeRequest("work", "newer", key),
+				new InvokeRequest("work", "other", InvokeOptions.dedupeKey("other")));
+		assertWaitsFor(LOCK_JOB, released, () -> this.node.conductor().invokeAll(batch),
+				() -> this.jobs.releaseKeyOf(released, ADA));
+		runDue();
+		assertThat(this.effects).containsExactlyInAnyOrder("work", "newer", "other");
 	}
 
 }

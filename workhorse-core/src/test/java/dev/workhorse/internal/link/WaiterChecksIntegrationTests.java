@@ -201,6 +201,32 @@ class WaiterChecksIntegrationTests extends AbstractStoreTests {
 		whileLocked(LOCK_JOB, letter, () -> assertThat(check(10)).containsExactly((required) ? "locked" : "released"));
 	}
 
+	@Test
+	void checkOfWatchersTakesOnlyThoseOfTheGivenJobs() {
+		UUID first = enqueue("work", LATER);
+		UUID second = enqueue("work", LATER);
+		UUID waiter = enqueue("work", NOW.afterEnd(first));
+		enqueue("work", NOW.afterEnd(second));
+		check(10);
+		apply(BulkAction.cancel(), first, second);
+		assertThat(database.jdbc()
+			.queryForList("select id from workhorse.check_watchers(array[?], 10, 10)", UUID.class, first))
+			.containsExactly(waiter);
+	}
+
+	@Test
+	void checkLeavesOutNoticesAndWaitersFromBeforeItsStart() {
+		UUID first = enqueue("work", LATER);
+		enqueue("work", NOW.afterEnd(first));
+		check(10);
+		this.jobs.cancel(first, ADA);
+		enqueue("work", NOW.afterEnd(first));
+		database.clock().advance(HOUR);
+		assertThat(database.jdbc().queryForList("select from workhorse.check_waiters(workhorse.clock(), 10, 10)"))
+			.isEmpty();
+		assertThat(check(10)).hasSize(2);
+	}
+
 	private static List<String> check(int maxLinks) {
 		return database.jdbc()
 			.queryForList("select verdict from workhorse.check_waiters('-infinity', 10, ?)", String.class, maxLinks);

@@ -200,6 +200,13 @@ class WaiterOutcomesIntegrationTests extends AbstractStoreTests {
 			.returns(null, JobNotSucceededException::state);
 	}
 
+	@Test
+	void failureDownAChainNamesTheJobThatReallyFailed() {
+		UUID first = enqueue("call", NOW);
+		UUID last = run("work", NOW.after(enqueue("work", NOW.after(first))));
+		assertThat(job(last).errors().get(0).message()).startsWith("Prerequisite " + first + " failed");
+	}
+
 	private UUID group() {
 		return this.workflows
 			.enqueueGroup(new EnqueueRequest("work", "callback", EnqueueOptions.idempotencyKey("k")),

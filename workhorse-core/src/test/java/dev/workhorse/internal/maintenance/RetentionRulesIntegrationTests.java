@@ -196,6 +196,13 @@ class RetentionRulesIntegrationTests extends AbstractStoreTests {
 		assertThat(database.count("job")).isZero();
 	}
 
+	@Test
+	void eventStaysUntilItIsDispatched() {
+		this.node.conductor().emit("moved", "ada");
+		cleanUpAfter(MONTH);
+		assertThat(database.count("event")).isOne();
+	}
+
 	private void whileSignalIsUncommitted(UUID job, Runnable action) {
 		database.transaction().executeWithoutResult((status) -> {
 			this.workflows.signal(job, "note", "during");

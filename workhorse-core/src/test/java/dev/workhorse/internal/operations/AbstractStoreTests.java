@@ -88,6 +88,9 @@ public abstract class AbstractStoreTests extends AbstractRecoveryTests {
 				delete from workhorse.queue_override;
 				delete from workhorse.subscription;
 				delete from workhorse.job_progress;
+				delete from workhorse.job_statistics;
+				delete from workhorse.removed_recurring_job;
+				delete from workhorse.start_log;
 				delete from workhorse.start_rate
 				""");
 	}

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.removal;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -178,6 +179,29 @@ class RemovalIntegrationTests extends AbstractStoreTests {
 		UUID child = child(enqueueAndRun("stubborn"));
 		assertThat(this.effects).containsExactly("ready");
 		assertThat(state(child)).isEqualTo((givesUp) ? JobState.CANCELLED : JobState.READY);
+	}
+
+	@Test
+	void cancelledJobAndItsChildStayAsLongAsTheirHandlersSay() {
+		addNode("parents", "parent", "cancelled_retention_ms = '{\"parent\": 0}'");
+		addNode("children", "nap", "cancelled_retention_ms = '{\"nap\": 0}'");
+		this.jobs.cancel(runParent("parent", "nap"), ADA);
+		cleanUpAfter(Duration.ofSeconds(1));
+		assertThat(database.count("job")).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void childThatIsNotToBeCancelledOutlivesItsParent(boolean purge) {
+		handle("lenient", (type, job) -> {
+			job.invokeChild("child", type, type);
+			return job.awaitChild("child", String.class);
+		});
+		UUID parent = runParent("lenient", "nap");
+		UUID child = child(parent);
+		apply((purge) ? BulkAction.purge() : BulkAction.cancel(), parent);
+		runDue();
+		assertThat(state(child)).isEqualTo(JobState.WAITING);
 	}
 
 }

@@ -139,6 +139,20 @@ class BulkOrderIntegrationTests extends AbstractStoreTests {
 		assertThat(job(first).redrivenAs()).hasSize(1);
 	}
 
+	@Test
+	void childlessJobThatBlocksOthersIsCancelledAfterTheFamiliesThatDo() {
+		handle("holder", (text, job) -> {
+			job.invokeChild("child", "unhandled", text);
+			return job.awaitChild("child", String.class);
+		});
+		UUID childless = enqueue("unhandled", NOW.concurrencyKey("bob"));
+		UUID child = child(run("holder", NOW.concurrencyKey("ada")));
+		UUID action = this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all()).id();
+		this.jobs.proceedBulk(action, ADA);
+		this.jobs.proceedBulk(action, ADA);
+		assertThat(List.of(state(child), state(childless))).containsExactly(JobState.CANCELLED, JobState.READY);
+	}
+
 	private void proceedOnce(BulkAction action) {
 		assertThat(this.jobs.proceedBulk(this.jobs.prepareBulk(action, JobSearch.all()).id(), ADA).applied()).isOne();
 	}

@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.Consequence;
@@ -128,6 +129,38 @@ class ConsequencesIntegrationTests extends AbstractStoreTests {
 		assertThat(consequences(BulkAction.cancel(), first)).containsExactly("2 cancelled [call, work]");
 		assertThat(consequences(BulkAction.purge(), first)).containsExactly("2 failed [call, work]",
 				"1 failure-handled [call]");
+	}
+
+	@Test
+	void erasureOfAJobThatHasEndedEndsNoDependent() {
+		UUID done = enqueueAndRun("work");
+		run("work", NOW.after(done, enqueue("work", LATER)));
+		assertThat(consequences(BulkAction.erase(), done)).isEmpty();
+	}
+
+	@Test
+	void parentThatHasStoppedWaitingForAChildDoesNotResumeWithoutIt() {
+		handle("patient", (text, job) -> {
+			job.invokeChild("first", "unhandled", text);
+			job.invokeChild("second", "unhandled", text);
+			try {
+				return job.awaitChild("first", String.class, HOUR);
+			}
+			catch (WaitTimeoutException ex) {
+				return job.awaitChild("second", String.class);
+			}
+		});
+		UUID parent = enqueueAndRun("patient");
+		advanceAndRun(HOUR);
+		assertThat(consequences(BulkAction.cancel(), child(parent, "first"))).isEmpty();
+	}
+
+	@Test
+	void failureOfAPrerequisiteDoesNotSpreadThroughASelectedJob() {
+		UUID first = enqueue("work", LATER);
+		UUID selected = enqueue("work", NOW.after(enqueueAndRun("call"), first));
+		enqueue("nap", NOW.after(selected));
+		assertThat(consequences(BulkAction.cancel(), first, selected)).containsExactly("1 cancelled [nap]");
 	}
 
 	private List<String> consequences(BulkAction action, UUID... ids) {

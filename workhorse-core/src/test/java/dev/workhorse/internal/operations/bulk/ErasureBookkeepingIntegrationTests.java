@@ -1,5 +1,8 @@
 package dev.workhorse.internal.operations.bulk;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -124,6 +127,9 @@ class ErasureBookkeepingIntegrationTests extends AbstractStoreTests {
 		CountDownLatch stored = new CountDownLatch(1);
 		CompletableFuture<String> mayReturn = new CompletableFuture<>();
 		handle("stuck", (text, job) -> database.transaction().execute((status) -> {
+			// Only the attempt of a stored node marks its transaction.
+			CompletableFuture.runAsync(() -> addNode("node", "stuck", "id = (select worker from workhorse.job_run)"))
+				.join();
 			job.checkpoint("address", String.class, () -> text);
 			stored.countDown();
 			return mayReturn.join();
@@ -140,6 +146,26 @@ class ErasureBookkeepingIntegrationTests extends AbstractStoreTests {
 		finally {
 			mayReturn.complete("late");
 			attempt.join();
+		}
+	}
+
+	@Test
+	void endsTheTransactionOfALingeringHandler() throws SQLException {
+		UUID job = enqueueAndRun("listen");
+		this.jobs.cancel(job, ADA);
+		database.jdbc().update("""
+				insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, cause, since)
+				values (?, 1, gen_random_uuid(), 'default', 'listen', 'superseded', workhorse.clock())
+				""", job);
+		try (Connection handler = database.database().newConnection();
+				PreparedStatement lock = handler.prepareStatement(
+						"select pg_advisory_xact_lock_shared(workhorse.attempt_mark(job_id, 1)) from workhorse.job_wait for update")) {
+			handler.setAutoCommit(false);
+			lock.execute();
+			CompletableFuture<BulkProgress> erasure = CompletableFuture
+				.supplyAsync(() -> apply(BulkAction.erase(), job));
+			Polling.await("the erasure").until(erasure::isDone);
+			assertThat(erasure.join().applied()).isOne();
 		}
 	}
 

@@ -167,4 +167,20 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.endSubscription("moved", "mail", ADA)).isFalse();
 	}
 
+	@Test
+	void releasedKeyOfAFinishedJobIsDeleted() {
+		UUID done = run("work", EnqueueOptions.idempotencyKey("k"));
+		assertThat(this.jobs.releaseKeyOf(done, ADA)).isTrue();
+		assertThat(job(done).key()).isNull();
+	}
+
+	@Test
+	void jobThatIsRunNowReturnsToThatPositionAfterARetry() {
+		UUID job = enqueue("call", LATER.concurrencyKey("ada"));
+		this.jobs.runNow(job, ADA);
+		runDue();
+		Recovery.RETRY.one(this.jobs, job);
+		assertThat(database.runAt(job)).isEqualTo(START);
+	}
+
 }

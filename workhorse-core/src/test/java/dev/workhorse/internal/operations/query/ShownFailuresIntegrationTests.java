@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.DeadLetterGroup;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobFilter;
@@ -166,6 +168,42 @@ class ShownFailuresIntegrationTests extends AbstractStoreTests {
 	/**
 	 * How many jobs the count, the groups and the search take for retrying.
 	 */
+
+	@Test
+	void nextAttemptOfAGroupIsThatOfAJobWhichStillWaitsForIt() {
+		UUID hurried = run("call", TWICE);
+		UUID waiting = run("call", TWICE);
+		this.jobs.runNow(hurried, ADA);
+		assertThat(this.jobs.retryingByError().items()).extracting(ErrorGroup::nextAttemptAt)
+			.containsExactly(database.runAt(waiting));
+	}
+
+	@Test
+	void redriveWhoseDeadLetterHasLostItsKeyIsNotCounted() {
+		UUID letter = run("call", EnqueueOptions.idempotencyKey("k"));
+		Recovery.REDRIVE.one(this.jobs, letter);
+		runDue();
+		assertThat(this.jobs.deadLetterGroups(ALL)).extracting(DeadLetterGroup::jobs).containsExactly(1L);
+		this.jobs.releaseKeyOf(letter, ADA);
+		enqueue("call", EnqueueOptions.idempotencyKey("k"));
+		assertThat(this.jobs.deadLetterGroups(ALL)).isEmpty();
+	}
+
+	@Test
+	void onlyALiveNodeMakesAQueueWaitForItsBatches() {
+		addNode("live", "work", "alive_until = 'infinity'");
+		addNode("gone", "work", "batch_linger = '{\"work\": {\"size\": 2, \"lingerMs\": 86400000}}'");
+		enqueue("work", NOW);
+		database.clock().advance(HOUR);
+		assertThat(this.jobs.issues().items()).extracting(Issue::kind).containsExactly("late");
+	}
+
+	@Test
+	void stuckParentIsAnIssueInAStoreWithoutLinks() {
+
+		runParent("parent", "unhandled");
+		assertThat(this.jobs.issues().items()).extracting(Issue::kind).contains("stuck-workflows");
+	}
 
 	private List<Long> retrying() {
 		return List.of(this.jobs.countRetrying(Duration.ZERO).values().stream().mapToLong(Long::longValue).sum(),

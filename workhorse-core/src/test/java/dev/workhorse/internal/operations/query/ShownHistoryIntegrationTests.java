@@ -177,6 +177,13 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 		assertThat(database.payload(behind)).contains("newer");
 	}
 
+	@Test
+	void purgedChildIsARemovedStep() {
+		UUID parent = runParent("starter", "unhandled");
+		apply(BulkAction.purge(), child(parent));
+		assertThat(states(parent)).containsExactly("removed");
+	}
+
 	private String forecast() {
 		return Objects.requireNonNull(this.jobs.explain("default", "k").forecasts().get(KeyMode.DEBOUNCE))
 			.sameRequest();

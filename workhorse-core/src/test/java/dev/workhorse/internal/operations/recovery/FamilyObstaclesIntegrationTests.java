@@ -233,4 +233,13 @@ class FamilyObstaclesIntegrationTests extends AbstractStoreTests {
 			.returns(newer, NotADeadLetterException::newerJob);
 	}
 
+	@Test
+	void redriveDoesNotGiveWayToALaterRedriveOfItsDeadLetter() {
+		UUID letter = enqueueAndRun("call");
+		UUID earlier = Recovery.REDRIVE.one(this.jobs, letter);
+		Recovery.REDRIVE.one(this.jobs, letter);
+		runDue();
+		assertThat(this.jobs.retry(earlier, "ticket", ADA).jobIds()).containsExactly(earlier);
+	}
+
 }

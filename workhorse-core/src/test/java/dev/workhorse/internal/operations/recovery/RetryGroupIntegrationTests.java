@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobState;
@@ -214,6 +215,42 @@ class RetryGroupIntegrationTests extends AbstractStoreTests {
 			runOnly(child(job.jobId()));
 			return job.awaitChild("child", String.class);
 		});
+	}
+
+	@Test
+	void retryOfAChildStopsAtAParentThatCaughtItsFailure() {
+		handle("forgiving", (type, job) -> {
+			startChild(job, type);
+			try {
+				return job.awaitChild("child", String.class);
+			}
+			catch (ChildFailedException ex) {
+				job.checkpoint("fallback", String.class, () -> type);
+			}
+			return call(type);
+		});
+		UUID child = child(runParent("forgiving", "call"));
+		assertThat(retry(child)).containsExactly(child);
+	}
+
+	@Test
+	void waiterThatIsLockedIsNotHeldAgain() {
+		UUID first = enqueue("call", NOW);
+		UUID waiter = run("work", LATER.afterEnd(first));
+		whileLocked(LOCK_JOB, waiter, () -> retry(first));
+		assertThat(state(waiter)).isEqualTo(JobState.SCHEDULED);
+	}
+
+	@Test
+	void namedDismissedChildBringsItsDismissedDescendants() {
+		handle("root", (type, job) -> {
+			job.invokeChild("child", "parent", type);
+			return job.awaitChild("child", String.class);
+		});
+		UUID middle = child(runParent("root", "call"));
+		this.jobs.dismiss(middle, ADA);
+		this.jobs.dismiss(child(middle), ADA);
+		assertThat(retry(middle)).hasSize(3);
 	}
 
 	private List<UUID> retry(UUID job) {
