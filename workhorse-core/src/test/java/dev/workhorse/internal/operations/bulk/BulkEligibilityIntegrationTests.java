@@ -164,4 +164,12 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 			.containsExactly(0L, 1L, 1L, 1L);
 	}
 
+	@Test
+	void dryRunCountsARelativeThatOnlyALinkOrAChildLeadsTo() {
+		run("work", NOW.after(enqueue("call", NOW)));
+		runParent("parent", "call");
+		assertThat(this.jobs.retryAll(ALL.ofType("call"), "ticket", ADA, true)).isEqualTo(4);
+		assertThat(this.jobs.retryAll(ALL.ofType("parent"), "ticket", ADA, true)).isEqualTo(2);
+	}
+
 }

@@ -18,6 +18,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.LiveKey;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * What the details, the steps and the timeline of a job show.
@@ -182,6 +184,35 @@ class ShownHistoryIntegrationTests extends AbstractStoreTests {
 		UUID parent = runParent("starter", "unhandled");
 		apply(BulkAction.purge(), child(parent));
 		assertThat(states(parent)).containsExactly("removed");
+	}
+
+	@Test
+	void diagnosisListsFailedChildrenFirstAndOnlyTheirErrors() {
+		handle("family", (text, job) -> {
+			job.invokeChild("cancelled", "unhandled", text);
+			job.invokeChild("ready", "unhandled", text);
+			return job.invokeChild("failed", "call", text);
+		});
+		UUID parent = enqueueAndRun("family");
+		apply(BulkAction.erase(), child(parent, "cancelled"));
+		assertThat(this.jobs.diagnose(parent).orElseThrow().children().items())
+			.extracting(ChildJob::name, ChildJob::errorMessage)
+			.containsExactly(tuple("failed", "The provider is down"), tuple("ready", null), tuple("cancelled", null));
+	}
+
+	@Test
+	void postponementIsNoFailedAttempt() {
+		UUID job = enqueueAndRun("busy");
+		assertThat(job(job).errors()).isEmpty();
+		assertThat(this.jobs.diagnose(job).orElseThrow().failedAttempts().items()).isEmpty();
+	}
+
+	@Test
+	void onlyLiveNodesAreCounted() {
+		addNode("gone", "work");
+		database.clock().advance(HOUR);
+		addNode("live", "work");
+		assertThat(this.jobs.statistics(Duration.ZERO).nodes()).isOne();
 	}
 
 	private String forecast() {
