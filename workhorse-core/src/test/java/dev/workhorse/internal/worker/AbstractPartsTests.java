@@ -52,8 +52,8 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	protected final Map<String, HandlerDefinition> handlers = new LinkedHashMap<>();
 
 	/**
-	 * The wake-ups, such as {@code ready q}, and the leases that listeners heard were
-	 * lost.
+	 * The wake-ups, such as {@code ready q}, and the exceptional events that listeners
+	 * heard of.
 	 */
 	protected final List<String> told = new CopyOnWriteArrayList<>();
 
@@ -204,6 +204,21 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 		@Override
 		public void onLeaseLost(UUID jobId, String queue, String type) {
 			note("lease lost");
+		}
+
+		@Override
+		public void onTimeout(UUID jobId, String queue, String type) {
+			note("timeout");
+		}
+
+		@Override
+		public void onLateReturn(UUID jobId, String queue, String type, Duration late) {
+			note("late return");
+		}
+
+		@Override
+		public void onPostponement(AttemptEnded ended) {
+			note("postponement");
 		}
 
 		private void note(String news) {

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.attempt;
 
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +13,15 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -170,6 +174,45 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 		setJob(job, "payload = to_jsonb(repeat('a', 2000))");
 		this.runner.run(attempt(job));
 		assertThat(locks).containsExactly(0);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void exceptionFailsOnlyTheItemsWithoutAResult(boolean transactional) {
+		HandlerDefinition handler = batchOf(5, (items) -> {
+			if (transactional) {
+				items.get(0).succeed(null);
+			}
+			else {
+				items.get(0).fail(new PermanentFailureException("no"));
+			}
+			throw new IOException();
+		});
+		handle((transactional) ? handler.inTransaction() : handler);
+		assertThat(runBatch(2)).containsExactly((transactional) ? "ready 0" : "failed 1", "scheduled 1");
+	}
+
+	@Test
+	void transactionThatAHandlerLeavesOpenGivesItsConnectionBack() {
+		List<Connection> used = new ArrayList<>();
+		handle(batchOf(5, (items) -> {
+			this.database.transaction().getTransactionManager().getTransaction(TransactionDefinition.withDefaults());
+			used.add(DataSourceUtils.getConnection(this.database.dataSource()));
+		}));
+		assertThat(runBatch(1)).containsExactly("scheduled 1");
+		assertThat(used).singleElement().satisfies((connection) -> assertThat(connection.isClosed()).isTrue());
+	}
+
+	@Test
+	void waitInATransactionThatIsMarkedForRollbackFailsTheJobPermanently() {
+		handle(work((payload, job) -> {
+			this.database.transaction().executeWithoutResult((status) -> job.sleep("nap", MINUTE));
+			return payload;
+		}).inTransaction());
+		UUID job = job();
+		this.runner.run(attempt(job));
+		this.recorder.runOnce();
+		assertThat(outcome(job, "state")).containsExactly("failed");
 	}
 
 	/** Returns the state and the counted attempts of each job. */

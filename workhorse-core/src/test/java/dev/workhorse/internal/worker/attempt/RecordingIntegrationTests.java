@@ -59,8 +59,8 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 		UUID job = job("watched = ?", watched);
 		runAndRecord(job);
 		assertThat(run(job, "state, attempt")).containsExactly("scheduled", 0);
-		assertThat(this.told)
-			.isEqualTo((watched) ? List.of("scheduled PT1M", "scheduled PT0S") : List.of("scheduled PT1M"));
+		assertThat(this.told).isEqualTo((watched) ? List.of("scheduled PT1M", "scheduled PT0S", "postponement")
+				: List.of("scheduled PT1M", "postponement"));
 	}
 
 	@Test

@@ -71,6 +71,8 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 		Attempt attempt = attempt();
 		assertThat(after(new IOException(later), attempt).delay()).isEqualTo(LATER);
 		assertThat(attempt.error()).isSameAs(later);
+		after(new CompletionException(new IOException()), attempt);
+		assertThat(attempt.error()).isInstanceOf(CompletionException.class);
 	}
 
 	@Test

@@ -52,7 +52,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		assertThat(attempt.isOver()).isTrue();
 		assertThat(run(attempt.jobId(), "state, attempt")).containsExactly("scheduled", 1);
 		assertThat(this.database.count("lingering_handler")).isZero();
-		assertThat(this.told).doesNotContain("lease lost");
+		assertThat(this.told).containsOnlyOnce("timeout", "late return").doesNotContain("lease lost");
 	}
 
 	@ParameterizedTest
@@ -61,7 +61,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		call(batch, () -> Thread.currentThread().interrupt());
 		assertThat(Thread.interrupted()).isFalse();
 		assertThat(this.timer.getQueue()).isEmpty();
-		assertThat(MDC.get("workhorse.type")).isNull();
+		assertThat(this.told).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -108,12 +108,14 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		assertThat(attempt(job).executionTimeout()).hasSeconds(5);
 	}
 
-	@Test
-	void timeoutLogsWithTheContextOfItsHandler() {
-		Attempt attempt = call(false, () -> {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void timeoutLogsWithTheContextOfItsHandler(boolean batch) {
+		Attempt attempt = call(batch, () -> {
 		});
-		ThreadState.logAs(attempt, () -> this.seen.add(MDC.get("workhorse.job")));
-		assertThat(this.seen).containsExactly(attempt.jobId().toString());
+		ThreadState.logAs(attempt, () -> this.seen.add(MDC.get("workhorse.type")));
+		assertThat(this.seen).containsExactly("work");
+		assertThat(MDC.get("workhorse.type")).isNull();
 	}
 
 	@Test

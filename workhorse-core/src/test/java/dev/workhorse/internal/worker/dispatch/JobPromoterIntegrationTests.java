@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.json.LimitsJson;
@@ -238,6 +239,22 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		this.promoter.runOnce();
 		step(this.dispatcher);
 		assertThat(this.dispatcher.slots()).isEqualTo(2);
+	}
+
+	@Test
+	void pollThatFindsAnOldSnapshotWakesTheDispatchersToPollByThemselves() {
+		step(this.dispatcher);
+		inTransaction(() -> {
+			execute("set transaction isolation level repeatable read");
+			select("select from workhorse.job");
+			return CompletableFuture.supplyAsync(() -> {
+				jobs(OldSnapshot.MIN_DEAD_ATTEMPTS, "state = 'running'");
+				execute("delete from workhorse.job_run");
+				return this.promotions.promote(true);
+			}).join();
+		});
+		assertThat(this.snapshot.exists()).isTrue();
+		assertThat(isDue(this.dispatcher)).isTrue();
 	}
 
 	private Promotion promoteUnderAnOldSnapshot(boolean pollIsDue) {
