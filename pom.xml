@@ -93,14 +93,14 @@
 		<!-- Test JVMs per module. Each takes seconds to start, with its own PostgreSQL, so only large modules have more. -->
 		<forkCount>1</forkCount>
 		<!-- The tests without a tag run, and those of each kind whose profile is active -->
-		<groups>none() | ${kind.cost} | ${kind.schema} | ${kind.process} | ${kind.browser} | ${kind.compatibility}</groups>
+		<groups>none() | ${kind.cost} | ${kind.schema} | ${kind.process} | ${kind.browser} | ${kind.compatibility} | ${kind.lint}</groups>
 		<kind.cost>none()</kind.cost>
 		<kind.schema>none()</kind.schema>
 		<kind.process>none()</kind.process>
 		<kind.browser>none()</kind.browser>
 		<kind.compatibility>none()</kind.compatibility>
-		<linted>false</linted>
-		<!-- For modules whose tests are all of that kind -->
+		<kind.lint>none()</kind.lint>
+		<!-- For modules and languages whose tests are all of the kind compatibility -->
 		<compatibility.skip>true</compatibility.skip>
 
 		<!-- A module that is published sets this one to false -->
@@ -460,7 +460,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- The formatter, Checkstyle, Error Prone and NullAway -->
+			<!-- The formatter, Checkstyle, Error Prone, NullAway and ArchUnit -->
 			<id>lint</id>
 			<activation>
 				<property>
@@ -468,7 +468,7 @@
 				</property>
 			</activation>
 			<properties>
-				<linted>true</linted>
+				<kind.lint>lint</kind.lint>
 			</properties>
 			<build>
 				<plugins>

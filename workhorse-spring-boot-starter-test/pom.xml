@@ -18,6 +18,7 @@
 		<internal>false</internal>
 		<api.doclint>all/protected</api.doclint>
 		<kotlin-compiler.version>2.3.21</kotlin-compiler.version>
+		<forkCount>2</forkCount>
 		<!-- Leave no process behind -->
 		<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 	</properties>
@@ -190,6 +191,7 @@
 									<goal>test-compile</goal>
 								</goals>
 								<configuration>
+									<skip>${compatibility.skip}</skip>
 									<sourceDirs>
 										<sourceDir>${project.basedir}/src/test/kotlin</sourceDir>
 									</sourceDirs>

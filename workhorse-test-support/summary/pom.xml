@@ -99,7 +99,6 @@
 								<argument>${maven.multiModuleProjectDirectory}</argument>
 								<argument>${maven.build.timestamp}</argument>
 								<argument>groups=${groups}</argument>
-								<argument>linted=${linted}</argument>
 							</arguments>
 						</configuration>
 					</execution>

@@ -3,11 +3,13 @@ package dev.workhorse;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.workhorse.testsupport.Kind;
 import org.jspecify.annotations.NullMarked;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -19,6 +21,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
  * {@code internal} holds the parts, which {@code runtime} assembles.
  */
 @AnalyzeClasses(packages = "dev.workhorse", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag(Kind.LINT)
 class ArchitectureTests {
 
 	private static final String[] API = { "dev.workhorse", "dev.workhorse.conductor..", "dev.workhorse.handler..",

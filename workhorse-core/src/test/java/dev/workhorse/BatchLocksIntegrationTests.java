@@ -16,9 +16,11 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,7 @@ class BatchLocksIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag(Kind.PROCESS)
 	void batchesAndSingleRequestsOfFewKeysNeverDeadlock(boolean debounced) {
 		for (int round = 0; round < ROUNDS; round++) {
 			String prefix = "random-" + debounced + "-" + round + "-";
@@ -84,6 +87,7 @@ class BatchLocksIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag(Kind.PROCESS)
 	void batchesAndSingleInvokesOfFewKeysNeverDeadlock(boolean limitedWait) {
 		Conductor conductor = (limitedWait)
 				? Workhorse.builder(database.dataSource()).keyWait(Duration.ofMinutes(1)).build().conductor()

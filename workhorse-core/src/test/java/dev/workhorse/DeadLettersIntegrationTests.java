@@ -19,8 +19,10 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Page;
 import dev.workhorse.operations.Redrive;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -200,6 +202,7 @@ class DeadLettersIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void redriveAgainstAnInvokeOfTheSameKeyNeverRunsTheOldPayloadBesideTheNew() {
 		for (int round = 0; round < 50; round++) {
 			InvokeOptions options = InvokeOptions.latest("race-" + round);

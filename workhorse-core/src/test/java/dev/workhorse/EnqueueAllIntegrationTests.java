@@ -11,11 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.StatementCounter;
 import dev.workhorse.testsupport.TestSize;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -249,6 +251,7 @@ class EnqueueAllIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void oppositeBatchesDoNotDeadlock() throws Exception {
 		for (int round = 0; round < TestSize.of(100, 500); round++) {
 			int[] numbers = IntStream.range(round * 8, round * 8 + 8).toArray();

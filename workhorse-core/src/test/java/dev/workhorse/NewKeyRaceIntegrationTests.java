@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,7 @@ class NewKeyRaceIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(KeyMode.class)
+	@Tag(Kind.PROCESS)
 	void expiredKeyHitByManyAtOnceGetsOneNewJob(KeyMode mode) {
 		// seen elsewhere: taskforcesh/bullmq#1799, bensheldon/good_job#325,
 		// windmill-labs/windmill#8299

@@ -416,6 +416,7 @@ class SeveralStoresIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void databaseThatHangsWithEverySlotStopsNoOther() {
 		try (TcpProxy proxy = TcpProxy.inFrontOf(second.database().jdbcUrl());
 				HikariDataSource pool = second.database()

@@ -2,13 +2,16 @@ package dev.workhorse.autoconfigure;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.workhorse.testsupport.Kind;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 @AnalyzeClasses(packages = "dev.workhorse.autoconfigure", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag(Kind.LINT)
 class ArchitectureTests {
 
 	@ArchTest

@@ -29,23 +29,22 @@ public final class BuildSummary {
 
 	private static final List<Part> KINDS = List.of(new Part(Kind.COST, "plans, budgets and large sizes"),
 			new Part(Kind.SCHEMA, "creating, upgrading and exporting the schema"),
-			new Part(Kind.PROCESS, "racing, chaos, kill -9 and failover"),
+			new Part(Kind.PROCESS, "races under load, chaos, kill -9, failover and the sample"),
 			new Part(Kind.BROWSER, "the page in Chromium"),
-			new Part(Kind.COMPATIBILITY, "releases, Spring Boot 3.5, Citus and other schedulers"));
-
-	private static final Part LINT = new Part("lint", "the formatter, Checkstyle, Error Prone and NullAway");
+			new Part(Kind.COMPATIBILITY, "releases, Spring Boot 3.5, Kotlin, Citus and other schedulers"),
+			new Part(Kind.LINT, "the formatter, Checkstyle, Error Prone, NullAway and ArchUnit"));
 
 	private BuildSummary() {
 	}
 
 	/**
 	 * Prints the summary.
-	 * @param args the root directory, the start of the build, {@code groups=} with the
-	 * tag expression, and {@code linted=} with a boolean
+	 * @param args the root directory, the start of the build, and {@code groups=} with
+	 * the tag expression
 	 */
 	public static void main(String[] args) throws Exception {
 		List<String> lines = new ArrayList<>(describeTests(Path.of(args[0]), Instant.parse(args[1])));
-		lines.addAll(describeOmissions(args[2].substring("groups=".length()), args[3].equals("linted=true")));
+		lines.addAll(describeOmissions(args[2].substring("groups=".length())));
 		lines.forEach(System.out::println);
 	}
 
@@ -79,12 +78,10 @@ public final class BuildSummary {
 		}
 	}
 
-	static List<String> describeOmissions(String groups, boolean linted) {
-		List<Part> omitted = new ArrayList<>(
-				KINDS.stream().filter((kind) -> !groups.isBlank() && !groups.contains(kind.profile())).toList());
-		if (!linted) {
-			omitted.add(LINT);
-		}
+	static List<String> describeOmissions(String groups) {
+		List<Part> omitted = KINDS.stream()
+			.filter((kind) -> !groups.isBlank() && !groups.contains(kind.profile()))
+			.toList();
 		if (omitted.isEmpty()) {
 			return List.of("This build left out no kind of test.");
 		}

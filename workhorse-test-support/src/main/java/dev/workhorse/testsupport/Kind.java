@@ -17,7 +17,8 @@ public final class Kind {
 	public static final String SCHEMA = "schema";
 
 	/**
-	 * Starts JVMs, servers or poolers of its own, to race, stop or kill them.
+	 * Races nodes or threads under load, cuts their connections, or starts JVMs, servers
+	 * or whole applications of its own.
 	 */
 	public static final String PROCESS = "process";
 
@@ -30,6 +31,11 @@ public final class Kind {
 	 * Checks Workhorse against its releases, or with other versions and products.
 	 */
 	public static final String COMPATIBILITY = "compatibility";
+
+	/**
+	 * Checks the code instead of running it. The profile also adds the linters.
+	 */
+	public static final String LINT = "lint";
 
 	private Kind() {
 	}

@@ -34,14 +34,14 @@ class BuildSummaryTests {
 
 	@Test
 	void kindsThatDidNotRunAreNamedWithTheirOptions() {
-		assertThat(String.join("\n", BuildSummary.describeOmissions("none() | cost | none() | process", false)))
+		assertThat(String.join("\n", BuildSummary.describeOmissions("none() | cost | none() | process")))
 			.contains("-Pschema", "-Pbrowser", "-Pcompatibility", "-Plint", ".ci/changed", ".ci/run")
 			.doesNotContain("-Pcost", "-Pprocess");
 	}
 
 	@Test
-	void buildWithoutAFilterAndWithTheLintersLeavesNothingOut() {
-		assertThat(BuildSummary.describeOmissions("", true)).containsExactly("This build left out no kind of test.");
+	void buildWithoutAFilterLeavesNothingOut() {
+		assertThat(BuildSummary.describeOmissions("")).containsExactly("This build left out no kind of test.");
 	}
 
 	private void report(String module, String name, double seconds, String tests, Instant written) throws IOException {

@@ -4,7 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.workhorse.sample.RunningSample;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
@@ -15,6 +17,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag(Kind.PROCESS)
 class WebhookFeedIntegrationTests {
 
 	private static final int DELIVERIES = 72;

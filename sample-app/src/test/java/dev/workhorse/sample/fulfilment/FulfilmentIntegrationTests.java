@@ -3,6 +3,8 @@ package dev.workhorse.sample.fulfilment;
 import java.time.Duration;
 
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(properties = "sample.feed=false")
 @AutoConfigureMockMvc
 @Transactional
+@Tag(Kind.PROCESS)
 class FulfilmentIntegrationTests {
 
 	@Autowired

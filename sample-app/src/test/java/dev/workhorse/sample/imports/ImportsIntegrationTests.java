@@ -6,6 +6,8 @@ import java.util.UUID;
 import com.jayway.jsonpath.JsonPath;
 import dev.workhorse.sample.imports.WebhookImports.Imported;
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(properties = "sample.feed=false")
 @AutoConfigureMockMvc
 @Transactional
+@Tag(Kind.PROCESS)
 class ImportsIntegrationTests {
 
 	@Autowired

@@ -12,7 +12,9 @@ import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.Workflows;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,7 @@ import static org.assertj.core.api.Assertions.tuple;
 @AutoConfigureMockMvc
 @Transactional
 @ExtendWith(OutputCaptureExtension.class)
+@Tag(Kind.PROCESS)
 class OnCallIntegrationTests {
 
 	private static final Audit OPERATOR = new Audit("ada", "On call");

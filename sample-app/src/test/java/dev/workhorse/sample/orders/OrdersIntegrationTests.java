@@ -1,7 +1,9 @@
 package dev.workhorse.sample.orders;
 
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(properties = "sample.feed=false")
 @AutoConfigureMockMvc
 @Transactional
+@Tag(Kind.PROCESS)
 class OrdersIntegrationTests {
 
 	@Autowired

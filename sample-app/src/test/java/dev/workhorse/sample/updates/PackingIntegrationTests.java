@@ -9,7 +9,9 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.sample.updates.UpdateService.OrderStatus;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @SpringBootTest(properties = { "sample.feed=false", "sample.slow-work=5s" })
 @AutoConfigureWorkhorse(workers = true)
+@Tag(Kind.PROCESS)
 class PackingIntegrationTests {
 
 	@Autowired

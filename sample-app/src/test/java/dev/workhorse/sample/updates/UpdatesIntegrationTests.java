@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(properties = "sample.feed=false")
 @AutoConfigureMockMvc
 @Transactional
+@Tag(Kind.PROCESS)
 class UpdatesIntegrationTests {
 
 	@Autowired

@@ -1,7 +1,9 @@
 package dev.workhorse.sample.webhooks;
 
 import dev.workhorse.test.JobTester;
+import dev.workhorse.testsupport.Kind;
 import org.assertj.core.api.AbstractStringAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(properties = "sample.feed=false")
 @AutoConfigureMockMvc
 @Transactional
+@Tag(Kind.PROCESS)
 class WebhooksIntegrationTests {
 
 	private static final String STAR = """

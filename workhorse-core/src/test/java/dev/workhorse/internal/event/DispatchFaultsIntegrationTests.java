@@ -93,6 +93,7 @@ class DispatchFaultsIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void severalNodesRaceAndEachEventMakesOneJobOfEachSubscriberThatWantsIt() {
 		int count = TestSize.of(80, 300);
 		for (int i = 0; i < 4; i++) {

@@ -18,9 +18,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.workflow.LinkedJob;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -108,6 +110,7 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void largeGroupsShareKeysInOppositeOrderAndKeepTheOrderOfTheirList() {
 		database.clock().reset();
 		List<Integer> up = IntStream.range(0, 1_500).boxed().toList();

@@ -24,9 +24,11 @@ import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -83,6 +85,7 @@ class ChildrenIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void noWakeUpIsLostWhenChildrenEndJustAsTheirParentsBeginToWait() {
 		this.nodes.start((node) -> node.workOn("default", 8)
 			.handler(square())

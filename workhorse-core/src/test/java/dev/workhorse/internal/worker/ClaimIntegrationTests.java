@@ -27,8 +27,10 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -98,6 +100,7 @@ class ClaimIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void fourNodesRunEveryJobOnce() {
 		// seen elsewhere: quartz-scheduler/quartz#29
 		int jobs = 2_000;
@@ -160,6 +163,7 @@ class ClaimIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void whatComesInBeforeIsFoundWhileLargeClaimsGoOn() {
 		int jobs = 20_000;
 		for (int first = 0; first < jobs; first += 1_000) {

@@ -20,8 +20,10 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,6 +207,7 @@ class GracefulStopIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void stopEndsInTimeWithoutADatabase() {
 		Outage outage = new Outage(database.dataSource());
 		CountDownLatch end = new CountDownLatch(1);
@@ -223,6 +226,7 @@ class GracefulStopIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void nodeThatStopsWithoutItsDatabaseSaysSoInALineEach() {
 		Outage outage = new Outage(database.dataSource());
 		CountDownLatch end = new CountDownLatch(1);

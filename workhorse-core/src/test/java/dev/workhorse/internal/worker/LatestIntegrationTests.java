@@ -27,6 +27,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
@@ -34,6 +35,7 @@ import dev.workhorse.testsupport.TestSeed;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +179,7 @@ class LatestIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "latest", "followUp" })
+	@Tag(Kind.PROCESS)
 	void lastCommittedRequestOfEachKeyRunsLastAndNeverBesideAnother(String way) {
 		Runs runs = new Runs();
 		BiConsumer<String, String> request = (way.equals("latest")) ? this::invokeLatest : this::enqueueFollowUp;

@@ -20,9 +20,11 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -184,6 +186,7 @@ class LeaseFenceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void manyShortJobsRaceTheHeartbeatWithoutAWarning() {
 		// seen elsewhere: kagkarlsson/db-scheduler#654
 		List<UUID> lost = new CopyOnWriteArrayList<>();

@@ -17,9 +17,11 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestSeed;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +71,7 @@ class OrderedQueueIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void noJobStartsBeforeTheOneBeforeItHasEndedWhateverHappens() {
 		recordStarts();
 		RetryPolicy soon = RetryPolicy.fixed(Duration.ofMillis(20));

@@ -18,9 +18,11 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.PostgresAttempts;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;
 import dev.workhorse.testsupport.TestSize;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,6 +47,7 @@ class ReinvokeRaceIntegrationTests {
 	private final String task = database.unique("race");
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void reinvokeAgainstNaturalCompletionIsOneOrTheOther() {
 		int minimumRounds = TestSize.of(100, 500);
 		int retained = 0;
@@ -83,6 +86,7 @@ class ReinvokeRaceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void reinvokeAgainstClaimRunsTheNewPayloadOrSupersedes() {
 		for (int round = 0; round < 200; round++) {
 			InvokeOptions options = InvokeOptions.dedupeKey("claim-" + round);
@@ -113,6 +117,7 @@ class ReinvokeRaceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void oneOfTwoReinvokesSupersedesAndTheOtherUpdatesTheNewExecution() {
 		for (int round = 0; round < 100; round++) {
 			InvokeOptions options = InvokeOptions.dedupeKey("two-" + round);
@@ -163,6 +168,7 @@ class ReinvokeRaceIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void oppositeBatchesDoNotDeadlock() {
 		List<InvokeRequest> requests = IntStream.range(0, 50)
 			.mapToObj((i) -> new InvokeRequest(this.task, i, switch (i % 3) {

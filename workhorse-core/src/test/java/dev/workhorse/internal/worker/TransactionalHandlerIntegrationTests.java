@@ -24,9 +24,11 @@ import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -281,6 +283,7 @@ class TransactionalHandlerIntegrationTests {
 	}
 
 	@Test
+	@Tag(Kind.PROCESS)
 	void timeoutsRaceCommitsAndOneOfBothWins() {
 		Ends ends = new Ends();
 		this.nodes.start(

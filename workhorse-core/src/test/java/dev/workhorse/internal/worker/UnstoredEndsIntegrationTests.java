@@ -9,8 +9,10 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for a worker whose handlers are faster than the database stores their ends. What
  * is not stored runs again if the node dies, so it must not pile up.
  */
+@Tag(Kind.COST)
 class UnstoredEndsIntegrationTests {
 
 	private static final int JOBS = 10_000;

@@ -10,6 +10,7 @@ import dev.workhorse.operations.JobState
 import dev.workhorse.operations.Jobs
 import dev.workhorse.test.AutoConfigureWorkhorse
 import dev.workhorse.test.JobTester
+import dev.workhorse.testsupport.Kind
 import dev.workhorse.workflow.SignalOptions
 import dev.workhorse.workflow.Workflows
 import kotlinx.coroutines.CompletableDeferred
@@ -19,6 +20,7 @@ import kotlinx.coroutines.flow.flowOf
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.params.ParameterizedTest
@@ -47,6 +49,7 @@ import javax.sql.DataSource
 
 @JdbcTest
 @AutoConfigureWorkhorse
+@Tag(Kind.COMPATIBILITY)
 class KotlinIntegrationTests @Autowired constructor(
 	private val context: ApplicationContext,
 	private val queue: Queue,
