@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -33,6 +34,17 @@ class AwaitGrowthIntegrationTests extends AbstractGrowthTests {
 			SchemaJdbc jdbc = new SchemaJdbc(this.counter.dataSource(), "workhorse");
 			return blocks(() -> assertThat(jdbc.query(FIND_ENDED_JOBS, values, (row, index) -> row.getString("result")))
 				.hasSize(8));
+		});
+		sql("alter table workhorse.job_outcome alter result set storage extended");
+	}
+
+	@Test
+	void listOfPrerequisitesDoesNotReadALargeResult() {
+		sql("alter table workhorse.job_outcome alter result set storage external");
+		assertFlat("blocks to list a prerequisite", 100_000, (bytes) -> {
+			UUID prerequisite = seedResults(1, bytes).get(0);
+			UUID dependent = this.node.queue().enqueue("work", "", EnqueueOptions.defaults().after(prerequisite));
+			return blocks(() -> assertThat(this.node.workflows().prerequisites(dependent)).hasSize(1));
 		});
 		sql("alter table workhorse.job_outcome alter result set storage extended");
 	}

@@ -8,6 +8,7 @@ import dev.workhorse.handler.EventMatch;
 import dev.workhorse.internal.worker.dispatch.EventDispatcher;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,24 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	void waitWhoseFilterHasNoScalarReadsNoEventsOfOtherNames() {
+		assertFlat("blocks for a wait among events of another name", 1_000, (size) -> {
+			seedEvents("sent", size);
+			seedEvents(10);
+			return blocks(() -> assertThat(firstEvent("{\"/items\": []}")).isNull());
+		});
+	}
+
+	@Test
+	void waitThatMatchesMostEventsReadsOnlyTheFirstOnes() {
+		assertFlat("blocks for a wait among matching events", 1_000, (size) -> {
+			sql("insert into workhorse.event (id, name, payload, emitted_at) values (gen_random_uuid(), 'paid', '{}', now())");
+			seedEvents(size);
+			return blocks(() -> assertThat(firstEvent("{\"/currency\": \"EUR\"}")).isNotNull());
+		});
+	}
+
+	@Test
 	void lookupsFindWhatComparingEveryPairFinds() {
 		seedEvents(10);
 		sql("""
@@ -108,6 +127,12 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 		}
 	}
 
+	private @Nullable UUID firstEvent(String filter) {
+		return this.jdbc.queryForObject(
+				"select workhorse.first_event(gen_random_uuid(), 'paid', cast(? as jsonb), '-infinity')", UUID.class,
+				filter);
+	}
+
 	private List<String> rows(String query, Object... values) {
 		return this.jdbc.query(query, (row, index) -> row.getString(1) + " " + row.getString(2), values);
 	}
@@ -126,11 +151,14 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	private void seedEvents(int count) {
+		seedEvents("paid", count);
+	}
+
+	private void seedEvents(String name, int count) {
 		sql("""
 				insert into workhorse.event (id, name, payload, emitted_at, dispatched_at)
-				select gen_random_uuid(), 'paid', jsonb_build_object('currency', 'EUR', 'order', n), clock_timestamp(), now()
-				from generate_series(1, ?) as n""",
-				count);
+				select gen_random_uuid(), ?, jsonb_build_object('currency', 'EUR', 'order', n), clock_timestamp(), now()
+				from generate_series(1, ?) as n""", name, count);
 	}
 
 }

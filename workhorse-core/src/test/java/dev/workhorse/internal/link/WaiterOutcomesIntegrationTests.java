@@ -163,6 +163,16 @@ class WaiterOutcomesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
+	void largeResultIsReadOnlyOnDemandEvenIfItCompressesWell() {
+		UUID small = this.node.queue().enqueue("work", "x");
+		UUID large = this.node.queue().enqueue("work", "x".repeat(10_000));
+		runDue();
+		List<LinkedJob> listed = this.workflows.prerequisites(enqueue("work", NOW.after(small, large))).toList();
+		database.jdbc().update("update workhorse.job_outcome set result = '\"read later\"'");
+		assertThat(listed).extracting((job) -> job.result(String.class)).containsExactly("x", "read later");
+	}
+
+	@Test
 	void graphLeavesOutAWaiterOrAParentThatWasRemoved() {
 		UUID child = child(runParent("starter", "unhandled"));
 		cleanUpAfter(DAY.multipliedBy(2));

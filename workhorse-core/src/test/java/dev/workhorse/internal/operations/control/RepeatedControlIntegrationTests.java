@@ -11,6 +11,7 @@ import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.KeyMode;
 import dev.workhorse.Throttle;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.Subscription;
@@ -126,6 +127,18 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.findKeys(key.scope(), "k")).isEmpty();
 		assertThat(this.jobs.findKeysByDigest(key.digest())).isEmpty();
 		assertThat(this.jobs.explain(key.scope(), "k").holder()).isNull();
+	}
+
+	@Test
+	void deadLetterStillShowsAReleasedDedupeKeyButNoIdempotencyKey() {
+		UUID deduped = invoke("call", InvokeOptions.dedupeKey("k"));
+		UUID idempotent = run("call", EnqueueOptions.idempotencyKey("k"));
+		assertThat(this.jobs.releaseKeyOf(deduped, ADA)).isTrue();
+		assertThat(this.jobs.releaseKeyOf(idempotent, ADA)).isTrue();
+		assertThat(job(deduped).key()).isNotNull()
+			.extracting(LiveKey::mode, LiveKey::expiresAt)
+			.containsExactly("dedupe", START);
+		assertThat(job(idempotent).key()).isNull();
 	}
 
 	@Test
