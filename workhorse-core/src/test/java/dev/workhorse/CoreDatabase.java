@@ -39,6 +39,8 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	/** A new codec costs more than most tests. */
 	public static final PayloadCodec CODEC = new Jackson2PayloadCodec();
 
+	private static final DatabaseVariant VARIANT = DatabaseVariant.find();
+
 	private final TestDatabase database;
 
 	private final @Nullable Instant start;
@@ -57,7 +59,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	 * @return a database that shows the real time
 	 */
 	public static CoreDatabase create() {
-		return new CoreDatabase(DatabaseVariant.CURRENT.borrow(CoreDatabase::migrate), null);
+		return new CoreDatabase(VARIANT.borrow(CoreDatabase::migrate), null);
 	}
 
 	/**
@@ -66,7 +68,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	 * @return the database
 	 */
 	public static CoreDatabase frozenAt(Instant start) {
-		return new CoreDatabase(DatabaseVariant.CURRENT.borrow(CoreDatabase::migrate), start);
+		return new CoreDatabase(VARIANT.borrow(CoreDatabase::migrate), start);
 	}
 
 	/**
@@ -75,7 +77,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	 * @return a database that shows the real time
 	 */
 	public static CoreDatabase unused() {
-		return new CoreDatabase(DatabaseVariant.CURRENT.create(CoreDatabase::migrate), null);
+		return new CoreDatabase(VARIANT.create(CoreDatabase::migrate), null);
 	}
 
 	/**
@@ -84,7 +86,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	 * @return the database
 	 */
 	public static CoreDatabase unusedAndFrozenAt(Instant start) {
-		return new CoreDatabase(DatabaseVariant.CURRENT.create(CoreDatabase::migrate), start);
+		return new CoreDatabase(VARIANT.create(CoreDatabase::migrate), start);
 	}
 
 	private static void migrate(DataSource dataSource) {
@@ -100,7 +102,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 	}
 
 	public JdbcTemplate jdbc() {
-		return DatabaseVariant.CURRENT.jdbc(this.database);
+		return VARIANT.jdbc(this.database);
 	}
 
 	/**
@@ -234,7 +236,7 @@ public final class CoreDatabase implements BeforeEachCallback, AfterAllCallback,
 			checkInvariants();
 		}
 		finally {
-			DatabaseVariant.CURRENT.drop(this.database);
+			VARIANT.drop(this.database);
 		}
 	}
 

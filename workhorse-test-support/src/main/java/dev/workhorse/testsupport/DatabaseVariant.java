@@ -13,8 +13,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 public interface DatabaseVariant {
 
-	/** The variant on the class path, or plain PostgreSQL. */
-	DatabaseVariant CURRENT = ServiceLoader.load(DatabaseVariant.class).findFirst().orElseGet(Plain::new);
+	/**
+	 * Returns the variant on the class path, or plain PostgreSQL.
+	 */
+	static DatabaseVariant find() {
+		return ServiceLoader.load(DatabaseVariant.class).findFirst().orElseGet(PlainDatabases::new);
+	}
 
 	TestDatabase create(Consumer<DataSource> migration);
 
@@ -34,27 +38,6 @@ public interface DatabaseVariant {
 
 	default void drop(TestDatabase database) {
 		database.close();
-	}
-
-	/**
-	 * Plain PostgreSQL.
-	 */
-	final class Plain implements DatabaseVariant {
-
-		@Override
-		public TestDatabase create(Consumer<DataSource> migration) {
-			return TestDatabase.create("core", migration);
-		}
-
-		/**
-		 * The movable clock is part of the template, because installing it would count as
-		 * a change of the schema.
-		 */
-		@Override
-		public TestDatabase borrow(Consumer<DataSource> migration) {
-			return TestDatabase.borrow("core_with_clock", migration.andThen(DatabaseClock::install));
-		}
-
 	}
 
 }
