@@ -141,7 +141,7 @@ class SchemaCommandIntegrationTests {
 		assertRefusal(this.copy::generate).endsWith("changes slot_end. Change functions only in db/functions.");
 		Files.delete(this.copy.file("upgrade-" + NEXT + "/60-rehearsal.sql"));
 		this.copy.replace(CLOCK, "(?m)^select .*", "select no_such_column");
-		assertRefusal(this.copy::generate).contains("db/functions", "no_such_column");
+		assertRefusal(this.copy::generate).contains("clock.sql in db/functions", "no_such_column");
 	}
 
 	@Test

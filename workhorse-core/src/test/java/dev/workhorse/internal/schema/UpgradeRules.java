@@ -72,6 +72,9 @@ final class UpgradeRules {
 	}
 
 	private static String violation(String header, String sql) {
+		if (sql.contains(" workhorse.")) {
+			return "Write ${schema} instead of workhorse before a name";
+		}
 		if (header.contains("runInTransaction:false")) {
 			return INDEX.matcher(sql).matches() ? null : "Outside of a transaction there is only room for "
 					+ "'drop index concurrently if exists', alone or with 'create index concurrently' of the same index";

@@ -62,6 +62,14 @@ class UpgradeRulesTests {
 	}
 
 	@Test
+	void literalNameOfTheSchemaIsRefusedWithItsCure() {
+		assertThat(UpgradeRules.violations("--changeset workhorse:x\nalter table workhorse.job add column x text;"))
+			.singleElement()
+			.asString()
+			.contains("${schema}");
+	}
+
+	@Test
 	void functionBodyIsOneStatementAndHidesNoOther() {
 		String function = "create function ${schema}.f() returns void language sql as $$ select 1; select 2; $$;\n";
 		String header = "--changeset workhorse:x splitStatements:false\n";

@@ -26,6 +26,7 @@ record Sample(String text, String nothing, Optional<String> absent, Instant inst
 		ChronoUnit unit, Month month, Year year, Locale locale, Date date, Set<String> tags,
 		Map<String, List<Integer>> counts) {
 
+	@SuppressWarnings("FloatingPointLiteralPrecision") // JDKs print 1e23 differently
 	static Sample of(String text) {
 		return new Sample(text, null, Optional.empty(), Instant.parse("2030-01-02T03:04:05.123456789Z"),
 				OffsetDateTime.parse("2030-01-02T03:04+05:30"), LocalDate.parse("2030-01-02"),
