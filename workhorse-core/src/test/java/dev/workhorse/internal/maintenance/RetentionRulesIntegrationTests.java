@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What maintenance keeps although its time is over, and when it removes it.
+ * Tests what maintenance keeps although its time is over, and when it removes it.
  */
 class RetentionRulesIntegrationTests extends AbstractStoreTests {
 

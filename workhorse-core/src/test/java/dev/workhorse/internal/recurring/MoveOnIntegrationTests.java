@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What {@code move-on.sql} stores after the occurrences that were due.
+ * Tests what {@code move-on.sql} stores after the occurrences that were due.
  */
 class MoveOnIntegrationTests extends AbstractStatementTests {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What cancelling and purging do to keys, children and the jobs behind.
+ * Tests what cancelling and purging do to keys, children and the jobs behind.
  */
 class RemovalIntegrationTests extends AbstractStoreTests {
 

@@ -21,7 +21,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.Assert;
 
 /**
- * What the generated files of a checkout must contain. A refusal is an
+ * The expected contents of the generated files of a checkout. A refusal is an
  * {@link IllegalStateException} whose few lines name the cause and one next step.
  */
 final class GeneratedSchema {

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a job keeps when {@code replace-run.part.sql} and {@code replace-job.part.sql}
- * give it a newer request.
+ * Tests what a job keeps when {@code replace-run.part.sql} and
+ * {@code replace-job.part.sql} give it a newer request.
  */
 class ReplacePartsIntegrationTests extends AbstractStatementTests {
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the parts that end, insert, reschedule and purge jobs do with their documented
- * input.
+ * Tests what the parts that end, insert, reschedule and purge jobs do with their
+ * documented input.
  */
 class StatePartsIntegrationTests extends AbstractStatementTests {
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What operator actions answer and store when they find little or nothing to change.
+ * Tests what operator actions answer and store when they find little or nothing to
+ * change.
  */
 class RepeatedControlIntegrationTests extends AbstractStoreTests {
 

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * What the details, the steps and the timeline of a job show.
+ * Tests what the details, the steps and the timeline of a job show.
  */
 class ShownHistoryIntegrationTests extends AbstractStoreTests {
 

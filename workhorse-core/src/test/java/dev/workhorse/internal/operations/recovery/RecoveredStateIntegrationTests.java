@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What a retried or redriven job keeps of its dead letter, and what it leaves behind.
+ * Tests what a retried or redriven job keeps of its dead letter, and what it leaves
+ * behind.
  */
 class RecoveredStateIntegrationTests extends AbstractStoreTests {
 

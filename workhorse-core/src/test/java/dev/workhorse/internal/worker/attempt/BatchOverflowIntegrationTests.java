@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * What becomes of the jobs and results that exceed the budget of a batch.
+ * Tests what becomes of the jobs and results that exceed the budget of a batch.
  */
 class BatchOverflowIntegrationTests extends AbstractPartsTests {
 

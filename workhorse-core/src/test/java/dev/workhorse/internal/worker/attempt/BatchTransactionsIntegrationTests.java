@@ -28,7 +28,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What attempts keep when a transaction of their handler ends, above all in a batch.
+ * Tests what attempts keep when a transaction of their handler ends, above all in a
+ * batch.
  */
 class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the calls of handlers tell the breaker and the pause of their queue.
+ * Tests what the calls of handlers tell the breaker and the pause of their queue.
  */
 class CallReportsIntegrationTests extends AbstractPartsTests {
 

@@ -24,8 +24,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What happens when the timeout of a handler fires, alone and in a batch. The handler
- * fires it itself.
+ * Tests what happens when the timeout of a handler fires, alone and in a batch. The
+ * handler fires it itself.
  */
 class TimeoutsIntegrationTests extends AbstractPartsTests {
 

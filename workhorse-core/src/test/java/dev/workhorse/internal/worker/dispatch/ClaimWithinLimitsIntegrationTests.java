@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What {@code claim-within-limits.sql} counts for the limits of a queue and of its keys.
+ * Tests what {@code claim-within-limits.sql} counts for the limits of a queue and of its
+ * keys.
  */
 class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.BatchBudget;
@@ -60,7 +60,7 @@ class DispatchedJobsIntegrationTests extends AbstractDispatcherTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void recallStopsOnlyJobsAheadWhoseClaimWasSentBeforeIt(boolean recalled) {
-		assertThat(Unstalled.within(TOO_LONG.minusMillis(1), () -> {
+		assertThat(FrozenClock.during(() -> {
 			Attempt attempt = attempt();
 			long sentAt = NodeClock.nanos();
 			NodeClock.advance(Duration.ofNanos(1));

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a {@link JobPromoter} reads and whom it wakes, above all under an old snapshot.
+ * Tests what a {@link JobPromoter} reads and whom it wakes, above all under an old
+ * snapshot.
  */
 class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 

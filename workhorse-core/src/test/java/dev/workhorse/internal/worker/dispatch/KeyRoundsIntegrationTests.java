@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.AbstractPartsTests;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
@@ -246,7 +246,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		usedUpKeys(OpenKeys.MIN_KEYS);
 		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
 		tracked.refresh("q");
-		assertThat(Unstalled.within(LONG, () -> {
+		assertThat(FrozenClock.during(() -> {
 			NodeClock.advance(LONG);
 			tracked.refresh("q");
 			return tracked.untilNext();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,7 +112,7 @@ class LookbackTests {
 	}
 
 	private void assertBegins(Duration fromNow, Consumer<Lookback> afterASweep) {
-		Instant since = Unstalled.within(TICK, () -> {
+		Instant since = FrozenClock.during(() -> {
 			Lookback lookback = swept();
 			afterASweep.accept(lookback);
 			return lookback.begin(Duration.ZERO);

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.Idleness;
 import dev.workhorse.internal.wakeup.WakeUps;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +51,7 @@ class PollScheduleTests {
 				changes.incrementAndGet();
 			}
 		});
-		assertThat(Unstalled.within(Duration.ofSeconds(1), () -> {
+		assertThat(FrozenClock.during(() -> {
 			changes.set(0);
 			becomeIdle();
 			this.polls.onWorkFound();

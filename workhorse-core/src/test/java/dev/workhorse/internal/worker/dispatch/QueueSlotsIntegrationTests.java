@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +62,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 
 	@Test
 	void shareIsRoundedUpAndAStoreWhoseClaimHangsLosesIt() {
-		assertThat(Unstalled.within(Duration.ofSeconds(1), () -> {
+		assertThat(FrozenClock.during(() -> {
 			QueueSlots slots = slots(5);
 			List.of(dispatcher(5, slots), dispatcher(5, slots)).forEach(slots::beginTurn);
 			int shared = slots.share();
@@ -90,7 +90,7 @@ class QueueSlotsIntegrationTests extends AbstractDispatcherTests {
 
 	@Test
 	void slowJobsTakeOnlyTheShareOfTheirStore() {
-		assertThat(Unstalled.within(Duration.ofSeconds(1), () -> {
+		assertThat(FrozenClock.during(() -> {
 			jobs(4, "priority = 0");
 			QueueSlots slots = slots(4);
 			QueueDispatcher first = dispatcher(4, slots);

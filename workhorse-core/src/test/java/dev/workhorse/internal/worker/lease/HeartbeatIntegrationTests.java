@@ -26,8 +26,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a {@link Heartbeat} does to the attempts of its node, and when the node recovers
- * those of others.
+ * Tests what a {@link Heartbeat} does to the attempts of its node, and when the node
+ * recovers those of others.
  */
 class HeartbeatIntegrationTests extends AbstractPartsTests {
 

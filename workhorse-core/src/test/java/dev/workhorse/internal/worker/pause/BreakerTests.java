@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.Unstalled;
+import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,7 +105,7 @@ class BreakerTests {
 
 	@Test
 	void slotsReturnWithEachStepAndSuccessAndBeginAnewAfterTheNextOutage() {
-		assertThat(Unstalled.within(Breaker.STEP, () -> {
+		assertThat(FrozenClock.during(() -> {
 			Breaker recovering = new Breaker(2);
 			List<Integer> slots = new ArrayList<>();
 			openAndClose(recovering);
