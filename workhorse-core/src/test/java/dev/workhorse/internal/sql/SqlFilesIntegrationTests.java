@@ -24,7 +24,7 @@ class SqlFilesIntegrationTests {
 	private static final String OTHER_SCHEMA = "other_jobs";
 
 	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final CoreDatabase database = CoreDatabase.unused();
 
 	private static Connection connection;
 
