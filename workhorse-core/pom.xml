@@ -23,7 +23,7 @@
 
 	<dependencies>
 		<dependency>
-			<!-- SpringLiquibase is ResourceLoaderAware -->
+			<!-- for CronExpression and Validator -->
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-context</artifactId>
 		</dependency>

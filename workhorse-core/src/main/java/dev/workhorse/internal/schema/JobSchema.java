@@ -7,6 +7,7 @@ import java.util.Optional;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.changelog.IsolatedLiquibase;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.DistributedSchemas;
 import dev.workhorse.internal.sql.SchemaName;
@@ -16,7 +17,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.ClassUtils;
 
 /**
  * The schema that holds the jobs, and the server it lies on.
@@ -84,8 +84,7 @@ public final class JobSchema {
 	 * @throws SchemaException if that is not possible
 	 */
 	public void migrate() {
-		// asked here, as the migrator itself cannot be loaded without Liquibase
-		if (!ClassUtils.isPresent("liquibase.integration.spring.SpringLiquibase", getClass().getClassLoader())) {
+		if (!IsolatedLiquibase.isPresent()) {
 			throw new SchemaException(
 					("Schema '%s' cannot be created or updated without Liquibase, which is not on the "
 							+ "class path; add org.liquibase:liquibase-core, or apply the SQL that \"%2$s\" prints and set workhorse.schema.mode=validate")

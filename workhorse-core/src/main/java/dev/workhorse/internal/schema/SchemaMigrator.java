@@ -11,11 +11,16 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.changelog.ChangelogException;
+import dev.workhorse.internal.changelog.ChangelogRun;
+import dev.workhorse.internal.changelog.ChangelogRun.BeforeChange;
+import dev.workhorse.internal.changelog.ChangelogRun.Tables;
+import dev.workhorse.internal.changelog.IsolatedLiquibase;
 import dev.workhorse.internal.sql.SchemaName;
-import liquibase.exception.LiquibaseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -35,10 +40,8 @@ final class SchemaMigrator {
 
 	private static final Duration LOCK_POLL = Duration.ofMillis(200);
 
-	/** The SQL state that the upgrade from version 0 raises. */
-	private static final String OLD_NODES_ALIVE = "55006";
-
-	static final String LOCK_TABLE = "databasechangeloglock";
+	/** What the upgrade from version 0 raises. PostgreSQL uses its SQL state, too. */
+	private static final String OLD_NODES_ALIVE = "Nodes of the old release still use the schema";
 
 	private final DataSource dataSource;
 
@@ -67,19 +70,20 @@ final class SchemaMigrator {
 				advance();
 			}
 		}
-		catch (SQLException | LiquibaseException | DataAccessException ex) {
+		catch (SQLException | ChangelogException | DataAccessException ex) {
 			throw new SchemaException("Cannot bring schema '%s' up to date: %s".formatted(this.schema, explain(ex)),
 					ex);
 		}
 		catch (NoSuchMethodError | NoClassDefFoundError ex) {
 			throw new SchemaException(("Cannot bring schema '%s' up to date, because a library on the class path lacks "
 					+ "%s; Workhorse needs org.liquibase:liquibase-core %s or later, with its dependencies")
-				.formatted(this.schema, ex.getMessage(), ChangelogRun.OLDEST_LIQUIBASE), ex);
+				.formatted(this.schema, ex.getMessage(), IsolatedLiquibase.OLDEST_VERSION), ex);
 		}
 	}
 
 	private static String explain(Exception failure) {
-		if (FailureAdvice.sqlState(failure).equals(OLD_NODES_ALIVE)) {
+		if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof SQLException cause
+				&& String.valueOf(cause.getMessage()).contains(OLD_NODES_ALIVE)) {
 			return "nodes of the old release still use it, and version 0 has no rolling upgrade; "
 					+ "stop all of them, then start this node again";
 		}
@@ -108,7 +112,7 @@ final class SchemaMigrator {
 	/**
 	 * Create the schema or bring it to the next version, unless another node is at it.
 	 */
-	private void advance() throws SQLException, LiquibaseException {
+	private void advance() throws SQLException, ChangelogException {
 		try (Connection connection = this.dataSource.getConnection()) {
 			boolean autoCommit = connection.getAutoCommit();
 			connection.setAutoCommit(false);
@@ -117,7 +121,7 @@ final class SchemaMigrator {
 				// An index that is built concurrently would wait for a lasting snapshot.
 				jdbc.execute("set transaction isolation level read committed");
 				if (lock(jdbc)) {
-					turnOff(jdbc, "transaction_timeout");
+					turnOff(jdbc, "transaction_timeout", "statement_timeout", "idle_in_transaction_session_timeout");
 					advance(connection, jdbc);
 					connection.commit();
 				}
@@ -139,7 +143,7 @@ final class SchemaMigrator {
 		return JobSchema.isTrue(jdbc, "select pg_try_advisory_xact_lock(?)", LOCK);
 	}
 
-	private void advance(Connection connection, JdbcTemplate jdbc) throws SQLException, LiquibaseException {
+	private void advance(Connection connection, JdbcTemplate jdbc) throws SQLException, ChangelogException {
 		Integer found = JobSchema.version(jdbc, this.schema, this.shared);
 		if (found != null && found < this.version) {
 			Distribution.refuseOutdated(jdbc, this.schema, found);
@@ -151,10 +155,11 @@ final class SchemaMigrator {
 		}
 		else if (found == null) {
 			createSchema(jdbc);
-			releaseAbandonedLock(jdbc, this.schema, LOCK_TABLE);
+			Tables tables = Tables.in(this.schema);
+			releaseAbandonedLock(jdbc, tables);
 			// on the one connection, so that a pool of one is enough
 			DataSource inner = new SingleConnectionDataSource(withInnerTransactions(connection), true);
-			new ChangelogRun(inner, this.schema, SchemaScripts.CHANGELOG).apply();
+			IsolatedLiquibase.apply(changelog(SchemaScripts.CHANGELOG, tables, BeforeChange.NOTHING), inner);
 			jdbc.execute(SchemaScripts.upgradeInOneTransaction(this.schema, 1, this.version));
 		}
 		else if (found == 0) {
@@ -168,6 +173,11 @@ final class SchemaMigrator {
 			jdbc.execute("set local idle_in_transaction_session_timeout = 0");
 			new SchemaUpgrade(this.dataSource, this.schema, found + 1, this.shared).run();
 		}
+	}
+
+	static ChangelogRun changelog(String file, Tables tables, BeforeChange beforeChange) {
+		return new ChangelogRun(SchemaScripts.DIRECTORY + file, SchemaScripts.read(file, tables.schema()), tables,
+				beforeChange);
 	}
 
 	/**
@@ -210,8 +220,8 @@ final class SchemaMigrator {
 	 * Release the Liquibase lock of a dead node. This is safe, because the caller holds
 	 * the advisory lock.
 	 */
-	static void releaseAbandonedLock(JdbcTemplate jdbc, String schema, String lockTable) {
-		String table = SchemaName.inSql(schema) + "." + lockTable;
+	static void releaseAbandonedLock(JdbcTemplate jdbc, Tables tables) {
+		String table = SchemaName.inSql(tables.schema()) + "." + tables.lock();
 		if (JobSchema.isTrue(jdbc, "select to_regclass(?) is not null", table)) {
 			jdbc.update("delete from " + table + " where locked");
 		}
@@ -221,8 +231,8 @@ final class SchemaMigrator {
 	 * Turn timeouts off until the transaction ends, if this server has them.
 	 */
 	static void turnOff(JdbcTemplate jdbc, String... timeouts) {
-		jdbc.queryForList("select set_config(name, '0', true) from pg_settings where name = any (?)",
-				(Object) timeouts);
+		jdbc.queryForList("select set_config(name, '0', true) from unnest(cast(? as text[])) as name "
+				+ "where current_setting(name, true) is not null", (Object) timeouts);
 	}
 
 }

@@ -15,6 +15,8 @@ import dev.workhorse.internal.sql.SchemaName;
  */
 public final class SchemaScripts {
 
+	static final String DIRECTORY = "dev/workhorse/db/";
+
 	/** Creates version 1. */
 	static final String CHANGELOG = "changelog.sql";
 
@@ -69,12 +71,12 @@ public final class SchemaScripts {
 		return sql;
 	}
 
-	static Map<String, String> placeholders(String schema) {
+	private static Map<String, String> placeholders(String schema) {
 		return Map.of("schema", SchemaName.inSql(schema), "next", String.valueOf(JobSchema.VERSION + 1));
 	}
 
 	static String read(String file) {
-		String path = "/dev/workhorse/db/" + file;
+		String path = "/" + DIRECTORY + file;
 		try (InputStream stream = SchemaScripts.class.getResourceAsStream(path)) {
 			if (stream == null) {
 				throw new IllegalStateException(

@@ -1,17 +1,17 @@
 package dev.workhorse.internal.schema;
 
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 import javax.sql.DataSource;
 
-import liquibase.changelog.ChangeSet;
-import liquibase.database.Database;
-import liquibase.database.jvm.JdbcConnection;
-import liquibase.exception.LiquibaseException;
+import dev.workhorse.internal.changelog.ChangelogException;
+import dev.workhorse.internal.changelog.ChangelogRun;
+import dev.workhorse.internal.changelog.ChangelogRun.Tables;
+import dev.workhorse.internal.changelog.IsolatedLiquibase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,32 +58,29 @@ final class SchemaUpgrade {
 		this.version = version;
 	}
 
-	void run() throws LiquibaseException {
+	void run() throws ChangelogException {
 		logger.info("Upgrading schema '{}' to version {}", this.schema, this.version);
 		for (String file : SchemaScripts.upgradeFiles(this.version)) {
 			apply(file);
 		}
 	}
 
-	private void apply(String file) throws LiquibaseException {
-		ChangelogRun liquibase = new ChangelogRun(this.dataSource, this.schema, file, this::boundLockWaits);
-		if (this.shared) {
-			liquibase.setDatabaseChangeLogTable("workhorse_changelog");
-			liquibase.setDatabaseChangeLogLockTable("workhorse_changelog_lock");
-		}
-		for (int tries = 1; !isDone(liquibase, tries); tries++) {
+	private void apply(String file) throws ChangelogException {
+		Tables tables = (this.shared) ? new Tables(this.schema, "workhorse_changelog", "workhorse_changelog_lock")
+				: Tables.in(this.schema);
+		ChangelogRun run = SchemaMigrator.changelog(file, tables, this::boundLockWaits);
+		for (int tries = 1; !isDone(run, tries); tries++) {
 			pause(PAUSE);
 		}
 	}
 
-	private boolean isDone(ChangelogRun liquibase, int tries) throws LiquibaseException {
-		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), this.schema,
-				Objects.requireNonNullElse(liquibase.getDatabaseChangeLogLockTable(), SchemaMigrator.LOCK_TABLE));
+	private boolean isDone(ChangelogRun run, int tries) throws ChangelogException {
+		SchemaMigrator.releaseAbandonedLock(new JdbcTemplate(this.dataSource), run.tables());
 		try {
-			liquibase.apply();
+			IsolatedLiquibase.apply(run, this.dataSource);
 			return true;
 		}
-		catch (LiquibaseException ex) {
+		catch (ChangelogException ex) {
 			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
 			if (!TRY_AGAIN.contains(FailureAdvice.sqlState(ex))) {
 				throw ex;
@@ -108,15 +105,14 @@ final class SchemaUpgrade {
 	 * for an index that a killed node was building. That keeps nobody else waiting, and
 	 * vacuum gives way only to somebody who waits for more than a second.
 	 */
-	private void boundLockWaits(ChangeSet changeSet, Database database) {
-		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(
-				((JdbcConnection) database.getConnection()).getUnderlyingConnection(), true));
+	private void boundLockWaits(Connection connection, boolean inTransaction) {
+		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 		List<String> tables = jdbc.queryForList(
 				"select quote_ident(schemaname) || '.' || tablename from pg_tables where schemaname = ? "
 						+ "and (not ? or tablename = any (?)) order by tablename",
 				String.class, this.schema, this.shared, SharedSchema.reservedNames().toArray(String[]::new));
 		String lock = "lock table " + String.join(", ", tables) + " in share update exclusive mode";
-		if (changeSet.isRunInTransaction()) {
+		if (inTransaction) {
 			SchemaMigrator.turnOff(jdbc, "lock_timeout", "statement_timeout", "transaction_timeout");
 			jdbc.execute(lock);
 			jdbc.execute("set local lock_timeout = '" + LOCK_TIMEOUT + "'");

@@ -1,0 +1,67 @@
+package dev.workhorse.internal.changelog;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+
+/**
+ * Loads a second copy of the application's Liquibase, and of {@link LiquibaseUpdate},
+ * which calls it. The copy finds no extensions and no sources of settings. It reads the
+ * classes as resources of its parent, so it also works inside an executable jar.
+ */
+final class LiquibaseClassLoader extends ClassLoader {
+
+	static final String UPDATE = LiquibaseClassLoader.class.getPackageName() + ".LiquibaseUpdate";
+
+	private static final String SERVICES = "META-INF/services/liquibase.";
+
+	/** Lists the readers of system properties and environment variables. */
+	private static final String SETTINGS = SERVICES + "configuration.ConfigurationValueProvider";
+
+	private static final String CORE_CLASS = "liquibase/Liquibase.class";
+
+	LiquibaseClassLoader(ClassLoader parent) {
+		super("workhorse-liquibase", parent);
+	}
+
+	@Override
+	protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+		if (!name.startsWith("liquibase.") && !name.startsWith(UPDATE)) {
+			return super.loadClass(name, resolve);
+		}
+		synchronized (getClassLoadingLock(name)) {
+			Class<?> loaded = findLoadedClass(name);
+			return (loaded != null) ? loaded : copy(name);
+		}
+	}
+
+	private Class<?> copy(String name) throws ClassNotFoundException {
+		try (InputStream file = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+			if (file == null) {
+				throw new ClassNotFoundException(name);
+			}
+			byte[] bytes = file.readAllBytes();
+			return defineClass(name, bytes, 0, bytes.length);
+		}
+		catch (IOException ex) {
+			throw new ClassNotFoundException(name, ex);
+		}
+	}
+
+	@Override
+	public Enumeration<URL> getResources(String name) throws IOException {
+		if (name.equals(SETTINGS)) {
+			return Collections.emptyEnumeration();
+		}
+		List<URL> found = Collections.list(super.getResources(name));
+		if (name.startsWith(SERVICES)) {
+			String core = String.valueOf(getResource(CORE_CLASS)).replace(CORE_CLASS, name);
+			found.removeIf((url) -> !url.toString().equals(core));
+		}
+		return Collections.enumeration(found);
+	}
+
+}

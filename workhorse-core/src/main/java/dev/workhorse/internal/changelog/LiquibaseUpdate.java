@@ -1,0 +1,155 @@
+package dev.workhorse.internal.changelog;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+import liquibase.Contexts;
+import liquibase.LabelExpression;
+import liquibase.Liquibase;
+import liquibase.Scope;
+import liquibase.change.Change;
+import liquibase.changelog.ChangeSet;
+import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.visitor.AbstractChangeExecListener;
+import liquibase.configuration.LiquibaseConfiguration;
+import liquibase.configuration.core.ScopeValueProvider;
+import liquibase.database.Database;
+import liquibase.database.DatabaseFactory;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.exception.LiquibaseException;
+import liquibase.resource.AbstractResource;
+import liquibase.resource.AbstractResourceAccessor;
+import liquibase.resource.Resource;
+import liquibase.ui.LoggerUIService;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only class that calls Liquibase. {@link LiquibaseClassLoader} loads it again, so it
+ * can use only the public members of its package. The application decides the version of
+ * Liquibase, so it calls only what all versions since
+ * {@link IsolatedLiquibase#OLDEST_VERSION} have.
+ */
+public final class LiquibaseUpdate implements Callable<ChangelogRun> {
+
+	private final ChangelogRun run;
+
+	private final Connection connection;
+
+	/** Kept because Liquibase reports a later error if the session has ended. */
+	private @Nullable Exception failure;
+
+	public LiquibaseUpdate(ChangelogRun run, Connection connection) {
+		this.run = run;
+		this.connection = connection;
+	}
+
+	@Override
+	public ChangelogRun call() throws Exception {
+		LiquibaseConfiguration settings = Scope.getCurrentScope().getSingleton(LiquibaseConfiguration.class);
+		if (settings.getProviders().isEmpty()) {
+			settings.registerProvider(new ScopeValueProvider());
+		}
+		try {
+			Scope.child(Map.of(Scope.Attr.ui.name(), new LoggerUIService(), "liquibase.analytics.enabled", false,
+					"liquibase.command.showSummary", "OFF"), this::update);
+			return this.run;
+		}
+		catch (Exception ex) {
+			throw Objects.requireNonNullElse(this.failure, ex);
+		}
+	}
+
+	private void update() throws LiquibaseException {
+		Database database = DatabaseFactory.getInstance()
+			.findCorrectDatabaseImplementation(new JdbcConnection(this.connection));
+		database.setLiquibaseSchemaName(this.run.tables().schema());
+		database.setDatabaseChangeLogTableName(this.run.tables().log());
+		database.setDatabaseChangeLogLockTableName(this.run.tables().lock());
+		try (Liquibase liquibase = new Liquibase(this.run.path(), new OneFile(), database)) {
+			liquibase.setChangeExecListener(new Listener());
+			// Liquibase caches "nothing to do" by database and contexts, and would skip
+			// other
+			// files and schemas. Our change sets name no context, so they run in any.
+			liquibase.update(new Contexts(UUID.randomUUID().toString()), new LabelExpression());
+		}
+	}
+
+	private final class Listener extends AbstractChangeExecListener {
+
+		@Override
+		public void willRun(Change change, ChangeSet changeSet, DatabaseChangeLog changeLog, Database database) {
+			LiquibaseUpdate.this.run.beforeChange()
+				.prepare(LiquibaseUpdate.this.connection, changeSet.isRunInTransaction());
+		}
+
+		@Override
+		public void runFailed(ChangeSet changeSet, DatabaseChangeLog changeLog, Database database, Exception ex) {
+			LiquibaseUpdate.this.failure = ex;
+		}
+
+	}
+
+	private final class OneFile extends AbstractResourceAccessor {
+
+		@Override
+		public List<Resource> getAll(String path) {
+			ChangelogRun file = LiquibaseUpdate.this.run;
+			return (path.equals(file.path())) ? List.of(new Text(path, file.sql())) : List.of();
+		}
+
+		@Override
+		public List<Resource> search(String path, boolean recursive) {
+			return List.of();
+		}
+
+		@Override
+		public List<String> describeLocations() {
+			return List.of(LiquibaseUpdate.this.run.path());
+		}
+
+		@Override
+		public void close() {
+		}
+
+	}
+
+	private static final class Text extends AbstractResource {
+
+		private final String text;
+
+		Text(String path, String text) {
+			super(path, URI.create("classpath:" + path));
+			this.text = text;
+		}
+
+		@Override
+		public InputStream openInputStream() {
+			return new ByteArrayInputStream(this.text.getBytes(StandardCharsets.UTF_8));
+		}
+
+		@Override
+		public boolean exists() {
+			return true;
+		}
+
+		@Override
+		public Resource resolve(String other) {
+			throw new UnsupportedOperationException("A changelog of Workhorse cannot include " + other);
+		}
+
+		@Override
+		public Resource resolveSibling(String other) {
+			return resolve(other);
+		}
+
+	}
+
+}
