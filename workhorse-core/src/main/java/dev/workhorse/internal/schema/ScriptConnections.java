@@ -16,7 +16,9 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /**
  * Connections that can run a script of several statements. With
  * {@code prepareThreshold=-1} the driver would prepare all of them before it runs the
- * first, and fail on a table that the script has yet to create.
+ * first, and fail on a table that the script has yet to create. With
+ * {@code defaultRowFetchSize} it would keep a cursor open for each query of the script,
+ * and PostgreSQL would refuse to alter their tables.
  */
 public final class ScriptConnections extends DelegatingDataSource {
 
@@ -31,11 +33,13 @@ public final class ScriptConnections extends DelegatingDataSource {
 			if (method.getName().equals("equals")) {
 				return proxy == arguments[0];
 			}
-			if (method.getName().equals("createStatement") && arguments == null) {
-				return unpreparedStatement(connection);
-			}
 			try {
-				return method.invoke(connection, arguments);
+				Object result = (method.getName().equals("createStatement") && arguments == null)
+						? unpreparedStatement(connection) : method.invoke(connection, arguments);
+				if (result instanceof Statement statement) {
+					statement.setFetchSize(0);
+				}
+				return result;
 			}
 			catch (InvocationTargetException ex) {
 				throw ex.getTargetException();

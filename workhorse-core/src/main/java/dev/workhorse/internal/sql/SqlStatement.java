@@ -205,6 +205,8 @@ public final class SqlStatement {
 	 */
 	public PreparedStatementSetter bind(SqlParameterSource values) {
 		return (statement) -> {
+			// with the application's fetch size, unread rows would not have their effects
+			statement.setFetchSize(0);
 			if (this.plannedAnew && statement.isWrapperFor(PGStatement.class)) {
 				statement.unwrap(PGStatement.class).setPrepareThreshold(0);
 			}

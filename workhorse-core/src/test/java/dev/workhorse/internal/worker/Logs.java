@@ -52,7 +52,7 @@ public final class Logs implements AutoCloseable {
 			.toList();
 	}
 
-	List<String> warnings() {
+	public List<String> warnings() {
 		return this.events.stream()
 			.filter((event) -> event.getLevel().isGreaterOrEqual(Level.WARN))
 			.map(ILoggingEvent::getFormattedMessage)
