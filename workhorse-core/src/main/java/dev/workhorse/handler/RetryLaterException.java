@@ -27,10 +27,12 @@ public class RetryLaterException extends WorkhorseException {
 	/**
 	 * Fail this attempt, and choose the delay before the next one.
 	 * @param message why the attempt failed
-	 * @param delay the delay before the next attempt, 1 ms to 365 days
+	 * @param delay the delay before the next attempt, up to 365 days; rounded up to whole
+	 * milliseconds, and a negative one means now
+	 * @throws InvalidRequestException if the delay is {@code null} or too long
 	 */
 	public RetryLaterException(String message, Duration delay) {
-		this(message, Bounds.window("delay", delay), false, false);
+		this(message, roundUp(delay), false, false);
 	}
 
 	private RetryLaterException(String message, Duration delay, boolean withoutAttempt, boolean pausingQueue) {
@@ -46,9 +48,10 @@ public class RetryLaterException extends WorkhorseException {
 	 * ({@code workhorse.worker.max-postponement}), they count as attempts. After ten
 	 * postponements, the job waits at least a second.
 	 * @param message why the job is postponed
-	 * @param delay how long to wait, 0 to 365 days; rounded up to whole milliseconds
+	 * @param delay how long to wait, up to 365 days; rounded up to whole milliseconds,
+	 * and a negative delay means now
 	 * @return the exception to throw
-	 * @throws InvalidRequestException if the delay is out of bounds
+	 * @throws InvalidRequestException if the delay is {@code null} or too long
 	 */
 	public static RetryLaterException withoutAttempt(String message, Duration delay) {
 		return new RetryLaterException(message, roundUp(delay), true, false);
@@ -59,20 +62,22 @@ public class RetryLaterException extends WorkhorseException {
 	 * for the same time. This never shortens a pause that exists, and does not depend on
 	 * the transaction of the handler.
 	 * @param message why the job is postponed
-	 * @param delay how long to wait, 0 to 365 days; rounded up to whole milliseconds
+	 * @param delay how long to wait, up to 365 days; rounded up to whole milliseconds,
+	 * and a negative delay means now
 	 * @return the exception to throw
-	 * @throws InvalidRequestException if the delay is out of bounds
+	 * @throws InvalidRequestException if the delay is {@code null} or too long
 	 */
 	public static RetryLaterException pausingQueue(String message, Duration delay) {
 		return new RetryLaterException(message, roundUp(delay), true, true);
 	}
 
-	// A provider may answer with Retry-After: 0, or with a date.
+	// A provider may answer with Retry-After: 0, or with a date that has just passed.
 	private static Duration roundUp(@Nullable Duration delay) {
-		if (delay == null || delay.isNegative() || delay.compareTo(Bounds.MAX_WINDOW) > 0) {
-			throw new InvalidRequestException("delay", "0 to 365 days", String.valueOf(delay));
+		if (delay == null || delay.compareTo(Bounds.MAX_WINDOW) > 0) {
+			throw new InvalidRequestException("delay", "at most 365 days",
+					(delay != null) ? delay.toString() : "null; pass your own delay if the provider names none");
 		}
-		return delay.plusMillis(1).minusNanos(1).truncatedTo(ChronoUnit.MILLIS);
+		return (delay.isNegative()) ? Duration.ZERO : delay.plusMillis(1).minusNanos(1).truncatedTo(ChronoUnit.MILLIS);
 	}
 
 	/**

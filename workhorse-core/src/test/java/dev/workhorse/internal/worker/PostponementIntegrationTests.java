@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
@@ -196,12 +197,34 @@ class PostponementIntegrationTests {
 	}
 
 	@Test
-	void delayIsRoundedUpAndMustNotBeNegative() {
-		assertThat(RetryLaterException.withoutAttempt("429", Duration.ZERO).delay()).isZero();
-		assertThat(RetryLaterException.pausingQueue("503", Duration.ofNanos(1)).delay()).hasMillis(1);
-		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> RetryLaterException.withoutAttempt("429", Duration.ofSeconds(-1)))
-			.withMessageContainingAll("delay", "0 to 365 days");
+	void delayIsRoundedUpAndATimeThatHasPassedMeansNow() {
+		List<BiFunction<String, Duration, RetryLaterException>> forms = List.of(RetryLaterException::new,
+				RetryLaterException::withoutAttempt, RetryLaterException::pausingQueue);
+		for (BiFunction<String, Duration, RetryLaterException> form : forms) {
+			assertThat(form.apply("429", Duration.ZERO).delay()).isZero();
+			assertThat(form.apply("429", Duration.ofNanos(1)).delay()).hasMillis(1);
+			assertThat(form.apply("429", Duration.ofMillis(-300)).delay()).isZero();
+			assertThatExceptionOfType(InvalidRequestException.class)
+				.isThrownBy(() -> form.apply("429", Duration.ofDays(366)).delay())
+				.withMessageContainingAll("delay", "365 days");
+			assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> form.apply("429", null).delay())
+				.withMessageContaining("pass your own delay");
+		}
+	}
+
+	@Test
+	void retryAfterThatHasPassedUsesTheAttemptAndKeepsItsMessage() {
+		Workhorse node = manual(Nodes.handling(this.type, Integer.class, (payload, job) -> {
+			if (job.attempt() == 1) {
+				throw new RetryLaterException("429", Duration.ofMillis(-300));
+			}
+			return "sent";
+		}));
+		UUID job = database.queue().enqueue(this.type, 1);
+		assertThat(node.runNext().orElseThrow().error()).isInstanceOf(RetryLaterException.class).hasMessage("429");
+		Nodes.runDue(node);
+		assertThat(this.nodes.job(job)).extracting(JobDetails::state, JobDetails::attempt)
+			.containsExactly(JobState.SUCCEEDED, 2);
 	}
 
 	private HandlerDefinition postponing(Duration delay) {

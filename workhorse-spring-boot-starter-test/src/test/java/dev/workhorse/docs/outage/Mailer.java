@@ -3,6 +3,7 @@ package dev.workhorse.docs.outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
@@ -21,13 +22,14 @@ class Mailer {
 	@JobHandler("mail.send")
 	void send(Mail mail) {
 		Answer answer = this.provider.send(mail);
+		Duration delay = answer.retryAfter().orElse(Duration.ofSeconds(30));
 		if (answer.status() == 429) {
-			throw RetryLaterException.withoutAttempt("Too many requests", answer.retryAfter());
+			throw RetryLaterException.withoutAttempt("Too many requests", delay);
 		}
 		// end::handler[]
 		// tag::pause[]
 		if (answer.status() == 503) {
-			throw RetryLaterException.pausingQueue("Maintenance", answer.retryAfter());
+			throw RetryLaterException.pausingQueue("Maintenance", delay);
 		}
 		// end::pause[]
 		// tag::handler[]
@@ -40,7 +42,7 @@ class Mailer {
 	record Mail(String to) {
 	}
 
-	record Answer(int status, Duration retryAfter) {
+	record Answer(int status, Optional<Duration> retryAfter) {
 	}
 
 	/**
@@ -52,9 +54,11 @@ class Mailer {
 
 		int status;
 
+		Duration retryAfter;
+
 		Answer send(Mail mail) {
 			this.calls.add(mail);
-			return new Answer(this.status, Duration.ofMinutes(1));
+			return new Answer(this.status, Optional.ofNullable(this.retryAfter));
 		}
 
 	}

@@ -8,6 +8,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.docs.outage.Mailer.Mail;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.test.AutoConfigureWorkhorse;
@@ -45,6 +46,7 @@ class MailerIntegrationTests {
 	void enqueue(@Autowired Mailer mailer) {
 		this.provider = mailer.provider;
 		this.provider.calls.clear();
+		this.provider.retryAfter = Duration.ofMinutes(1);
 		for (int i = 0; i < 30; i++) {
 			this.queue.enqueue("mail.send", new Mail("user" + i), EnqueueOptions.defaults().queue("mail"));
 		}
@@ -57,6 +59,25 @@ class MailerIntegrationTests {
 		this.provider.status = 200;
 		assertThat(this.tester.advance(Duration.ofMinutes(1))).isEqualTo(30);
 		assertThat(this.jobs.countLive()).isEmpty();
+	}
+
+	@Test
+	void answerWithoutRetryAfterPostponesTheJob() {
+		this.provider.status = 429;
+		this.provider.retryAfter = null;
+		assertThat(this.tester.advance(Duration.ofSeconds(30))).isEqualTo(60);
+	}
+
+	@Test
+	void retryAfterThatHasJustPassedMeansNow() {
+		this.provider.status = 429;
+		this.provider.retryAfter = Duration.ofMillis(-300);
+		UUID job = this.queue.enqueue("mail.send", new Mail("ada"), EnqueueOptions.defaults().queue("mail"));
+		this.tester.run(job);
+		assertThat(this.jobs.find(job).orElseThrow()).extracting(JobDetails::attempt, JobDetails::postponements)
+			.containsExactly(0, 1L);
+		this.provider.status = 200;
+		assertThat(this.tester.runDue()).isEqualTo(31);
 	}
 
 	@Test
