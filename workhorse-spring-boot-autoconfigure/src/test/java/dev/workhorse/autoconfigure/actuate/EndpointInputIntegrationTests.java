@@ -32,6 +32,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueuePause;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Tests that the endpoint obeys its input or says why not, on both web stacks. The tests
@@ -127,7 +129,10 @@ class EndpointInputIntegrationTests {
 			/queues/default | {"action":"pause"} {"action":"purge"} | not valid JSON
 			/bulk-actions | {"action":"cancel","ids":[]} | 'ids' is empty
 			/bulk-actions | {"action":"cancel","ids":[null]} | 'ids' must be a list of single values
-			/queues/default | {"action":"pause","until":null} | 'until' is null
+			/queues/default | {"action":"pause","until":""} | 'until' is empty
+			/dead-letters | {"action":"retry","queue":null,"type":null} | 'queue' is null, and no filter has a value
+			/dead-letters | {"action":"retry","type":null,"dryRun":false} | 'type' is null
+			/dead-letters | {"action":"retry","queue":"default","type":""} | 'type' is empty
 			/bulk-actions | {"action":"cancel","ids":{"a":1}} | 'ids' must be a list of single values
 			/bulk-actions | {"action":"cancel","ids":["a"]} | 'ids' must be of type UUID
 			/jobs?from=99999-01-01T00:00:00Z | | 'from' must be
@@ -178,6 +183,30 @@ class EndpointInputIntegrationTests {
 				}
 			}
 		}
+	}
+
+	// Clients that send one class for all actions did this up to 0.3.0.
+	@Test
+	void everyActionTakesNullForLeftOutOnceAFilterHasAValue() throws Exception {
+		for (Route route : routes((each) -> each.isWrite() && !each.path().contains("{"))) {
+			Map<String, Object> body = new HashMap<>();
+			names(route).forEach((name) -> body.put(name, null));
+			body.putAll(Map.of("action", route.action(), "type", "other"));
+			body.replace("runAt", "2099-01-01");
+			HttpResponse<String> response = send("/" + route.path(), json.writeValueAsString(body));
+			assertThat(response.statusCode()).as("%s: %s", route, response.body()).isEqualTo(200);
+			assertThat(response.body()).as("%s", route).containsAnyOf("\"jobs\":0", "\"total\":0");
+		}
+	}
+
+	@Test
+	void actionOnOneTargetTakesNullForLeftOut() throws Exception {
+		Jobs jobs = application.getBean(Jobs.class);
+		assertThat(send("/queues/default", "{\"action\":\"pause\",\"type\":null,\"until\":null}").statusCode())
+			.isEqualTo(200);
+		assertThat(jobs.pauses()).extracting(QueuePause::queue, QueuePause::until)
+			.containsExactly(tuple("default", null));
+		send("/queues/default", "{\"action\":\"resume\"}");
 	}
 
 	@Test

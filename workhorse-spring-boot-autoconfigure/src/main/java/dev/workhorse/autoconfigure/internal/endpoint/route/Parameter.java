@@ -49,7 +49,8 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 
 	/**
 	 * Mark the parameter as one that narrows an action. An action refuses it if it is
-	 * empty or {@code null}, which usually comes from a variable that was not set.
+	 * empty, which usually comes from a variable that was not set. It refuses
+	 * {@code null} only if neither its path nor another filter narrows it.
 	 */
 	public Parameter<T> asFilter() {
 		return new Parameter<>(this.name, this.parser, this.shape, true, this.mayBeEmpty);

@@ -59,10 +59,18 @@ final class RequestReader {
 		if (text != null && (widens || !parameter.mayBeEmpty())) {
 			throw refusal(name, "is empty; give it a value or leave it out");
 		}
-		if (widens && this.call.arguments().containsKey(name)) {
-			throw refusal(name, "is null; give it a value or leave it out");
+		if (widens && this.call.arguments().containsKey(name) && reachesEverything()) {
+			throw refusal(name, "is null, and no filter has a value; set a filter, or leave out the null members "
+					+ "to act on everything");
 		}
 		return Optional.empty();
+	}
+
+	private boolean reachesEverything() {
+		return !this.route.path().contains("{") && this.route.parameters()
+			.stream()
+			.filter((parameter) -> parameter.isFilter() && !DRY_RUN.matcher(parameter.name()).matches())
+			.allMatch((filter) -> this.call.text(filter.name()) == null);
 	}
 
 	private boolean isSet(String name) {
