@@ -26,6 +26,7 @@ import dev.workhorse.testsupport.Polling;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -49,7 +50,10 @@ class ProbedApplication {
 
 	private final Workhorse workhorse;
 
-	ProbedApplication(Workhorse workhorse) {
+	private final JdbcTemplate jdbc;
+
+	ProbedApplication(Workhorse workhorse, JdbcTemplate jdbc) {
+		this.jdbc = jdbc;
 		this.workhorse = workhorse;
 	}
 
@@ -84,6 +88,9 @@ class ProbedApplication {
 		Audit audit = new Audit("operator", "test");
 		recurring.put("cron", "good", 1, Recurrence.cron("0 0 0 29 2 *"));
 		recurring.pause("cron", audit);
+		recurring.put("failing", "bad", 1, Recurrence.cron("0 0 0 29 2 *"));
+		this.jdbc
+			.update("update workhorse.recurring_job set unsuccessful_since = '2020-01-01Z' where name = 'failing'");
 		recurring.put("daily", "good", 1, Recurrence.every(DAY));
 		recurring.runNow("daily", audit);
 		Polling.await()

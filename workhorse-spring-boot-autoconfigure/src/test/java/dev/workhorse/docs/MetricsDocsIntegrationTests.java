@@ -30,7 +30,9 @@ import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
+import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.workflow.Workflows;
@@ -45,6 +47,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,6 +90,10 @@ class MetricsDocsIntegrationTests {
 			assertThat(queries).hasSizeGreaterThan(10);
 			Polling.await("what the dashboard asks for")
 				.until(() -> missing(queries, registry.scrape()), List::isEmpty);
+			assertThat(registry.get("workhorse.recurring.unsuccessful")
+				.tags("queue", "default", "type", "bad")
+				.gauge()
+				.value()).isBetween(7_100.0, 7_800.0);
 			assertThat(registry.scrape()).contains("workhorse_handler_seconds_bucket")
 				.contains("workhorse_jobs{queue=\"elsewhere\",state=\"ready\"}");
 		}
@@ -106,6 +113,9 @@ class MetricsDocsIntegrationTests {
 		workflows.enqueueGroup(new EnqueueRequest("good", 1), List.of());
 		queue.enqueue("flaky", 1);
 		context.getBean(Jobs.class).pause("elsewhere", new Audit("ada", "test"));
+		context.getBean(RecurringJobs.class).put("failing", "bad", 1, Recurrence.cron("@yearly"));
+		context.getBean(JdbcTemplate.class)
+			.update("update workhorse.recurring_job set unsuccessful_since = now() - interval '2 hours' where name = 'failing'");
 		UUID slow = queue.enqueue("slow", 1);
 		workflows.signal(slow, "hurry", null);
 		Polling.await("slow").until(() -> context.getBean(Shop.class).running.contains(slow));

@@ -19,6 +19,7 @@ import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.VacuumBlocker;
+import dev.workhorse.recurring.RecurringJob;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tag;
@@ -57,6 +58,8 @@ final class JobGauges {
 	private final Gauge nodes;
 
 	private final Gauge vacuumHeld;
+
+	private final Gauge unsuccessful;
 
 	private final Gauge capped;
 
@@ -101,6 +104,9 @@ final class JobGauges {
 				registry);
 		this.vacuumHeld = new Gauge(MultiGauge.builder("workhorse.vacuum.held")
 			.description("How long vacuum has been held back, or 0 if that is less than five minutes")
+			.baseUnit("seconds"), registry);
+		this.unsuccessful = new Gauge(MultiGauge.builder("workhorse.recurring.unsuccessful")
+			.description("How long a recurring job has had no success, or 0 if that is less than an hour")
 			.baseUnit("seconds"), registry);
 		this.freeSlots = new Gauge(MultiGauge.builder("workhorse.slots.free")
 			.description("How many more jobs this node could run at once"), registry);
@@ -175,6 +181,22 @@ final class JobGauges {
 		this.unhandled.update(types);
 		this.vacuumHeld.update(vacuumHeld);
 		updatePauses(stores);
+		updateRecurringJobs(stores);
+	}
+
+	// by type, because there may be a schedule for each customer
+	private void updateRecurringJobs(List<Count> stores) {
+		Map<Tags, Double> ages = new HashMap<>();
+		for (Count store : stores) {
+			for (RecurringJob job : store.details(RecurringJob.class)) {
+				Instant since = job.unsuccessfulSince();
+				if (since != null) {
+					ages.merge(queue(store, job.queue()).and("type", job.type()),
+							(double) Duration.between(since, store.now()).toSeconds(), Math::max);
+				}
+			}
+		}
+		this.unsuccessful.update(ages);
 	}
 
 	private void updatePauses(List<Count> stores) {

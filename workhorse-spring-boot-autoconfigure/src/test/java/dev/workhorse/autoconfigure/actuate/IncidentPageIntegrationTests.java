@@ -7,6 +7,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
@@ -121,6 +122,26 @@ class IncidentPageIntegrationTests {
 			statement.execute("commit");
 			Polling.await("the gauge").until(() -> held.value() == 0);
 		}
+	}
+
+	@Test
+	void scheduleWhoseRunsKeepFailingShowsSinceWhenOnThePageAndInAMeter() throws Exception {
+		RecurringJobs schedules = page.bean(RecurringJobs.class);
+		schedules.put("nightly.sync", "crm.sync", null, Recurrence.cron("@yearly"));
+		this.jdbc.update(
+				"update workhorse.recurring_job set unsuccessful_since = '2020-03-15T12:00Z' where name = 'nightly.sync'");
+		Browser browser = page.open("overview");
+		browser.awaitText("nightly.sync");
+		page.inspect("unsuccessful-overview");
+		browser.click("Recurring");
+		assertThat(browser.awaitText("no success since")).contains("nightly.sync", "Mar");
+		page.inspect("unsuccessful");
+		Gauge age = Polling.await("the gauge")
+			.until(() -> page.bean(MeterRegistry.class).find("workhorse.recurring.unsuccessful").gauge(),
+					Objects::nonNull);
+		assertThat(age.value()).isGreaterThan(Duration.ofDays(365).toSeconds());
+		schedules.remove("nightly.sync");
+		Polling.await("the gauge").until(() -> age.value() == 0);
 	}
 
 	private static void awaitRetryingGauge(double jobs) {
