@@ -20,13 +20,28 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	/** The position of the request in its batch, if it came in one. */
 	private final @Nullable Integer index;
 
+	/** The likely cause and its cure, if one is known. */
+	private final @Nullable String advice;
+
 	/**
 	 * Create the exception.
 	 * @param conflict the differences between the requests
 	 * @param index the index of the request in its batch, {@code null} outside a batch
 	 */
 	public EnqueueIdempotencyConflictException(Conflict conflict, @Nullable Integer index) {
-		super(((index != null) ? "Request " + index + " of the batch: " : "") + PrintableText.of(message(conflict)));
+		this(conflict, index, null);
+	}
+
+	/**
+	 * Create the exception with advice for its message.
+	 * @param conflict the differences between the requests
+	 * @param index the index of the request in its batch, {@code null} outside a batch
+	 * @param advice the likely cause and its cure, {@code null} if none is known
+	 */
+	public EnqueueIdempotencyConflictException(Conflict conflict, @Nullable Integer index, @Nullable String advice) {
+		super(((index != null) ? "Request " + index + " of the batch: " : "") + PrintableText.of(message(conflict))
+				+ ((advice != null) ? ". " + advice : ""));
+		this.advice = advice;
 		this.conflict = conflict;
 		this.index = index;
 	}
@@ -45,6 +60,15 @@ public class EnqueueIdempotencyConflictException extends WorkhorseException {
 	 */
 	public @Nullable Integer index() {
 		return this.index;
+	}
+
+	/**
+	 * The likely cause and its cure, as the message has them. Log it; its wording may
+	 * change.
+	 * @return the advice, or {@code null} if the requests seem to differ on purpose
+	 */
+	public @Nullable String advice() {
+		return this.advice;
 	}
 
 	/**

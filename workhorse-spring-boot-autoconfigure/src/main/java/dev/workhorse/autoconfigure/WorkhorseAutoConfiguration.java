@@ -208,6 +208,7 @@ public final class WorkhorseAutoConfiguration {
 				builder.pepper(this.properties.keys().pepper());
 				builder
 					.maxPayloadBytes((int) Math.min(Integer.MAX_VALUE, this.properties.payload().maxSize().toBytes()));
+				new PropertyAdvice(this.properties, environment).apply(builder);
 				codec.ifAvailable(builder::codec);
 				builder.answerValidator(new AnswerValidator(beanFactory));
 				builder.interceptor(new ThreadStateInterceptor());

@@ -33,6 +33,8 @@ public final class Acceptance {
 
 	private final WorkhorseInterceptor interceptor;
 
+	private final KeyAdvice advice = new KeyAdvice();
+
 	public Acceptance(CallerTransaction transaction, KeyWait keyWait, RetentionSettings retention, WakeUps wakeUps,
 			WorkhorseInterceptor interceptor) {
 		this.transaction = transaction;
@@ -75,6 +77,7 @@ public final class Acceptance {
 					door, decide);
 			List<EnqueueDecided> decided = new ArrayList<>(decisions.size());
 			for (int i = 0; i < decisions.size(); i++) {
+				this.advice.checkScope(requests.get(i), decisions.get(i));
 				decided.add(door.decided(requests.get(i), decisions.get(i)));
 			}
 			call.decisions(decided);

@@ -2,6 +2,7 @@ package dev.workhorse.internal.accept;
 
 import java.util.UUID;
 
+import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
 import dev.workhorse.NonReplaceableReason;
 import dev.workhorse.observation.RequestOutcome;
@@ -18,13 +19,32 @@ import org.jspecify.annotations.Nullable;
  * @param reason why a debounced request was not taken, {@code null} if it was
  * @param payloadDiffers whether the request was not taken although its payload is a new
  * one
- * @param conflict why the request is refused, {@code null} if it is not
+ * @param refusal why the request is refused, {@code null} if it is not
  */
 record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,
-		@Nullable NonReplaceableReason reason, boolean payloadDiffers, @Nullable Conflict conflict) {
+		@Nullable NonReplaceableReason reason, boolean payloadDiffers, @Nullable Refusal refusal) {
 
 	Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis) {
-		this(outcome, jobId, dueMillis, null, null, false, null);
+		this(outcome, jobId, dueMillis, null, null, false);
+	}
+
+	Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,
+			@Nullable NonReplaceableReason reason, boolean payloadDiffers) {
+		this(outcome, jobId, dueMillis, supersededId, reason, payloadDiffers, null);
+	}
+
+	/**
+	 * Why a request is refused.
+	 *
+	 * @param conflict how it differs from the request that holds its key
+	 * @param advice the likely cause and its cure, {@code null} if none is known
+	 */
+	record Refusal(Conflict conflict, @Nullable String advice) {
+
+		EnqueueIdempotencyConflictException toException(@Nullable Integer index) {
+			return new EnqueueIdempotencyConflictException(this.conflict, index, this.advice);
+		}
+
 	}
 
 }

@@ -114,7 +114,7 @@ final class GroupReader {
 					"in the mode its key has earlier in the group (%s)".formatted(earlier.mode().label()),
 					member.mode().label());
 		}
-		return earlier == null || member.repeat(earlier, earlier.id()).conflict() != null;
+		return earlier == null || member.repeat(earlier, earlier.id()).refusal() != null;
 	}
 
 	private String identity(EnqueueRequest member, JobRequest request) {

@@ -86,8 +86,10 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 		List<String> pointers = (fields.contains(JobField.PAYLOAD.label())) ? own.payloadPointers(earlier.content)
 				: List.of();
 		EnqueueKey key = Objects.requireNonNull(held.key());
-		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false,
-				new Conflict(key.scope(), key.preview(), held.digest().text(), key.length(), jobId, fields, pointers));
+		Conflict conflict = new Conflict(key.scope(), key.preview(), held.digest().text(), key.length(), jobId, fields,
+				pointers);
+		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false, new Decision.Refusal(conflict,
+				ConflictCauses.advice(conflict, earlier.content.payload(), own.payload())));
 	}
 
 	/**

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.internal.accept.PostgresRequests.Answer;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.key.KeyDigest;
@@ -137,8 +136,8 @@ final class KeyDecider {
 	}
 
 	private static void refuseConflict(Decision decision, @Nullable Integer index) {
-		if (decision.conflict() != null) {
-			throw new EnqueueIdempotencyConflictException(decision.conflict(), index);
+		if (decision.refusal() != null) {
+			throw decision.refusal().toException(index);
 		}
 	}
 

@@ -193,7 +193,7 @@ final class LinkedRequests {
 		}
 		Conflict conflict = new Conflict(ex.scope(), ex.keyPreview(), ex.keyDigest(), ex.keyLength(),
 				ex.existingJobId(), ex.fields(), ex.payloadPointers());
-		return new EnqueueIdempotencyConflictException(conflict, (index > 0) ? index - 1 : null);
+		return new EnqueueIdempotencyConflictException(conflict, (index > 0) ? index - 1 : null, ex.advice());
 	}
 
 }

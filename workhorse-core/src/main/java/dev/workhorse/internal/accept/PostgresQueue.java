@@ -25,6 +25,8 @@ public final class PostgresQueue implements Queue {
 
 	private final UntakenRequests untaken = new UntakenRequests(LoggerFactory.getLogger(PostgresQueue.class));
 
+	private final KeyAdvice advice = new KeyAdvice();
+
 	private final CallerTransaction transaction;
 
 	private final RequestReader reader;
@@ -47,13 +49,14 @@ public final class PostgresQueue implements Queue {
 	@Override
 	public UUID enqueue(String type, @Nullable Object payload, EnqueueOptions options) {
 		Decision decision = decide(type, payload, options);
+		this.advice.checkFollowUp(type, options);
 		NonReplaceableReason reason = decision.reason();
 		if (reason != null) {
-			String advice = (reason == NonReplaceableReason.INCOMPATIBLE_KEY_MODE)
+			String cure = (reason == NonReplaceableReason.INCOMPATIBLE_KEY_MODE)
 					? "its key is held in another mode; give each use of a key its own scope"
 					: "it came too late; use Debounce.followUp to always run the last request";
 			this.transaction.afterCommit(
-					() -> this.untaken.log(type, decision.payloadDiffers(), "Dropped a debounced request: " + advice));
+					() -> this.untaken.log(type, decision.payloadDiffers(), "Dropped a debounced request: " + cure));
 		}
 		return decision.jobId();
 	}

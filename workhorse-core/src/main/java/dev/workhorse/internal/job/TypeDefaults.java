@@ -59,7 +59,7 @@ public final class TypeDefaults {
 	 * The queue of a request that names none. The payload's class decides if it belongs
 	 * to the type, and otherwise the class that this node's handler takes.
 	 */
-	String queue(String type, @Nullable Object payload) {
+	public String queue(String type, @Nullable Object payload) {
 		String named;
 		if (payload != null && NAMES_QUEUE.get(payload.getClass())
 				&& type.equals(PayloadType.of(payload.getClass()).jobType())) {

@@ -87,6 +87,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 
 	private final ScheduleWarnings warnings = new ScheduleWarnings();
 
+	private volatile ReplacedRetries replacedRetries = new ReplacedRetries(List.of());
+
 	public PostgresRecurringJobs(CallerTransaction transaction, JobReader reader, @Nullable ZoneId defaultZone,
 			WakeUps wakeUps) {
 		this.transaction = transaction;
@@ -109,6 +111,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	 * Read what handlers declare.
 	 */
 	public List<RecurringDefinition> read(Collection<HandlerDefinition> handlers) {
+		this.replacedRetries = new ReplacedRetries(handlers);
 		Map<String, RecurringDefinition> declared = new LinkedHashMap<>();
 		for (HandlerDefinition handler : handlers) {
 			handler.recurrences().forEach((name, recurrence) -> {
@@ -120,10 +123,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 					throw new IllegalStateException(
 							"Two handlers declare recurring job '%s'; give one of them another name".formatted(name));
 				}
-				if (recurrence.namesHour() && recurrence.zone() == null && this.defaultZone == null) {
-					logZone(definition);
-				}
-				this.warnings.check(name, definition.recurrence());
+				this.warnings.check(name, definition.recurrence(), hasZone(recurrence));
+				this.replacedRetries.check(definition);
 			});
 		}
 		return List.copyOf(declared.values());
@@ -134,12 +135,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		return own != null && recurrence.store() != null && !own.equals(recurrence.store());
 	}
 
-	private static void logZone(RecurringDefinition definition) {
-		Instant next = definition.recurrence().next(Instant.now());
-		logger.info(
-				"Recurring job '{}' runs next at {}, which is {} in the zone of this JVM; to choose a time zone, set "
-						+ "'zone' or workhorse.recurring.zone",
-				definition.name(), next, next.atZone(ZoneId.systemDefault()));
+	private boolean hasZone(Recurrence recurrence) {
+		return recurrence.zone() != null || this.defaultZone != null;
 	}
 
 	/**
@@ -183,7 +180,8 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 					"'" + recurrence.store() + "'");
 		}
 		RecurringDefinition definition = read(name, type, payload, recurrence);
-		this.warnings.checkUnlessRepeated(name, definition.recurrence());
+		this.warnings.checkUnlessRepeated(name, definition.recurrence(), hasZone(recurrence));
+		this.replacedRetries.check(definition);
 		boolean stored = this.transaction.write("put a recurring job", (session) -> {
 			session.begin();
 			return store(session.jdbc(), List.of(definition), null, false) == 1;

@@ -1,8 +1,11 @@
 package dev.workhorse.internal.recurring;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.observation.Once;
 import dev.workhorse.internal.observation.Repeats;
 import dev.workhorse.recurring.Recurrence;
 import org.slf4j.Logger;
@@ -10,19 +13,46 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns of schedules that are valid, but probably run less often than their authors
- * expect.
+ * expect, or at another time.
  */
 final class ScheduleWarnings {
 
 	/** Applications switch this logger off by its name, so it has a public one. */
 	private static final Logger logger = LoggerFactory.getLogger(Recurrence.class);
 
+	private static final Logger zoneLogger = LoggerFactory.getLogger(PostgresRecurringJobs.class);
+
 	private final Repeats repeats = new Repeats();
+
+	private final Once zones = new Once();
 
 	/**
 	 * Check a schedule that a handler declares.
+	 * @param zoneChosen whether the schedule or the properties name a time zone
 	 */
-	void check(String name, Recurrence recurrence) {
+	void check(String name, Recurrence recurrence, boolean zoneChosen) {
+		checkZone(name, recurrence, zoneChosen);
+		checkDays(name, recurrence);
+	}
+
+	private static void checkZone(String name, Recurrence recurrence, boolean zoneChosen) {
+		if (isTiedToUtc(recurrence, zoneChosen)) {
+			Instant next = recurrence.next(Instant.now());
+			zoneLogger.info((recurrence.cron() != null)
+					? "Recurring job '{}' runs next at {}, which is {} in the zone of this JVM; to choose a time zone, set "
+							+ "'zone' or workhorse.recurring.zone"
+					: "Recurring job '{}' counts its days in UTC: its next run is {}, which is {} in the zone of this JVM; "
+							+ "to choose the time of day, use 'cron' and 'zone'",
+					PrintableText.of(name), next, next.atZone(ZoneId.systemDefault()));
+		}
+	}
+
+	private static boolean isTiedToUtc(Recurrence recurrence, boolean zoneChosen) {
+		Duration every = recurrence.every();
+		return (every != null) ? every.toDays() > 0 : recurrence.namesHour() && !zoneChosen;
+	}
+
+	private static void checkDays(String name, Recurrence recurrence) {
 		DayFields days = DayFields.ifBothAreSet(recurrence);
 		if (days != null && days.lookUnintended()) {
 			logger.warn("Recurring job '{}' skips months: {}. If this is intended, set logging.level.{}=error",
@@ -32,11 +62,15 @@ final class ScheduleWarnings {
 
 	/**
 	 * Check a schedule that is made at run time. Thousands of them may share an
-	 * expression, so each expression is checked once an hour.
+	 * expression, so each expression is checked once an hour, and the zone is explained
+	 * once.
 	 */
-	void checkUnlessRepeated(String name, Recurrence recurrence) {
+	void checkUnlessRepeated(String name, Recurrence recurrence, boolean zoneChosen) {
+		if (isTiedToUtc(recurrence, zoneChosen) && this.zones.isFirst((recurrence.cron() != null) ? "cron" : "every")) {
+			checkZone(name, recurrence, zoneChosen);
+		}
 		if (DayFields.ifBothAreSet(recurrence) != null && this.repeats.count(String.valueOf(recurrence.cron())) == 0) {
-			check(name, recurrence);
+			checkDays(name, recurrence);
 		}
 	}
 

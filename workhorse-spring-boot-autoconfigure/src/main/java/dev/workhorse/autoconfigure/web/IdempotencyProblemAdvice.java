@@ -1,10 +1,13 @@
 package dev.workhorse.autoconfigure.web;
 
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueKeyBusyException;
 import dev.workhorse.Idempotency;
+import dev.workhorse.PrintableText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,8 @@ final class IdempotencyProblemAdvice {
 
 	private static final String RETRY_AFTER_SECONDS = "1";
 
+	private final Set<String> routes = ConcurrentHashMap.newKeySet();
+
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> unusable(IdempotencyKeyException ex) {
 		return answer(ex.getBody(), new HttpHeaders());
@@ -47,6 +52,11 @@ final class IdempotencyProblemAdvice {
 			throw ex;
 		}
 		logger.debug("Refused a request with 422: {}", ex.getMessage());
+		// Only INFO, because the client may have sent these values.
+		if (ex.advice() != null && this.routes.add(ex.scope())) {
+			logger.info("Refused a request to {} with 422. {} (logged once for the route)",
+					PrintableText.of(ex.scope()), ex.advice());
+		}
 		return answer(Problem.REUSED.detail(), new HttpHeaders());
 	}
 

@@ -39,6 +39,7 @@ public final class WorkhorseWebAutoConfiguration {
 			@Override
 			public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
 				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insert(advice, resolvers));
+				resolvers.add(new UnhandledConflicts());
 			}
 
 		};

@@ -18,6 +18,7 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -51,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for controllers that take an {@link Idempotency}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class IdempotencyIntegrationTests {
 
 	@AutoClose
@@ -238,6 +242,31 @@ class IdempotencyIntegrationTests {
 		application().run((context) -> {
 			assertThat(post(context, "/imports", this.key, "tea", null)).hasStatusOk();
 			assertThat(post(context, "/imports", this.key, "coffee", null)).hasFailed();
+		});
+	}
+
+	@Test
+	void conflictThatBecomesA500NamesTheCureOnce(CapturedOutput output) {
+		application().run((context) -> {
+			job(post(context, "/orders", this.key, "tea", null));
+			assertThat(post(context, "/orders", this.key, "coffee", null)).hasStatus(422);
+			assertThat(post(context, "/imports", this.key, "tea", null)).hasStatusOk();
+			assertThat(output).doesNotContain("gets a 500");
+			assertThat(post(context, "/imports", this.key, "coffee", null)).hasFailed();
+			assertThat(post(context, "/imports", this.key, "milk", null)).hasFailed();
+			assertThat(output).containsOnlyOnce("Add an @ExceptionHandler for EnqueueIdempotencyConflictException");
+		});
+	}
+
+	@Test
+	void timeThatTurnsARepeatIntoA422IsNamedOnce(CapturedOutput output) {
+		application().run((context) -> {
+			job(post(context, "/orders", this.key, "2030-01-01T12:00:00Z", null));
+			assertThat(post(context, "/orders", this.key, "tea", null)).hasStatus(422);
+			assertThat(output).doesNotContain("with 422");
+			assertThat(post(context, "/orders", this.key, "2030-01-01T12:00:01Z", null)).hasStatus(422);
+			assertThat(post(context, "/orders", this.key, "2030-01-01T12:00:02Z", null)).hasStatus(422);
+			assertThat(output).containsOnlyOnce("generate it in the handler").contains("POST /orders");
 		});
 	}
 

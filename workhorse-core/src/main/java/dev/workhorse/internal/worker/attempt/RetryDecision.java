@@ -54,6 +54,9 @@ final class RetryDecision {
 		}
 		else if (retried) {
 			log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);
+			if (!(decisive instanceof RetryLaterException)) {
+				LongRetries.check(attempt);
+			}
 		}
 		else {
 			log(Level.WARN, "Failed permanently" + ((last) ? "" : ", because the next attempt would miss the deadline"),

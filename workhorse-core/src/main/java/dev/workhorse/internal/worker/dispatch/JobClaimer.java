@@ -34,6 +34,8 @@ public final class JobClaimer {
 
 	private final String queue;
 
+	private final QueueSettings settings;
+
 	private final PostgresClaims claims;
 
 	private final @Nullable LimitedClaims limited;
@@ -63,6 +65,7 @@ public final class JobClaimer {
 		this.snapshot = snapshot;
 		this.lookback = new Lookback(snapshot);
 		this.queue = queue;
+		this.settings = settings;
 		this.claims = claims;
 		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
 		this.countsStarts = settings.hasRate();
@@ -156,6 +159,7 @@ public final class JobClaimer {
 		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
 				: new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
+		jobs.forEach((job) -> this.claims.unlimitedKeys().check(job, this.settings));
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
 		return claimable.adjust(claimed);
 	}

@@ -56,6 +56,8 @@ public final class PostgresClaims {
 
 	private final int longestPayload;
 
+	private final UnlimitedKeys unlimitedKeys = new UnlimitedKeys();
+
 	/**
 	 * Create the statement of a node.
 	 * @param longestPayload how many bytes of a payload come with its claim
@@ -69,6 +71,10 @@ public final class PostgresClaims {
 
 	SchemaJdbc jdbc() {
 		return this.jdbc;
+	}
+
+	UnlimitedKeys unlimitedKeys() {
+		return this.unlimitedKeys;
 	}
 
 	PostgresClaims withLongestPayload(int bytes) {
@@ -123,6 +129,8 @@ public final class PostgresClaims {
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
 					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)), probed);
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
+		claimed.ifPresent(
+				(job) -> this.unlimitedKeys.check(job, queues.getOrDefault(job.queue(), QueueSettings.DEFAULTS)));
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
 		return claimed;

@@ -34,6 +34,8 @@ public final class Heartbeat extends Loop {
 
 	private final PostgresAttempts attempts;
 
+	private final LongAttempts longAttempts = new LongAttempts();
+
 	private volatile long last;
 
 	/** Since when no heartbeat has been too late for the leases. */
@@ -97,6 +99,7 @@ public final class Heartbeat extends Loop {
 					|| attempt.sinceClaim().compareTo(this.interval) > 0)
 			.forEach(Attempt::release);
 		renew();
+		this.held.all().forEach(this.longAttempts::check);
 		if (NodeClock.nanos() - this.last > this.lease.toNanos()) {
 			this.steadySince = NodeClock.nanos();
 		}

@@ -1,0 +1,102 @@
+package dev.workhorse.internal.accept;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.EnqueueIdempotencyConflictException.Conflict;
+import dev.workhorse.JobField;
+import dev.workhorse.internal.json.JsonText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises conflicts that usually come from the caller's own code, and names their
+ * cure. It only words a message, and never quotes a value.
+ */
+final class ConflictCauses {
+
+	private static final String SHARED_KEY = "Neither the job type nor the mode is part of a key, so give each use its own scope";
+
+	private static final String TIME_OPTION = "If you compute runAt or deadline from the current time, every repeat "
+			+ "conflicts; use delay, or compute it from the request";
+
+	private static final String GENERATED_VALUE = "The payloads differ in a time or an id. If you generate it for each call, "
+			+ "every repeat conflicts; generate it in the handler instead";
+
+	private static final String NEW_PROPERTY = "The new request has a property that the stored one lacks. If you have added it to "
+			+ "the payload, annotate it with @JsonInclude(NON_NULL), and leave it null until the earlier keys have expired";
+
+	private static final String REMOVED_PROPERTY = "The new request lacks a property of the stored one. If you have removed or "
+			+ "renamed it, keep writing it until the earlier keys have expired";
+
+	private static final String UNKNOWN = "";
+
+	private static final List<String> TIME_OPTIONS = List.of(JobField.RUN_AT.label(), JobField.DEADLINE.label());
+
+	private static final Pattern TIME_OR_UUID = Pattern
+		.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d.*|\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+	private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+	private ConflictCauses() {
+	}
+
+	/**
+	 * Return the advice for a conflict, or {@code null} if its requests really differ.
+	 */
+	static @Nullable String advice(Conflict conflict, String storedPayload, String payload) {
+		List<String> fields = conflict.fields();
+		if (fields.contains(JobField.TYPE.label()) || fields.contains(JobField.MODE.label())) {
+			return SHARED_KEY;
+		}
+		Set<String> causes = new LinkedHashSet<>();
+		for (String field : fields) {
+			if (field.equals(JobField.PAYLOAD.label())) {
+				causes.addAll(inPayload(conflict.payloadPointers(), storedPayload, payload));
+			}
+			else {
+				causes.add((TIME_OPTIONS.contains(field)) ? TIME_OPTION : UNKNOWN);
+			}
+		}
+		return (causes.isEmpty() || causes.contains(UNKNOWN)) ? null : String.join(". ", causes);
+	}
+
+	private static List<String> inPayload(List<String> pointers, String storedPayload, String payload) {
+		try {
+			JsonNode stored = JsonText.read(storedPayload);
+			JsonNode sent = JsonText.read(payload);
+			return pointers.stream().map((at) -> cause(JsonPointer.compile(at), stored, sent)).toList();
+		}
+		catch (IllegalStateException ex) {
+			// A payload may have longer names and numbers than this reader takes.
+			return List.of(UNKNOWN);
+		}
+	}
+
+	private static String cause(JsonPointer at, JsonNode stored, JsonNode sent) {
+		JsonNode before = stored.at(at);
+		JsonNode after = sent.at(at);
+		if (before.isMissingNode() || after.isMissingNode()) {
+			String property = (before.isMissingNode()) ? NEW_PROPERTY : REMOVED_PROPERTY;
+			return (stored.at(at.head()).isObject()) ? property : UNKNOWN;
+		}
+		return ((isTimeOrUuid(before) && isTimeOrUuid(after)) || (before.isNumber() && isCurrentTime(after)))
+				? GENERATED_VALUE : UNKNOWN;
+	}
+
+	private static boolean isTimeOrUuid(JsonNode value) {
+		return value.isTextual() && TIME_OR_UUID.matcher(value.textValue()).matches();
+	}
+
+	// in milliseconds or seconds since the epoch
+	private static boolean isCurrentTime(JsonNode value) {
+		long now = System.currentTimeMillis();
+		return Math.abs(value.doubleValue() - now) < DAY_MILLIS
+				|| Math.abs(value.doubleValue() * 1000 - now) < DAY_MILLIS;
+	}
+
+}

@@ -1,0 +1,173 @@
+package dev.workhorse.internal.worker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.RetryPolicy;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The log names a default that is about to surprise, unless the application has chosen.
+ */
+class DefaultsAdviceIntegrationTests {
+
+	private static final Recurrence HOURLY = Recurrence.every(Duration.ofHours(1));
+
+	private static final Audit AUDIT = new Audit("ada", "test");
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
+
+	@AutoClose
+	private final Nodes nodes = new Nodes(database);
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	private final List<UUID> givenUp = new ArrayList<>();
+
+	private final String type = database.unique("type");
+
+	@Test
+	void fifthFailureWarnsOnceOfThreeWeeks() {
+		Workhorse node = manual(failing());
+		UUID job = node.queue().enqueue(this.type, 1);
+		fail(node, job, 4);
+		assertThat(this.logs.warnings()).isEmpty();
+		fail(node, job, 2);
+		assertThat(this.logs.warnings()).singleElement().asString().contains(this.type, "three weeks", "maxAttempts");
+	}
+
+	@Test
+	void chosenAttemptsAreNotWarnedOf() {
+		Workhorse node = manual(failing());
+		EnqueueOptions plain = EnqueueOptions.defaults();
+		for (EnqueueOptions chosen : List.of(plain.maxAttempts(25), plain.retryPolicy(RetryPolicy.polynomial()),
+				plain.deadline(Instant.parse("2031-01-01T00:00:00Z")))) {
+			fail(node, node.queue().enqueue(this.type, 1, chosen), 5);
+		}
+		fail(manual(failing().maxAttempts(25)), node.queue().enqueue(this.type, 1), 5);
+		fail(node, database.builder().maxAttempts(10).build().queue().enqueue(this.type, 1), 5);
+		assertThat(this.logs.warnings()).isEmpty();
+	}
+
+	@Test
+	void attemptWithoutATimeoutIsWarnedOfAfterTenMinutes() {
+		CountDownLatch begun = new CountDownLatch(3);
+		CountDownLatch end = new CountDownLatch(1);
+		Nodes.TypedHandler<Integer> hanging = (payload, job) -> {
+			begun.countDown();
+			end.await();
+			return "done";
+		};
+		String limited = database.unique("limited");
+		Workhorse node = this.nodes
+			.start((builder) -> builder.handler(Nodes.handling(this.type, Integer.class, hanging))
+				.handler(Nodes.handling(limited, Integer.class, hanging).executionTimeout(Duration.ofHours(1))));
+		UUID job = node.queue().enqueue(this.type, 1);
+		node.queue().enqueue(this.type, 2);
+		node.queue().enqueue(limited, 1);
+		Polling.await("three handlers").until(() -> begun.getCount() == 0);
+		this.nodes.pass(Duration.ofMinutes(7));
+		assertThat(this.logs.containing("no timeout")).isEmpty();
+		this.nodes.pass(Duration.ofMinutes(5));
+		assertThat(this.logs.containing("no timeout")).singleElement()
+			.asString()
+			.contains("WARN", this.type, "executionTimeout");
+		end.countDown();
+		this.nodes.await(job, JobState.SUCCEEDED);
+	}
+
+	@Test
+	void scheduleThatWouldNeverReachItsFailureHandlerIsWarnedOfAtTheStart() {
+		manual(failing().recurring(this.type, HOURLY), givingUp());
+		assertThat(this.logs.warnings()).singleElement()
+			.asString()
+			.contains("'" + this.type + "' has a failure handler", "25 attempts", "maxAttempts = 6 or fewer");
+	}
+
+	@Test
+	void advisedAttemptsReachTheFailureHandlerBeforeTheNextRun() {
+		Workhorse node = manual(failing().recurring(this.type, HOURLY).maxAttempts(6), givingUp());
+		assertThat(this.logs.warnings()).isEmpty();
+		node.recurringJobs().runNow(this.type, AUDIT);
+		for (int minutes = 0; minutes < 60; minutes += 4) {
+			Nodes.runDue(node);
+			database.clock().advance(Duration.ofMinutes(4));
+		}
+		assertThat(this.givenUp).hasSize(1);
+	}
+
+	@Test
+	void scheduleOfTheRunTimeIsWarnedOfOnce() {
+		Workhorse node = manual(failing(), givingUp());
+		node.recurringJobs().put(this.type + "-1", this.type, 1, HOURLY);
+		node.recurringJobs().put(this.type + "-2", this.type, 2, HOURLY);
+		assertThat(this.logs.warnings()).singleElement().asString().contains("has a failure handler");
+	}
+
+	@Test
+	void scheduleThatReachesItsFailureHandlerOrHasNoneIsNotWarnedOf() {
+		manual(failing().recurring(this.type, HOURLY));
+		for (Recurrence recurrence : List.of(HOURLY.overlap(true), HOURLY.maxAttempts(25),
+				HOURLY.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(1))), Recurrence.cron("@monthly"))) {
+			manual(failing().recurring(this.type, recurrence), givingUp());
+		}
+		assertThat(this.logs.warnings()).isEmpty();
+	}
+
+	@Test
+	void scheduleOfTheRunTimeNamesItsZoneOnce() {
+		Workhorse node = database.builder().build();
+		node.recurringJobs().put("berlin", this.type, 1, Recurrence.cron("0 0 6 * * *").zone("Europe/Berlin"));
+		node.recurringJobs().put("hourly", this.type, 1, HOURLY);
+		node.recurringJobs().put("first", this.type, 1, Recurrence.cron("0 0 6 * * *"));
+		node.recurringJobs().put("second", this.type, 1, Recurrence.cron("0 0 7 * * *"));
+		node.recurringJobs().put("daily", this.type, 1, Recurrence.every(Duration.ofDays(1)));
+		assertThat(this.logs.containing("zone of this JVM")).satisfiesExactly(
+				(line) -> assertThat(line).contains("'first'", "T06:00:00Z", "workhorse.recurring.zone"),
+				(line) -> assertThat(line).contains("'daily' counts its days in UTC", "use 'cron' and 'zone'"));
+	}
+
+	private Workhorse manual(HandlerDefinition... handlers) {
+		return this.nodes.start((builder) -> {
+			List.of(handlers).forEach(builder::handler);
+			return builder.manual();
+		});
+	}
+
+	private HandlerDefinition failing() {
+		return Nodes.handling(this.type, Integer.class, (payload, job) -> {
+			throw new IllegalStateException("down");
+		});
+	}
+
+	private HandlerDefinition givingUp() {
+		return Nodes.handling(this.type, Integer.class, (payload, job) -> this.givenUp.add(job.jobId()))
+			.asFailureHandler();
+	}
+
+	private static void fail(Workhorse node, UUID job, int times) {
+		for (int i = 0; i < times; i++) {
+			node.jobs().runNow(job, AUDIT);
+			assertThat(node.run(job).orElseThrow().error()).hasMessage("down");
+		}
+	}
+
+}

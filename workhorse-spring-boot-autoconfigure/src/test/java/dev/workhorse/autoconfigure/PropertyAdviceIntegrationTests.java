@@ -1,0 +1,85 @@
+package dev.workhorse.autoconfigure;
+
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.TestDatabase;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link PropertyAdvice}.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class PropertyAdviceIntegrationTests {
+
+	@AutoClose
+	private static final TestDatabase database = TestJobStore.migratedDatabase();
+
+	private final ApplicationContextRunner application = TestJobStore.application(database)
+		.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual)
+		.withUserConfiguration(Exports.class);
+
+	@Test
+	void handlerThatOutlastsTheDefaultGraceIsWarnedOfBeforeADeployment(CapturedOutput output) {
+		this.application.run((context) -> {
+			export(context.getBean(Workhorse.class), 1);
+			assertThat(output).doesNotContain("shutdown-grace");
+			export(context.getBean(Workhorse.class), 21);
+			export(context.getBean(Workhorse.class), 21);
+			assertThat(output).containsOnlyOnce("Set workhorse.worker.shutdown-grace").contains("'export' ran for");
+		});
+	}
+
+	@Test
+	void chosenGraceIsNotWarnedOf(CapturedOutput output) {
+		this.application
+			.withPropertyValues("workhorse.worker.shutdown-grace=20s", "spring.main.cloud-platform=kubernetes")
+			.run((context) -> export(context.getBean(Workhorse.class), 21));
+		assertThat(output).doesNotContain("shutdown-grace", "terminationGracePeriodSeconds");
+	}
+
+	@Test
+	void longGraceOnKubernetesNamesItsOwnLimit(CapturedOutput output) {
+		ApplicationContextRunner patient = this.application.withPropertyValues("workhorse.worker.shutdown-grace=1m");
+		patient.withPropertyValues("spring.main.cloud-platform=none")
+			.run((context) -> assertThat(output).doesNotContain("terminationGracePeriodSeconds"));
+		patient.withPropertyValues("spring.main.cloud-platform=kubernetes")
+			.run((context) -> assertThat(output).contains("70 seconds", "terminationGracePeriodSeconds"));
+	}
+
+	@Test
+	void nodeWithoutAWorkerNamesItsRetentionUnlessThatIsSet(CapturedOutput output) {
+		ApplicationContextRunner web = this.application.withPropertyValues("workhorse.worker.enabled=false");
+		web.withPropertyValues("workhorse.retention.failed=14d")
+			.run((context) -> assertThat(output).doesNotContain("shortest time"));
+		web.run((context) -> assertThat(output).contains("after 24 hours", "after 14 days",
+				"set workhorse.retention.*"));
+	}
+
+	private static void export(Workhorse workhorse, int seconds) {
+		UUID job = workhorse.queue().enqueue("export", seconds);
+		assertThat(workhorse.run(job).orElseThrow().error()).isNull();
+	}
+
+	static class Exports {
+
+		@JobHandler("export")
+		void export(int seconds) {
+			NodeClock.advance(Duration.ofSeconds(seconds));
+		}
+
+	}
+
+}
