@@ -1,5 +1,6 @@
 package dev.workhorse.docs;
 
+import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.docs.AsyncWelcomes.Mails;
@@ -36,7 +37,7 @@ class DurableWelcomes {
 	}
 
 	@JobType("mail.welcome")
-	record Welcome(long customerId) {
+	record Welcome(@JobKey long customerId) {
 	}
 	// end::durable[]
 

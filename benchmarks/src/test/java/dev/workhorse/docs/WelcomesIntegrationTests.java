@@ -73,6 +73,13 @@ class WelcomesIntegrationTests {
 		context.getBean(DurableWelcomes.class).welcome(-2);
 		Polling.await("both to give up").until(() -> mails.support.containsAll(List.of(-1L, -2L)));
 		assertThat(List.of(mails.attempts(-1), mails.attempts(-2))).containsExactly(4, 4);
+		context.getBean(DurableWelcomes.class).welcome(-2);
+		assertThat(context.getBean(JdbcTemplate.class)
+			.queryForObject(
+					"select count(*) from workhorse.job where type = 'mail.welcome' and payload ->> 'customerId' = '-2'",
+					Integer.class))
+			.as("after a repeat that follows the job")
+			.isOne();
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -23,6 +24,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +62,14 @@ class EventsDocsIntegrationTests {
 		assertThat(sent).anyMatch((mail) -> mail.startsWith("Order A-1 was paid at "))
 			.anyMatch((mail) -> mail.startsWith("Order A-2 was paid at "))
 			.contains("Please reserve A-1");
+
+		JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+		// as retention does after a day
+		jdbc.update("delete from workhorse.event");
+		assertThat(checkout.paid(order("A-1", "NL"))).isNotEqualTo(dutch);
+		Polling.await("the jobs of the late repeat")
+			.until(() -> context.getBean(Jobs.class).countFinished().getOrDefault(JobState.SUCCEEDED, 0L) == 5);
+		assertThat(sent).hasSize(3);
 	}
 
 	@Test

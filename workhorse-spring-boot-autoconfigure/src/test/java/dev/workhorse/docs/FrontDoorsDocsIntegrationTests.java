@@ -49,7 +49,7 @@ class FrontDoorsDocsIntegrationTests {
 	@BeforeAll
 	static void start() {
 		JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
-		jdbc.execute("create table shop_order (id uuid primary key, cart text, placed_at timestamptz)");
+		jdbc.execute("create table shop_order (id uuid primary key, cart text unique)");
 		jdbc.execute("create table payment (order_id text primary key, amount numeric)");
 		context = new SpringApplicationBuilder(Application.class).properties(TestJobStore.properties(database))
 			.run("--server.port=0", "--spring.flyway.enabled=false", "--spring.liquibase.enabled=false",
@@ -77,6 +77,10 @@ class FrontDoorsDocsIntegrationTests {
 		assertThat(post("/orders", key, "C-17")).hasStatus(202);
 		assertThat(post("/orders", key, "C-17")).hasStatus(202);
 		assertThat(post("/orders", key, "C-18")).hasStatus(422);
+		letKeysExpire("order.place");
+		int jobs = countJobs("order.place");
+		assertThat(post("/orders", key, "C-17")).hasStatus(409);
+		assertThat(countJobs("order.place")).isEqualTo(jobs);
 		assertThat(this.jdbc.queryForList("select cart from shop_order", String.class)).containsExactly("C-17");
 	}
 
@@ -114,6 +118,18 @@ class FrontDoorsDocsIntegrationTests {
 		List<String> sent = context.getBean(OrderPayments.Mails.class).sent;
 		Polling.await("handled").until(() -> sent.size() == 2);
 		assertThat(sent).containsExactlyInAnyOrder("Thank you for paying 10", "A label of Posta");
+		context.getBean(OrderPayments.PaymentService.class).pay("A-1", BigDecimal.TEN);
+		assertThat(countJobs("receipt.send")).as("after a repeat that follows the job").isOne();
+	}
+
+	private void letKeysExpire(String type) {
+		this.jdbc.update(
+				"update workhorse.job set key_expires_at = now() - interval '1 second' where type = ? and key_hash is not null",
+				type);
+	}
+
+	private int countJobs(String type) {
+		return this.jdbc.queryForObject("select count(*) from workhorse.job where type = ?", Integer.class, type);
 	}
 
 	@Test

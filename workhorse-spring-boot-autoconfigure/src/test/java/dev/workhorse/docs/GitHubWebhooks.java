@@ -1,5 +1,7 @@
 package dev.workhorse.docs;
 
+import java.time.Duration;
+
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueResult;
@@ -31,8 +33,9 @@ class GitHubWebhooks {
 
 	@PostMapping("/webhooks/github")
 	EnqueueResult receive(@RequestHeader("X-GitHub-Delivery") String delivery, @RequestBody Push push) {
-		return this.queue.enqueueWithResult("github.push", push,
-				EnqueueOptions.idempotency(Idempotency.key(delivery).scope("github")));
+		// hold the key for longer than the sender can redeliver
+		Idempotency once = Idempotency.key(delivery).scope("github").ttl(Duration.ofDays(7));
+		return this.queue.enqueueWithResult("github.push", push, EnqueueOptions.idempotency(once));
 	}
 
 	@JobHandler("github.push")

@@ -29,15 +29,15 @@ class InvoiceHandlers {
 	// end::handler[]
 	// tag::attributes[]
 	@JobHandler(value = "invoice.mail", maxAttempts = 10, retryPolicy = "exponential:PT1S:PT1H")
-	void mail(Invoice invoice) {
-		this.payments.mail(invoice.number());
+	void mail(Invoice invoice, JobContext job) {
+		this.payments.mail(job.jobId(), invoice.number());
 	}
 	// end::attributes[]
 
 	// tag::retention[]
 	@JobHandler(value = "invoice.remind", succeededRetention = "PT1H", failedRetention = "P90D")
-	void remind(Invoice invoice) {
-		this.payments.mail(invoice.number());
+	void remind(Invoice invoice, JobContext job) {
+		this.payments.mail(job.jobId(), invoice.number());
 	}
 	// end::retention[]
 

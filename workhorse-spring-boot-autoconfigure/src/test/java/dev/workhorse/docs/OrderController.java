@@ -15,6 +15,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 @RestController
 class OrderController {
@@ -36,8 +37,13 @@ class OrderController {
 		EnqueueResult result = this.queue.enqueueWithResult("order.place", request, EnqueueOptions.idempotency(key));
 		if (result.isAccepted()) {
 			// then everything else, once
-			this.jdbc.update("insert into shop_order (id, cart, placed_at) values (?, ?, now())", UUID.randomUUID(),
+			int placed = this.jdbc.update(
+					"insert into shop_order (id, cart) values (?, ?) on conflict (cart) do nothing", result.jobId(),
 					request.cart());
+			if (placed == 0) {
+				// a repeat whose key has expired; this rolls back its job
+				throw new ResponseStatusException(HttpStatus.CONFLICT, "This cart has been ordered");
+			}
 		}
 		return result.jobId();
 	}

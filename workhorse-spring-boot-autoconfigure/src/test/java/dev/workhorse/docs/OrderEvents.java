@@ -1,7 +1,9 @@
 package dev.workhorse.docs;
 
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.conductor.Conductor;
@@ -45,7 +47,9 @@ class OrderEvents {
 
 		@JobHandler(value = "send-receipt", event = "order.paid")
 		void send(Order order, EventMetadata event) {
-			this.mails.send("Order %s was paid at %s".formatted(order.id(), event.emittedAt()));
+			// the same mail id even if the event is repeated days later
+			this.mails.send("receipt-" + order.id(),
+					"Order %s was paid at %s".formatted(order.id(), event.emittedAt()));
 		}
 
 	}
@@ -64,7 +68,7 @@ class OrderEvents {
 		@JobHandler(value = "reserve-stock", event = { "order.paid", "order.confirmed" },
 				filter = { "/shipping/country = 'NL'", "/digital = false" }, payloadFields = "id", eventQueue = "stock")
 		void reserve(PaidOrder order) {
-			this.mails.send("Please reserve " + order.id());
+			this.mails.send("reserve-" + order.id(), "Please reserve " + order.id());
 		}
 		// end::filter[]
 
@@ -75,8 +79,12 @@ class OrderEvents {
 
 		final List<String> sent = new CopyOnWriteArrayList<>();
 
-		void send(String text) {
-			this.sent.add(text);
+		private final Set<String> ids = ConcurrentHashMap.newKeySet();
+
+		void send(String id, String text) {
+			if (this.ids.add(id)) {
+				this.sent.add(text);
+			}
 		}
 
 	}

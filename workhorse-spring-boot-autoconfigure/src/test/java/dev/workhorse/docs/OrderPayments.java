@@ -31,8 +31,11 @@ class OrderPayments {
 
 		@Transactional
 		void pay(String orderId, BigDecimal amount) {
-			this.jdbc.update("insert into payment (order_id, amount) values (?, ?)", orderId, amount);
-			this.events.publishEvent(new OrderPaid(orderId, amount));
+			String insert = "insert into payment (order_id, amount) values (?, ?) on conflict do nothing";
+			// a repeat finds the payment, and publishes nothing
+			if (this.jdbc.update(insert, orderId, amount) == 1) {
+				this.events.publishEvent(new OrderPaid(orderId, amount));
+			}
 		}
 
 	}

@@ -12,7 +12,7 @@ interface Payments {
 
 	void refund(UUID idempotencyKey, BigDecimal amount);
 
-	void mail(String number);
+	void mail(UUID idempotencyKey, String number);
 
 	boolean isBusy();
 

@@ -3,6 +3,8 @@ package dev.workhorse.docs;
 import java.time.ZoneId;
 
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
@@ -53,6 +55,11 @@ class RecurringDocsIntegrationTests {
 		recurringJobs.resume("invoices.remind");
 		// end::operate[]
 		Polling.await("a reminder").until(() -> !context.getBean(Reminders.Mails.class).sent.isEmpty());
+		Jobs jobs = context.getBean(Jobs.class);
+		Polling.await("the first run").until(() -> jobs.countFinished().getOrDefault(JobState.SUCCEEDED, 0L) >= 1);
+		recurringJobs.runNow("invoices.remind", new Audit("ada", "once more"));
+		Polling.await("the second run").until(() -> jobs.countFinished().getOrDefault(JobState.SUCCEEDED, 0L) >= 2);
+		assertThat(context.getBean(Reminders.Mails.class).sent).hasSize(1);
 		assertThat(recurringJobs.find("carts.clean-up").orElseThrow().nextTimes()).hasSize(3);
 	}
 

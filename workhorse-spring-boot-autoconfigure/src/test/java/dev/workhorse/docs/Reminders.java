@@ -2,6 +2,8 @@ package dev.workhorse.docs;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.handler.JobHandler;
@@ -28,7 +30,8 @@ class Reminders {
 	@Recurring(cron = "0 0 6 * * MON-FRI", zone = "Europe/Berlin")
 	void remind(Occurrence occurrence) {
 		for (Invoice invoice : this.invoices.dueBetween(occurrence.previous(), occurrence.planned())) {
-			this.mails.remind(invoice);
+			// a later run may cover this span again, so the invoice names the mail
+			this.mails.remind("reminder-" + invoice.id(), invoice);
 		}
 	}
 	// end::daily[]
@@ -47,7 +50,7 @@ class Reminders {
 	static class Invoices {
 
 		List<Invoice> dueBetween(@Nullable Instant after, Instant until) {
-			return List.of(new Invoice(until.getEpochSecond()));
+			return List.of(new Invoice(4711));
 		}
 
 		void removeAbandonedCarts() {
@@ -60,8 +63,12 @@ class Reminders {
 
 		final List<Invoice> sent = new CopyOnWriteArrayList<>();
 
-		void remind(Invoice invoice) {
-			this.sent.add(invoice);
+		private final Set<String> ids = ConcurrentHashMap.newKeySet();
+
+		void remind(String id, Invoice invoice) {
+			if (this.ids.add(id)) {
+				this.sent.add(invoice);
+			}
 		}
 
 	}

@@ -1,15 +1,18 @@
 package dev.workhorse.docs;
 
 import java.time.Duration;
+import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Recurring;
 
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
 
 /**
  * Code that has been moved from other schedulers.
@@ -26,8 +29,9 @@ class Reports {
 	// tag::recurring[]
 	@JobHandler("reports.daily")
 	@Recurring(cron = "0 0 6 * * *", zone = "Europe/Berlin")
-	void sendDaily() {
-		mail("everybody");
+	void sendDaily(JobContext job) {
+		// the same id at every attempt, so the mail goes out once
+		mail(job.jobId(), "everybody");
 	}
 	// end::recurring[]
 
@@ -36,25 +40,27 @@ class Reports {
 	record SendReport(@JobKey long customerId) {
 	}
 
+	@Transactional
 	void request(long customerId) {
 		this.queue.enqueue(new SendReport(customerId));
 		// tag::later[]
-		this.queue.enqueue("report.remind", customerId, EnqueueOptions.defaults().delay(Duration.ofDays(1)));
+		this.queue.enqueue("report.remind", customerId,
+				EnqueueOptions.idempotencyKey("report-reminder-" + customerId).delay(Duration.ofDays(1)));
 		// end::later[]
 	}
 
 	@JobHandler
-	void send(SendReport report) {
-		mail("customer " + report.customerId());
+	void send(SendReport report, JobContext job) {
+		mail(job.jobId(), "customer " + report.customerId());
 	}
 
 	@JobHandler("report.remind")
-	void remind(long customerId) {
-		mail("customer " + customerId);
+	void remind(long customerId, JobContext job) {
+		mail(job.jobId(), "customer " + customerId);
 	}
 	// end::one-time[]
 
-	void mail(String whom) {
+	void mail(UUID id, String whom) {
 	}
 
 }

@@ -33,9 +33,12 @@ class Shipments {
 
 	// tag::outbox[]
 	@Transactional
-	public void update(String id, String status) {
-		this.jdbc.update("update shipment set status = ? where id = ?", status, id);
-		this.queue.enqueue(new ShipmentChanged(id, status), EnqueueOptions.defaults().concurrencyKey(id));
+	public void update(String id, String status, long version) {
+		String update = "update shipment set status = ?, version = ? where id = ? and version < ?";
+		// a repeat changes nothing and publishes nothing, however late it comes
+		if (this.jdbc.update(update, status, version, id, version) == 1) {
+			this.queue.enqueue(new ShipmentChanged(id, status), EnqueueOptions.defaults().concurrencyKey(id));
+		}
 	}
 
 	@JobHandler

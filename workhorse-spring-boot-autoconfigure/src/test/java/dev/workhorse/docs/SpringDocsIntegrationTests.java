@@ -21,6 +21,7 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.transaction.Settings;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
@@ -98,6 +99,7 @@ class SpringDocsIntegrationTests {
 		UUID welcome = customers.register("ada");
 		assertThat(customers.register("ada")).isEqualTo(welcome);
 		assertThat(finished(welcome).state()).isEqualTo(JobState.SUCCEEDED);
+		assertThat(customers.register("ada")).as("a repeat that follows the job").isEqualTo(welcome);
 		UUID failing = customers.register("nobody");
 		Polling.await("the first failure").until(() -> !job(failing).errors().isEmpty());
 		assertThat(job(failing).state()).isEqualTo(JobState.SCHEDULED);
@@ -108,6 +110,10 @@ class SpringDocsIntegrationTests {
 		context.getBean(Reports.class).request(7);
 		assertThat(finished(context.getBean(Queue.class).enqueue(new Reports.SendReport(7))).state())
 			.isEqualTo(JobState.SUCCEEDED);
+		context.getBean(Reports.class).request(7);
+		for (String type : List.of("report.send", "report.remind")) {
+			assertThat(context.getBean(Jobs.class).list(JobFilter.all().ofType(type), null, 10).items()).hasSize(1);
+		}
 		assertThat(context.getBean(RecurringJobs.class).find("reports.daily")).isPresent();
 	}
 
@@ -122,6 +128,10 @@ class SpringDocsIntegrationTests {
 		assertThat(context.getBean(JsonMapper.class).writeValueAsString(again))
 			.isEqualTo("{\"jobId\":\"%s\",\"outcome\":\"REPLAYED\",\"reason\":null}".formatted(first.jobId()));
 		assertThat(finished(first.jobId()).state()).isEqualTo(JobState.SUCCEEDED);
+		context.getBean(JdbcTemplate.class)
+			.update("update workhorse.job set key_expires_at = key_expires_at - interval '3 days' where id = ?",
+					first.jobId());
+		assertThat(webhooks.receive("72d3162e", push)).as("three days later").isEqualTo(again);
 	}
 
 	@Test
@@ -236,17 +246,24 @@ class SpringDocsIntegrationTests {
 
 	@Test
 	void onlyCommittedChangesArePublishedInTheirOrder() {
-		context.getBean(JdbcTemplate.class).execute("create table shipment (id text primary key, status text)");
+		JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+		jdbc.execute("create table shipment (id text primary key, status text, version bigint)");
+		jdbc.update("insert into shipment values ('S-1', 'new', 0)");
 		Shipments shipments = context.getBean(Shipments.class);
 		context.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
-			shipments.update("S-1", "lost");
+			shipments.update("S-1", "lost", 1);
 			transaction.setRollbackOnly();
 		});
-		shipments.update("S-1", "packed");
-		shipments.update("S-1", "sent");
+		shipments.update("S-1", "packed", 1);
+		shipments.update("S-1", "sent", 2);
 		Polling.await("two messages").until(() -> RecordedBroker.messages.size() >= 2);
 		assertThat(RecordedBroker.messages).containsExactly(new Shipments.ShipmentChanged("S-1", "packed"),
 				new Shipments.ShipmentChanged("S-1", "sent"));
+		shipments.update("S-1", "packed", 1);
+		assertThat(jdbc.queryForObject("select status from shipment", String.class)).as("after a late repeat")
+			.isEqualTo("sent");
+		assertThat(context.getBean(Jobs.class).list(JobFilter.all().ofType("shipment.publish"), null, 10).items())
+			.hasSize(2);
 	}
 
 	@Test
@@ -337,7 +354,7 @@ class SpringDocsIntegrationTests {
 		}
 
 		@Override
-		public void mail(String number) {
+		public void mail(UUID idempotencyKey, String number) {
 			calls.add("mail " + number);
 		}
 

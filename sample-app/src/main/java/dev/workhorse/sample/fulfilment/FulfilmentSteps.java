@@ -28,6 +28,13 @@ class FulfilmentSteps {
 		return jobId;
 	}
 
+	boolean belongToAnotherJob(String orderId, UUID jobId) {
+		return this.jdbc.sql("select exists (select from fulfilment_steps where order_id = ? and job_id <> ?)")
+			.params(orderId, jobId)
+			.query(Boolean.class)
+			.single();
+	}
+
 	List<String> of(String orderId) {
 		return this.jdbc.sql("select step from fulfilment_steps where order_id = ? order by done_at")
 			.param(orderId)

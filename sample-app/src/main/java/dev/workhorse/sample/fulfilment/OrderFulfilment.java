@@ -30,6 +30,11 @@ class OrderFulfilment {
 	@JobHandler("order.fulfil")
 	String fulfil(Purchase purchase, JobContext job) {
 		String order = purchase.orderId();
+		// After the key has expired, a repeat would wait in vain and release a shipped
+		// order.
+		if (this.steps.belongToAnotherJob(order, job.jobId())) {
+			return "repeated";
+		}
 		job.progress("reserving");
 		job.checkpoint("reserve", UUID.class, () -> this.steps.add(order, "reserved", job.jobId()));
 		job.checkpoint("charge", UUID.class, () -> this.steps.add(order, "charged", job.jobId()));

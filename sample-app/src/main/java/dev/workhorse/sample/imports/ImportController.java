@@ -1,5 +1,6 @@
 package dev.workhorse.sample.imports;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -19,10 +20,13 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Accepts a file of webhooks. Its name is the key, so sending it again imports nothing.
+ * Accepts a file of webhooks. Its name is the key, so sending it again within a year
+ * imports nothing.
  */
 @RestController
 final class ImportController {
+
+	private static final Duration REMEMBERED = Duration.ofDays(365);
 
 	private final Workflows workflows;
 
@@ -33,7 +37,7 @@ final class ImportController {
 	@PostMapping(path = "/imports/{name}", consumes = "application/x-ndjson")
 	@ResponseStatus(HttpStatus.ACCEPTED)
 	ImportAccepted accept(@PathVariable String name, @RequestBody String file) {
-		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key(name).scope("imports"));
+		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key(name).scope("imports").ttl(REMEMBERED));
 		List<EnqueueRequest> lines = withoutByteOrderMark(file).lines()
 			.filter((line) -> !line.isBlank())
 			.map((line) -> new EnqueueRequest("import.line", line))

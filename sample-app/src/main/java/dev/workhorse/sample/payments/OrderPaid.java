@@ -2,15 +2,13 @@ package dev.workhorse.sample.payments;
 
 import java.math.BigDecimal;
 
-import dev.workhorse.JobKey;
-
 /**
- * An order was paid. Published for each report of the provider, and handled once for each
- * order.
+ * An order was paid. Published once for each order, however often the provider reports
+ * it.
  *
  * @param orderId the order that was paid
  * @param amount how much was paid
  */
-record OrderPaid(@JobKey String orderId, BigDecimal amount) {
+record OrderPaid(String orderId, BigDecimal amount) {
 
 }

@@ -41,11 +41,13 @@ class PaymentService {
 	 */
 	@Transactional
 	void pay(Payment payment) {
-		this.jdbc.sql("""
+		int noted = this.jdbc.sql("""
 				insert into payments (order_id, amount)
 				values (:orderId, :amount)
 				on conflict do nothing""").paramSource(payment).update();
-		this.events.publishEvent(new OrderPaid(payment.orderId(), payment.amount()));
+		if (noted == 1) {
+			this.events.publishEvent(new OrderPaid(payment.orderId(), payment.amount()));
+		}
 	}
 
 }

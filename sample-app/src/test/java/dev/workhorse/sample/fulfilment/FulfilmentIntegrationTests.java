@@ -40,6 +40,10 @@ class FulfilmentIntegrationTests {
 		this.jobs.runDue();
 		assertSteps("reserved", "charged", "shipped");
 		assertOutcomeOfFulfilment("replayed");
+		this.jobs.advance(Duration.ofDays(2));
+		assertOutcomeOfFulfilment("accepted");
+		this.jobs.advance(Duration.ofHours(1));
+		assertSteps("reserved", "charged", "shipped");
 	}
 
 	@Test

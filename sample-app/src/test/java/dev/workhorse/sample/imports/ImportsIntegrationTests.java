@@ -1,6 +1,7 @@
 package dev.workhorse.sample.imports;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.UUID;
 
 import com.jayway.jsonpath.JsonPath;
@@ -48,6 +49,13 @@ class ImportsIntegrationTests {
 		this.jobs.runDue();
 		assertThat(this.imports.summaries(UUID.fromString(JsonPath.read(answer, "$.jobId"))))
 			.containsExactly(new Imported(2, 2));
+		this.jobs.advance(Duration.ofDays(30));
+		assertThat(this.shop.post()
+			.uri("/imports/file")
+			.contentType("application/x-ndjson")
+			.content(file.getBytes(StandardCharsets.UTF_8))).bodyJson()
+			.extractingPath("$.outcome")
+			.isEqualTo("replayed");
 	}
 
 }

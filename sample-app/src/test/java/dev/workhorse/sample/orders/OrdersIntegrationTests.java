@@ -1,5 +1,7 @@
 package dev.workhorse.sample.orders;
 
+import java.time.Duration;
+
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
@@ -45,6 +47,9 @@ class OrdersIntegrationTests {
 		assertThat(job(order("A-1", "12.5"), "replayed")).as("the same amount, written differently").isEqualTo(job);
 		this.jobs.runDue();
 		assertThat(this.jobs).hasEnqueued("invoice.capture").withKey("click-A-1").once();
+		this.jobs.advance(Duration.ofDays(31));
+		assertThat(job(order("A-1", "12.50"), "accepted")).as("after the key has expired").isNotEqualTo(job);
+		assertThat(this.jobs.runDue()).isOne();
 		assertThat(count("captures", "A-1")).isOne();
 	}
 

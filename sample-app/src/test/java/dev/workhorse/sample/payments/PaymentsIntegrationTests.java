@@ -1,6 +1,7 @@
 package dev.workhorse.sample.payments;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.Kind;
@@ -34,7 +35,8 @@ class PaymentsIntegrationTests {
 	void paymentReportedTwiceIsHandledOnceByEachListener() {
 		assertThat(pay("12.50")).hasStatus(HttpStatus.ACCEPTED);
 		assertThat(pay("12.50")).hasStatus(HttpStatus.ACCEPTED);
-		this.jobs.runDue();
+		this.jobs.advance(Duration.ofDays(2));
+		assertThat(pay("12.50")).hasStatus(HttpStatus.ACCEPTED);
 		assertThat(this.jobs).hasEnqueued("receipt.send").once();
 		assertThat(this.jobs).hasEnqueued("stock.reserve")
 			.withPayload(new OrderPaid("P-1", new BigDecimal("12.50")))

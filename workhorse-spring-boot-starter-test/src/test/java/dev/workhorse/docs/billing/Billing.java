@@ -31,6 +31,9 @@ class Billing {
 	// tag::application[]
 	@Transactional
 	public void send(Bill bill) {
+		if (this.bills.existsById(bill.getId())) {
+			return; // saving a repeat would mark a paid bill as open
+		}
 		this.bills.save(bill);
 		this.queue.enqueue(new RemindCustomer(bill.getId()), EnqueueOptions.defaults().delay(Duration.ofDays(30)));
 	}
@@ -39,7 +42,7 @@ class Billing {
 	public void remind(RemindCustomer reminder) {
 		Bill bill = this.bills.findById(reminder.billId()).orElseThrow();
 		if (!bill.isPaid()) {
-			this.mails.remind(bill.getCustomer());
+			this.mails.remind(bill.getId(), bill.getCustomer()); // once for each id
 		}
 	}
 

@@ -11,7 +11,7 @@ class BillingApplication {
 
 	@Bean
 	Mails mails() {
-		return (customer) -> {
+		return (billId, customer) -> {
 		};
 	}
 

@@ -15,6 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.times;
@@ -40,25 +41,37 @@ class BillingFlowIntegrationTests {
 		this.jobs.advance(Duration.ofDays(29));
 		then(this.mails).shouldHaveNoInteractions();
 		this.jobs.advance(Duration.ofDays(1));
-		then(this.mails).should().remind("ada@example.com");
+		then(this.mails).should().remind(1, "ada@example.com");
 	}
 
 	// end::flow[]
 	@Test
 	void reminderIsSentAgainWhenTheMailServerWasDown() {
-		willThrow(new IllegalStateException("no mail server")).willDoNothing().given(this.mails).remind(any());
+		willThrow(new IllegalStateException("no mail server")).willDoNothing()
+			.given(this.mails)
+			.remind(anyLong(), any());
 		this.billing.send(new Bill(1, "ada@example.com"));
 		assertThatExceptionOfType(JobFailedException.class).isThrownBy(() -> this.jobs.advance(Duration.ofDays(30)))
 			.havingCause()
 			.withMessage("no mail server");
 		this.jobs.advance(Duration.ofMinutes(1));
-		then(this.mails).should(times(2)).remind("ada@example.com");
+		then(this.mails).should(times(2)).remind(1, "ada@example.com");
+	}
+
+	@Test
+	void lateRepeatLeavesAPaidBillAlone(@Autowired Bills bills) {
+		this.billing.send(new Bill(1, "ada@example.com"));
+		this.jobs.advance(Duration.ofDays(30));
+		bills.findById(1L).orElseThrow().pay();
+		this.billing.send(new Bill(1, "ada@example.com"));
+		assertThat(this.jobs.advance(Duration.ofDays(30))).isZero();
+		assertThat(bills.findById(1L).orElseThrow().isPaid()).isTrue();
 	}
 
 	// tag::dead-letter[]
 	@Test
 	void reminderThatNeverSucceedsBecomesADeadLetter() {
-		willThrow(new IllegalStateException("no mail server")).given(this.mails).remind(any());
+		willThrow(new IllegalStateException("no mail server")).given(this.mails).remind(anyLong(), any());
 		this.billing.send(new Bill(1, "ada@example.com"));
 		this.jobs.ignoringFailures().advance(Duration.ofDays(90));
 		assertThat(this.jobs).hasFailed(Billing.RemindCustomer.class).withError(IllegalStateException.class);

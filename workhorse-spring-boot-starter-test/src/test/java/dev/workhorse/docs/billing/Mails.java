@@ -5,6 +5,6 @@ package dev.workhorse.docs.billing;
  */
 interface Mails {
 
-	void remind(String customer);
+	void remind(long billId, String customer);
 
 }

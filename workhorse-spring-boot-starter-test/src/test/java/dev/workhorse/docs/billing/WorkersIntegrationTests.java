@@ -33,7 +33,7 @@ class WorkersIntegrationTests {
 		this.bills.save(new Bill(1, "ada@example.com"));
 		this.queue.enqueue(new Billing.RemindCustomer(1));
 		this.jobs.awaitDone();
-		then(this.mails).should().remind("ada@example.com");
+		then(this.mails).should().remind(1, "ada@example.com");
 	}
 
 	@AfterEach

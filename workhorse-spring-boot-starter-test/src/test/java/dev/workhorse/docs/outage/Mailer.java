@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
 
@@ -20,8 +22,8 @@ class Mailer {
 
 	// tag::handler[]
 	@JobHandler("mail.send")
-	void send(Mail mail) {
-		Answer answer = this.provider.send(mail);
+	void send(Mail mail, JobContext job) {
+		Answer answer = this.provider.send(job.jobId(), mail);
 		Duration delay = answer.retryAfter().orElse(Duration.ofSeconds(30));
 		if (answer.status() == 429) {
 			throw RetryLaterException.withoutAttempt("Too many requests", delay);
@@ -56,7 +58,7 @@ class Mailer {
 
 		Duration retryAfter;
 
-		Answer send(Mail mail) {
+		Answer send(UUID idempotencyKey, Mail mail) {
 			this.calls.add(mail);
 			return new Answer(this.status, Optional.ofNullable(this.retryAfter));
 		}
