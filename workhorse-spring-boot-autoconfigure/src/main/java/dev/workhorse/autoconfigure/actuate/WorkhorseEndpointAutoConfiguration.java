@@ -21,7 +21,9 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportSelector;
@@ -69,6 +71,13 @@ public final class WorkhorseEndpointAutoConfiguration {
 			Environment environment, ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse) {
 		return new WorkhorseEndpointWebExtension(router, page(access, environment, workhorse.hasStores()),
 				endpoints::getObject);
+	}
+
+	@Bean
+	@ConditionalOnWebApplication
+	@ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
+	UnprotectedEndpointWarning workhorseUnprotectedEndpointWarning(ApplicationContext context) {
+		return new UnprotectedEndpointWarning(context);
 	}
 
 	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment, boolean stores) {

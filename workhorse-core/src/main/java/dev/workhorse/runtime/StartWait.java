@@ -1,0 +1,99 @@
+package dev.workhorse.runtime;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.loop.SharedThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for stores to start. Those that take too long continue in the background, so that
+ * a database that is down does not hold up the others.
+ */
+final class StartWait {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
+
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	private static final Duration STEP = Duration.ofMillis(50);
+
+	private final List<ServedStore> stores;
+
+	/** The databases that have been upgrading a store since the last review. */
+	private final Set<StoreDatabase> upgrading = new HashSet<>();
+
+	StartWait(List<ServedStore> stores) {
+		this.stores = stores;
+	}
+
+	/**
+	 * Wait ten seconds at most.
+	 */
+	void briefly() {
+		long deadline = System.nanoTime() + PATIENCE.toNanos();
+		this.stores.stream().filter((store) -> !store.awaitFirstTry(deadline)).forEach(StartWait::leaveBehind);
+	}
+
+	/**
+	 * Also wait for as long as a database answers and upgrades stores, because those cannot
+	 * serve requests yet. The other stores of that database may be queued behind them.
+	 */
+	void includingUpgrades() {
+		List<ServedStore> starting = new ArrayList<>(this.stores);
+		long reviewedAt = NodeClock.nanos();
+		while (!starting.isEmpty() && !Thread.currentThread().isInterrupted()) {
+			starting.get(0).awaitFirstTry(System.nanoTime() + STEP.toNanos());
+			starting.removeIf((store) -> store.awaitFirstTry(System.nanoTime()));
+			starting.stream()
+				.filter(ServedStore::isUpgrading)
+				.forEach((store) -> this.upgrading.add(store.database));
+			if (NodeClock.nanos() - reviewedAt >= PATIENCE.toNanos()) {
+				starting.stream()
+					.map((store) -> store.database)
+					.distinct()
+					.toList()
+					.forEach((database) -> review(database, starting));
+				reviewedAt = NodeClock.nanos();
+			}
+		}
+	}
+
+	private void review(StoreDatabase database, List<ServedStore> starting) {
+		List<ServedStore> own = starting.stream().filter((store) -> store.database.equals(database)).toList();
+		if (this.upgrading.remove(database) && answers(database)) {
+			logger.info("Waiting for the upgrade of job stores; {} are left in the database of '{}'", own.size(),
+					own.get(0).name());
+		}
+		else {
+			own.forEach(StartWait::leaveBehind);
+			starting.removeAll(own);
+		}
+	}
+
+	private static boolean answers(StoreDatabase database) {
+		AtomicBoolean answered = new AtomicBoolean();
+		SharedThreads.runUntil(System.nanoTime() + PATIENCE.toNanos(), "database-check", () -> {
+			try (Connection connection = database.workerConnections.getConnection()) {
+				answered.set(connection.isValid((int) PATIENCE.toSeconds()));
+			}
+			catch (SQLException | RuntimeException ex) {
+				logger.debug("A database that upgrades a job store does not answer", ex);
+			}
+		});
+		return answered.get();
+	}
+
+	private static void leaveBehind(ServedStore store) {
+		logger.info("Job store '{}' is still starting", store.name());
+	}
+
+}

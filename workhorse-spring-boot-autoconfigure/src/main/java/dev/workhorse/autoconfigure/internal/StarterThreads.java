@@ -1,0 +1,41 @@
+package dev.workhorse.autoconfigure.internal;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates the starter's daemon threads. Like those of the core, they inherit the context
+ * class loader, but no thread-locals such as the user or the tenant.
+ */
+public final class StarterThreads {
+
+	private StarterThreads() {
+	}
+
+	public static ThreadFactory factory(String name) {
+		ClassLoader loader = Thread.currentThread().getContextClassLoader();
+		return (task) -> {
+			Thread thread = new Thread(null, task, "workhorse-" + name, 0, false);
+			// newer JDKs would give this thread the system class loader
+			thread.setContextClassLoader(loader);
+			thread.setDaemon(true);
+			return thread;
+		};
+	}
+
+	/**
+	 * Run a task that may hang. After the max wait it continues in the background.
+	 */
+	public static void run(String name, Duration maxWait, Runnable task) {
+		Thread thread = factory(name).newThread(task);
+		thread.start();
+		try {
+			TimeUnit.NANOSECONDS.timedJoin(thread, maxWait.toNanos());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

@@ -1,0 +1,49 @@
+package dev.workhorse.autoconfigure.internal.connection;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the connections of the worker's pool when one turns out to be read-only.
+ * During a switchover, an address can lead to a server that never accepts writes again.
+ * Its connections pass every check of the pool, which would keep them for half an hour.
+ */
+final class ReadOnlyEviction implements SQLExceptionOverride {
+
+	private static final String READ_ONLY_TRANSACTION = "25006";
+
+	/** Limits the reconnects while the address still leads to that server. */
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private final HikariDataSource pool;
+
+	private final @Nullable SQLExceptionOverride ofApplication;
+
+	private final AtomicLong next = new AtomicLong(System.nanoTime());
+
+	ReadOnlyEviction(HikariDataSource pool, @Nullable SQLExceptionOverride ofApplication) {
+		this.pool = pool;
+		this.ofApplication = ofApplication;
+	}
+
+	@java.lang.Override
+	public SQLExceptionOverride.Override adjudicate(SQLException failure) {
+		if (READ_ONLY_TRANSACTION.equals(failure.getSQLState()) && isDue()) {
+			this.pool.getHikariPoolMXBean().softEvictConnections();
+		}
+		return (this.ofApplication != null) ? this.ofApplication.adjudicate(failure)
+				: SQLExceptionOverride.Override.CONTINUE_EVICT;
+	}
+
+	private boolean isDue() {
+		long due = this.next.get();
+		long now = System.nanoTime();
+		return now - due >= 0 && this.next.compareAndSet(due, now + INTERVAL.toNanos());
+	}
+
+}
