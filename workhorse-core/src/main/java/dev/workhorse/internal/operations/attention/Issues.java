@@ -13,12 +13,15 @@ import dev.workhorse.Bounds;
 import dev.workhorse.internal.operations.query.DeadLetters;
 import dev.workhorse.internal.operations.query.JobHolds;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
+import dev.workhorse.internal.operations.query.VacuumBlockers;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJob;
+
+import org.springframework.dao.DataAccessException;
 
 /**
  * Decides what needs attention. It runs one statement, and then only the bounded queries
@@ -43,6 +46,8 @@ public final class Issues {
 
 	private final IntFunction<List<RecurringJob>> troubledRecurringJobs;
 
+	private volatile boolean sessionsVisible;
+
 	public Issues(CallerTransaction transaction, Jobs jobs, IntFunction<List<RecurringJob>> troubledRecurringJobs) {
 		this.transaction = transaction;
 		this.jobs = jobs;
@@ -50,7 +55,7 @@ public final class Issues {
 	}
 
 	public Excerpt<Issue> find() {
-		Signs signs = Signs.find(this.transaction);
+		Signs signs = findSigns();
 		List<Issue> issues = new ArrayList<>(new QueueIssues(this.transaction, this.jobs).find(signs));
 		List<Excerpt<Issue>> scans = scans(signs);
 		scans.forEach((scan) -> issues.addAll(scan.items()));
@@ -64,6 +69,20 @@ public final class Issues {
 			this.jobs.vacuumBlocker().map(FoundIssue::vacuum).ifPresent(issues::add);
 		}
 		return ranked(issues, scans.stream().anyMatch(Excerpt::capped));
+	}
+
+	// The right is remembered only while it works, which saves a statement.
+	private Signs findSigns() {
+		boolean visible = this.sessionsVisible || new VacuumBlockers(this.transaction).areVisible();
+		try {
+			Signs signs = Signs.find(this.transaction, visible);
+			this.sessionsVisible = visible;
+			return signs;
+		}
+		catch (DataAccessException ex) {
+			this.sessionsVisible = false;
+			throw ex;
+		}
 	}
 
 	/**

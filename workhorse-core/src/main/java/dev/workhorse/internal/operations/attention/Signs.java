@@ -27,9 +27,12 @@ record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, bool
 
 	private static final SqlStatement FIND_SIGNS = SqlStatement.load(Signs.class, "find-signs.sql");
 
-	static Signs find(CallerTransaction transaction) {
+	private static final SqlStatement FIND_SIGNS_WITHOUT_SESSIONS = SqlStatement.load(Signs.class,
+			"find-signs-without-sessions.sql");
+
+	static Signs find(CallerTransaction transaction, boolean sessionsVisible) {
 		return transaction
-			.query(FIND_SIGNS, new MapSqlParameterSource(),
+			.query((sessionsVisible) ? FIND_SIGNS : FIND_SIGNS_WITHOUT_SESSIONS, new MapSqlParameterSource(),
 					(row, index) -> new Signs(SqlValues.instant(row, "at"),
 							SqlValues.instantOrNull(row, "last_failed_at"), row.getBoolean("retrying"),
 							row.getBoolean("ready"), row.getBoolean("pauses"), row.getBoolean("lingering"),

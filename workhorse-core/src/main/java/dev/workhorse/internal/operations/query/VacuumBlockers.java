@@ -19,13 +19,28 @@ public final class VacuumBlockers {
 	private static final SqlStatement FIND_VACUUM_BLOCKER = SqlStatement.load(VacuumBlockers.class,
 			"find-vacuum-blocker.sql");
 
+	private static final SqlStatement MAY_READ_SESSIONS = SqlStatement.load(VacuumBlockers.class,
+			"may-read-sessions.sql");
+
 	private final CallerTransaction transaction;
 
 	public VacuumBlockers(CallerTransaction transaction) {
 		this.transaction = transaction;
 	}
 
+	/**
+	 * Whether the database user may look at other sessions.
+	 */
+	public boolean areVisible() {
+		return this.transaction
+			.query(MAY_READ_SESSIONS, new MapSqlParameterSource(), (row, index) -> row.getBoolean("allowed"))
+			.get(0);
+	}
+
 	public Optional<VacuumBlocker> findOldest() {
+		if (!areVisible()) {
+			return Optional.empty();
+		}
 		return this.transaction
 			.<VacuumBlocker>query(FIND_VACUUM_BLOCKER, new MapSqlParameterSource(),
 					(row, index) -> new Found(row.getString("kind"), PrintableText.of(row.getString("description")),

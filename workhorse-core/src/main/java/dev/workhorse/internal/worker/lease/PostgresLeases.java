@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.lease;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,19 +15,27 @@ import dev.workhorse.handler.Batching;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.release.Release;
+import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptTransactions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * The statements that keep leases and take them back.
  */
 public final class PostgresLeases {
+
+	private static final Logger logger = LoggerFactory.getLogger(PostgresLeases.class);
+
+	private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
 	private static final SqlStatement RECORD_HEARTBEAT = SqlStatement.load(PostgresLeases.class,
 			"record-heartbeat.sql");
@@ -48,6 +57,8 @@ public final class PostgresLeases {
 	private final long leaseMillis;
 
 	private final AttemptTransactions transactions;
+
+	private volatile boolean warned;
 
 	public PostgresLeases(SchemaJdbc jdbc, Duration lease) {
 		this.jdbc = jdbc;
@@ -136,8 +147,28 @@ public final class PostgresLeases {
 	 * @return the queue of each
 	 */
 	public List<String> recover(Collection<Lease> leases) {
-		this.transactions.end(leases);
+		endTransactions(leases);
 		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> row.getString("queue"));
+	}
+
+	// Most attempts have no transaction, so a missing right must not stop their recovery.
+	private void endTransactions(Collection<Lease> leases) {
+		try {
+			this.transactions.end(leases);
+		}
+		catch (DataAccessException ex) {
+			if (!(ex.getRootCause() instanceof SQLException cause)
+					|| !INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState())) {
+				throw ex;
+			}
+			if (!this.warned) {
+				this.warned = true;
+				logger.warn(
+						"Could not look for open transactions of attempts that lost their lease, so their locks may "
+								+ "block the next attempts; grant the database user what it lacks: {}",
+						DatabaseFailure.cause(ex));
+			}
+		}
 	}
 
 	/**
