@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,12 +32,6 @@ import org.slf4j.LoggerFactory;
 final class DeclaredStores implements Stores {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
-
-	/**
-	 * How long a start or a refresh waits for new stores. Slower ones start in the
-	 * background.
-	 */
-	private static final Duration START_WAIT = Duration.ofSeconds(10);
 
 	private final JobStores declaration;
 
@@ -136,7 +129,9 @@ final class DeclaredStores implements Stores {
 		this.settings.transactionManager(node.handlers());
 		try {
 			this.registry.start(node);
-			refresh(true);
+			this.registry.refresh(this.declaration);
+			this.registry.awaitClosed();
+			new StartWait(this.registry.all()).includingUpgrades();
 			failIfAllFailed();
 		}
 		catch (RuntimeException ex) {
@@ -172,26 +167,26 @@ final class DeclaredStores implements Stores {
 	void refresh(boolean running) {
 		this.registry.refresh(this.declaration);
 		this.registry.awaitClosed();
-		long deadline = System.nanoTime() + START_WAIT.toNanos();
 		if (running) {
-			this.registry.all().forEach((store) -> store.awaitFirstTry(deadline));
+			new StartWait(this.registry.all()).briefly();
 		}
 	}
 
 	@Override
 	public void stopWorker(Duration grace) {
-		stopLoops();
-		this.registry.stopWorkers(grace);
+		stopLoopsAnd(() -> this.registry.stopWorkers(grace));
 	}
 
 	@Override
 	public void stop(Duration grace) {
-		stopLoops();
-		this.registry.stop(grace);
+		stopLoopsAnd(() -> this.registry.stop(grace));
 	}
 
-	private void stopLoops() {
-		this.loops.forEach((loop) -> loop.stop(System.nanoTime() + TimeUnit.SECONDS.toNanos(2)));
+	private void stopLoopsAnd(Runnable stopStores) {
+		long deadline = StoreRuntime.signOffDeadline();
+		this.loops.forEach(Loop::stop);
+		stopStores.run();
+		this.loops.forEach((loop) -> loop.stop(deadline));
 	}
 
 	Optional<String> currentName() {

@@ -138,7 +138,8 @@ final class ServedStore {
 			this.failure = null;
 			this.started = true;
 			if (this.closed) {
-				this.runtime.stop(Duration.ZERO);
+				this.runtime.stopWorker(Duration.ZERO);
+				this.runtime.signOff(StoreRuntime.signOffDeadline());
 			}
 		}
 		catch (RuntimeException ex) {
@@ -153,15 +154,26 @@ final class ServedStore {
 		return this.started;
 	}
 
-	void awaitFirstTry(long deadline) {
+	/**
+	 * Wait for the end of the first try to start.
+	 * @return whether it has ended
+	 */
+	boolean awaitFirstTry(long deadline) {
 		try {
-			if (!this.tried.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-				logger.info("Job store '{}' is still starting", name());
-			}
+			return this.tried.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
+			return false;
 		}
+	}
+
+	/**
+	 * Whether the first try to start is creating or upgrading the schema, or waits for a
+	 * node that does.
+	 */
+	boolean isUpgrading() {
+		return this.tried.getCount() > 0 && this.runtime.isUpgrading();
 	}
 
 	void stopWorker(Duration grace) {
@@ -171,13 +183,12 @@ final class ServedStore {
 		}
 	}
 
-	void close(Duration grace) {
-		this.closed = true;
+	void signOff(long deadline) {
 		if (this.started) {
-			this.runtime.stop(grace);
+			this.runtime.signOff(deadline);
 		}
 		else {
-			this.runtime.endWaits();
+			this.runtime.endWaits(deadline);
 		}
 	}
 
@@ -196,7 +207,10 @@ final class ServedStore {
 		if (failed != null) {
 			return describe(failed);
 		}
-		return (NodeClock.nanos() - this.addedAt > MAX_START.toNanos()) ? "still starting after a minute" : null;
+		if (NodeClock.nanos() - this.addedAt <= MAX_START.toNanos()) {
+			return null;
+		}
+		return (isUpgrading()) ? "still upgrading its schema after a minute" : "still starting after a minute";
 	}
 
 }

@@ -49,8 +49,10 @@ final class SingleStore implements Stores {
 
 	@Override
 	public void stop(Duration grace) {
-		this.store.stop(grace);
-		this.database.stopNotifications();
+		stopWorker(grace);
+		long deadline = StoreRuntime.signOffDeadline();
+		this.store.signOff(deadline);
+		this.database.stopNotifications(deadline);
 	}
 
 	@Override

@@ -44,8 +44,9 @@ final class StartWait {
 	}
 
 	/**
-	 * Also wait for as long as a database answers and upgrades stores, because those cannot
-	 * serve requests yet. The other stores of that database may be queued behind them.
+	 * Also wait for as long as a database answers and upgrades stores, because those
+	 * cannot serve requests yet. The other stores of that database may be queued behind
+	 * them.
 	 */
 	void includingUpgrades() {
 		List<ServedStore> starting = new ArrayList<>(this.stores);
@@ -53,9 +54,7 @@ final class StartWait {
 		while (!starting.isEmpty() && !Thread.currentThread().isInterrupted()) {
 			starting.get(0).awaitFirstTry(System.nanoTime() + STEP.toNanos());
 			starting.removeIf((store) -> store.awaitFirstTry(System.nanoTime()));
-			starting.stream()
-				.filter(ServedStore::isUpgrading)
-				.forEach((store) -> this.upgrading.add(store.database));
+			starting.stream().filter(ServedStore::isUpgrading).forEach((store) -> this.upgrading.add(store.database));
 			if (NodeClock.nanos() - reviewedAt >= PATIENCE.toNanos()) {
 				starting.stream()
 					.map((store) -> store.database)

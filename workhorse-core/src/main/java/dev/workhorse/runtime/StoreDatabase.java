@@ -89,14 +89,14 @@ final class StoreDatabase {
 		}
 	}
 
-	synchronized void stopNotifications() {
-		this.notifications.close();
+	synchronized void stopNotifications(long deadline) {
+		this.notifications.close(deadline);
 		this.notifying = false;
 	}
 
-	void close() {
+	void close(long deadline) {
 		List.of(this.work, this.heartbeats, this.maintenance, this.starts).forEach(ExecutorService::shutdownNow);
-		stopNotifications();
+		stopNotifications(deadline);
 		try {
 			if (this.ownPool != null) {
 				this.ownPool.close();

@@ -160,11 +160,16 @@ final class StoreRegistry {
 	private void close(ServedStore store, Duration grace) {
 		this.closing.add(store);
 		stopInBackground(() -> {
+			long deadline = StoreRuntime.signOffDeadline();
 			try {
-				store.close(grace);
+				store.stopWorker(grace);
+				deadline = StoreRuntime.signOffDeadline();
+				store.signOff(deadline);
 			}
 			finally {
-				forget(store).forEach(StoreDatabase::close);
+				for (StoreDatabase unused : forget(store)) {
+					unused.close(deadline);
+				}
 			}
 		});
 	}

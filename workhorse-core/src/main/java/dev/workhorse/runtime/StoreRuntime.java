@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import dev.workhorse.Queue;
@@ -35,6 +36,7 @@ import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.legacy.ReleasedRequests;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
@@ -85,7 +87,11 @@ final class StoreRuntime {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
-	private static final Duration MAINTENANCE_PATIENCE = Duration.ofSeconds(5);
+	/**
+	 * How long a stop takes after that of the worker. With {@link WorkerPool#MAX_STOP}
+	 * and the closing of the worker's pool, it stays below the ten seconds of the manual.
+	 */
+	private static final Duration SIGN_OFF = Duration.ofSeconds(2);
 
 	private final JobSchema schema;
 
@@ -242,6 +248,10 @@ final class StoreRuntime {
 		}
 	}
 
+	boolean isUpgrading() {
+		return this.schema.isUpgrading();
+	}
+
 	Queue queue() {
 		return this.queue;
 	}
@@ -349,22 +359,36 @@ final class StoreRuntime {
 		if (stopping == null) {
 			return;
 		}
-		this.maintenance.stop(MAINTENANCE_PATIENCE);
+		// in the background, so that its wait overlaps with those of the worker
+		CompletableFuture<Void> maintenance = CompletableFuture.runAsync(
+				() -> this.maintenance.stop(WorkerPool.MAX_STOP),
+				(task) -> SharedThreads.newThread("maintenance-stop", task).start());
 		if (this.workerEnabled || this.manual) {
 			stopping.stop(grace);
 		}
+		maintenance.join();
 		this.pool = null;
 	}
 
-	void stop(Duration grace) {
-		stopWorker(grace);
-		endWaits();
-		this.activity.stop(System.nanoTime() + MAINTENANCE_PATIENCE.toNanos());
+	/**
+	 * Return the deadline that everything shares which stops after the worker.
+	 */
+	static long signOffDeadline() {
+		return System.nanoTime() + SIGN_OFF.toNanos();
+	}
+
+	/**
+	 * Stop what is left after {@link #stopWorker}.
+	 */
+	void signOff(long deadline) {
+		this.activity.stop();
+		endWaits(deadline);
+		this.activity.stop(deadline);
 		this.database.notifications.remove(this.schemaName, this.wakeUps);
 	}
 
-	void endWaits() {
-		this.awaited.stop();
+	void endWaits(long deadline) {
+		this.awaited.stop(deadline);
 	}
 
 	WorkerStatus workerStatus(Set<String> types) {

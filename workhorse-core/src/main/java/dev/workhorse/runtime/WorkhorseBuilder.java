@@ -560,7 +560,8 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Choose the threads that handlers run on, for example virtual ones.
+	 * Choose the threads that handlers run on, for example virtual ones. They inherit the
+	 * context class loader of the thread that starts the node, but no thread-locals.
 	 * @param handlerThreads creates the threads; default: daemon platform threads
 	 * @return this builder
 	 */

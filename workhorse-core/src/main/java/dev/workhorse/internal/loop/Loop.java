@@ -118,7 +118,7 @@ public abstract class Loop {
 			schedule(this.host);
 			return;
 		}
-		this.thread = new Thread(this::run, "workhorse-" + this.name);
+		this.thread = SharedThreads.newThread(this.name, this::run);
 		this.thread.setDaemon(isDaemon());
 		this.thread.start();
 	}

@@ -1,12 +1,15 @@
 package dev.workhorse.internal.loop;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Creates the executors on which the loops and timers of several job stores run.
+ * Creates all threads of a node. They inherit the context class loader of whoever starts
+ * them, but no thread-locals such as the user or the tenant.
  */
 public final class SharedThreads {
 
@@ -18,20 +21,58 @@ public final class SharedThreads {
 	 * shut down.
 	 */
 	public static ScheduledExecutorService create(String name, int threads) {
-		ThreadFactory factory = (task) -> newThread(name, task);
-		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(threads, factory,
+		ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(threads, factory(name),
 				new ThreadPoolExecutor.DiscardPolicy());
 		executor.setRemoveOnCancelPolicy(true);
 		return executor;
 	}
 
 	/**
-	 * Create a daemon thread that does not inherit the tenant of the current one.
+	 * Create a factory of daemon threads with the current class loader, whoever calls it
+	 * later.
+	 */
+	public static ThreadFactory factory(String name) {
+		ClassLoader loader = Thread.currentThread().getContextClassLoader();
+		return (task) -> {
+			Thread thread = new Thread(null, task, "workhorse-" + name, 0, false);
+			// newer JDKs would give this thread the system class loader
+			thread.setContextClassLoader(loader);
+			thread.setDaemon(true);
+			return thread;
+		};
+	}
+
+	/**
+	 * Create a daemon thread.
 	 */
 	public static Thread newThread(String name, Runnable task) {
-		Thread thread = new Thread(null, task, "workhorse-" + name, 0, false);
-		thread.setDaemon(true);
-		return thread;
+		return factory(name).newThread(task);
+	}
+
+	/**
+	 * Call any factory on a new thread each time, so that its threads have nothing to
+	 * inherit but the current class loader.
+	 */
+	public static ThreadFactory withoutInheritance(ThreadFactory threads) {
+		ThreadFactory parents = factory("thread-factory");
+		return (task) -> CompletableFuture
+			.supplyAsync(() -> threads.newThread(task), (creation) -> parents.newThread(creation).start())
+			.join();
+	}
+
+	/**
+	 * Run a task that may hang. After the deadline it continues in the background.
+	 * @param deadline in terms of {@link System#nanoTime()}
+	 */
+	public static void runUntil(long deadline, String name, Runnable task) {
+		Thread thread = newThread(name, task);
+		thread.start();
+		try {
+			TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 }

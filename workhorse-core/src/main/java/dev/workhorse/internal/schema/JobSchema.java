@@ -60,6 +60,8 @@ public final class JobSchema {
 
 	private final boolean shared;
 
+	private volatile boolean upgrading;
+
 	/**
 	 * Create a schema that may not exist yet.
 	 * @param dataSource the job store
@@ -92,9 +94,22 @@ public final class JobSchema {
 					null);
 		}
 		checkServer();
-		new SchemaMigrator(this.dataSource, this.name, VERSION, this.shared).migrate();
-		checkVersion(version());
-		citus().ifPresent((module) -> module.migrate(this.dataSource, this.name));
+		try {
+			new SchemaMigrator(this.dataSource, this.name, VERSION, this.shared).migrate(() -> this.upgrading = true);
+			checkVersion(version());
+			citus().ifPresent((module) -> module.migrate(this.dataSource, this.name));
+		}
+		finally {
+			this.upgrading = false;
+		}
+	}
+
+	/**
+	 * Whether {@link #migrate()} has found the schema absent or outdated, and has not
+	 * ended yet.
+	 */
+	public boolean isUpgrading() {
+		return this.upgrading;
 	}
 
 	/**

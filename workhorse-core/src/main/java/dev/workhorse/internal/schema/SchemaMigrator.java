@@ -17,6 +17,7 @@ import dev.workhorse.internal.changelog.ChangelogRun.BeforeChange;
 import dev.workhorse.internal.changelog.ChangelogRun.Tables;
 import dev.workhorse.internal.changelog.IsolatedLiquibase;
 import dev.workhorse.internal.sql.SchemaName;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +65,21 @@ final class SchemaMigrator {
 	}
 
 	void migrate() {
+		migrate(() -> {
+		});
+	}
+
+	/**
+	 * Migrate the schema.
+	 * @param beforeChanges runs first if the schema is absent or outdated
+	 */
+	void migrate(Runnable beforeChanges) {
 		try {
-			refuseUnsupportedNodes();
+			Integer found = JobSchema.version(new JdbcTemplate(this.dataSource), this.schema, this.shared);
+			if (found == null || found < this.version) {
+				beforeChanges.run();
+				refuseUnsupportedNodes(found);
+			}
 			while (!isUpToDate()) {
 				advance();
 			}
@@ -92,11 +106,10 @@ final class SchemaMigrator {
 	}
 
 	// The upgrade from version 0 looks for its nodes itself.
-	private void refuseUnsupportedNodes() {
-		JdbcTemplate jdbc = new JdbcTemplate(this.dataSource);
-		Integer found = JobSchema.version(jdbc, this.schema, this.shared);
-		if (found != null && found > 0 && found < this.version) {
-			new UnsupportedNodes(jdbc, this.schema).refuseIfRunning(UnsupportedNodes.WATCH);
+	private void refuseUnsupportedNodes(@Nullable Integer found) {
+		if (found != null && found > 0) {
+			new UnsupportedNodes(new JdbcTemplate(this.dataSource), this.schema)
+				.refuseIfRunning(UnsupportedNodes.WATCH);
 		}
 	}
 

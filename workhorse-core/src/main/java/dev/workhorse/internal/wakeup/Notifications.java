@@ -40,8 +40,6 @@ public final class Notifications extends Loop {
 
 	private static final int LISTEN_MILLIS = 200;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
-
 	private final OwnConnections connections;
 
 	private final Map<String, Channel> channels = new ConcurrentHashMap<>();
@@ -98,11 +96,12 @@ public final class Notifications extends Loop {
 
 	/**
 	 * Stop both and wait for them.
+	 * @param deadline in terms of {@link System#nanoTime()}
 	 */
-	public void close() {
+	public void close(long deadline) {
 		stop();
-		this.notifier.stop(System.nanoTime() + PATIENCE.toNanos());
-		stop(System.nanoTime() + PATIENCE.toNanos());
+		this.notifier.stop(deadline);
+		stop(deadline);
 	}
 
 	/**

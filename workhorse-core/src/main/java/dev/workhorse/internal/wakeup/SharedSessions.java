@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import org.postgresql.PGConnection;
 
@@ -45,7 +46,7 @@ final class SharedSessions {
 		}
 		// on another thread, because a pool of one would block until its own timeout
 		CompletableFuture<Connection> second = CompletableFuture.supplyAsync(() -> connect(pool),
-				SharedSessions::startThread);
+				(task) -> SharedThreads.newThread("pooler-check", task).start());
 		try {
 			Connection other = second.get(MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
 			for (int i = 0; i < SAMPLES; i++) {
@@ -68,12 +69,6 @@ final class SharedSessions {
 		finally {
 			Future<?> unused = second.thenAccept(JdbcUtils::closeConnection);
 		}
-	}
-
-	private static void startThread(Runnable task) {
-		Thread thread = new Thread(task, "workhorse-pooler-check");
-		thread.setDaemon(true);
-		thread.start();
 	}
 
 	private static Connection connect(DataSource pool) {

@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueSlots;
 
 /**
@@ -27,9 +29,10 @@ public final class NodeWorker {
 		this.settings = settings;
 		this.handlers = handlers;
 		this.timer = timer;
+		ThreadFactory threads = SharedThreads.withoutInheritance(settings.handlerThreads());
 		settings.queues()
 			.forEach((queue, limits) -> this.slots.put(queue,
-					new QueueSlots(limits.concurrency(), settings.handlerThreads(), this.timer)));
+					new QueueSlots(limits.concurrency(), threads, this.timer)));
 	}
 
 	public WorkerSettings settings() {

@@ -56,11 +56,14 @@ public final class WorkerPool {
 
 	private static final Logger logger = LoggerFactory.getLogger(WorkerPool.class);
 
-	/** How long a stop waits for the database. */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	/** How long after the grace period a stop waits for the database to release jobs. */
+	private static final Duration PATIENCE = Duration.ofSeconds(4);
 
-	/** How long a stop waits for interrupted handlers and for each loop. */
+	/** How long a stop waits for interrupted handlers, and then for the loops. */
 	private static final Duration SIGN_OFF = Duration.ofSeconds(2);
+
+	/** How long after the grace period a stop has ended. */
+	public static final Duration MAX_STOP = PATIENCE.plus(SIGN_OFF);
 
 	/** How late a poll is when its database counts as hanging. */
 	private static final Duration HANGING = Duration.ofSeconds(3);
@@ -248,21 +251,23 @@ public final class WorkerPool {
 	/**
 	 * Stop: claim nothing more, give back jobs that have not begun, let handlers finish
 	 * within the grace period, then give back the rest without costing it an attempt.
-	 * Takes at the most some seconds longer than the grace period, even without a
-	 * database.
+	 * Ends within {@link #MAX_STOP} after the grace period, even without a database.
 	 * @param grace how long handlers may still run
 	 */
 	public void stop(Duration grace) {
 		long deadline = System.nanoTime() + grace.toNanos();
+		long end = deadline + MAX_STOP.toNanos();
 		this.running = false;
 		this.woken.forEach(this.wakeUps::removeListener);
 		this.dispatchers.values().forEach(QueueDispatcher::stop);
+		this.eventDispatcher.stop();
+		this.recurringDispatcher.stop();
 		this.held.all().forEach(Attempt::release);
 		long running = this.held.all().stream().filter((each) -> each.stage().hasBegun()).count();
 		if (running > 0) {
 			logger.info("Waiting up to {} for {} running jobs, then releasing them", grace, running);
 		}
-		long patience = after(PATIENCE);
+		long patience = System.nanoTime() + PATIENCE.toNanos();
 		this.eventDispatcher.stop(patience);
 		this.recurringDispatcher.stop(patience);
 		this.dispatchers.values().forEach((dispatcher) -> dispatcher.stop(patience));
@@ -271,18 +276,19 @@ public final class WorkerPool {
 		if (!left.isEmpty()) {
 			logger.warn("Releasing {} jobs that did not finish within {}", left.size(), grace);
 		}
-		await(this::areResultsRecorded, after(PATIENCE));
+		await(this::areResultsRecorded, deadline + PATIENCE.toNanos());
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);
-		await(() -> inFlight().values().stream().allMatch((jobs) -> jobs == 0), after(SIGN_OFF));
-		this.promoter.stop(after(SIGN_OFF));
-		this.watchedEnds.stop(after(SIGN_OFF));
-		this.progress.stop(after(SIGN_OFF));
-		this.recorder.stop(after(SIGN_OFF));
-		this.heartbeat.stop(after(SIGN_OFF));
+		await(() -> inFlight().values().stream().allMatch((jobs) -> jobs == 0), afterAtMost(SIGN_OFF, end));
+		List<Loop> loops = List.of(this.promoter, this.watchedEnds, this.progress, this.recorder);
+		loops.forEach(Loop::stop);
+		long stopped = afterAtMost(SIGN_OFF, end);
+		loops.forEach((loop) -> loop.stop(stopped));
+		this.heartbeat.stop(afterAtMost(SIGN_OFF, end));
 	}
 
-	private static long after(Duration time) {
-		return System.nanoTime() + time.toNanos();
+	private static long afterAtMost(Duration time, long limit) {
+		long now = System.nanoTime();
+		return now + Math.min(time.toNanos(), limit - now);
 	}
 
 	private static void await(BooleanSupplier condition, long deadline) {

@@ -16,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.LoopHost;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.observation.WorkhorseListener;
 import org.jspecify.annotations.Nullable;
@@ -169,10 +170,21 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	/**
 	 * Deliver the results that are there, and end all other waits.
+	 * @param deadline when to stop reading results, in terms of {@link System#nanoTime()}
 	 */
-	public void stop() {
+	public void stop(long deadline) {
 		RuntimeException stopped = new CancellationException(
 				"This node is stopping or no longer serves the job store; wait for the job on another node");
+		if (!this.waiters.isEmpty()) {
+			SharedThreads.runUntil(deadline, "last-results", () -> readAll(stopped));
+		}
+		for (List<Waiter> ofJob : waitersOf(this.waiters.keySet()).values()) {
+			ofJob.forEach((waiter) -> waiter.ended.completeExceptionally(stopped));
+		}
+		stopIfIdle();
+	}
+
+	private void readAll(RuntimeException stopped) {
 		try {
 			// Large results take several statements. Later callers cannot prolong this.
 			int statements = this.waiters.size();
@@ -183,10 +195,6 @@ public final class AwaitedJobs implements WorkhorseListener {
 		catch (DataAccessException ex) {
 			stopped.addSuppressed(ex);
 		}
-		for (List<Waiter> ofJob : waitersOf(this.waiters.keySet()).values()) {
-			ofJob.forEach((waiter) -> waiter.ended.completeExceptionally(stopped));
-		}
-		stopIfIdle();
 	}
 
 	private static final class Waiter {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import dev.workhorse.autoconfigure.internal.StarterThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,15 +43,7 @@ final class RecentAnswer<T> {
 	@Nullable T get() {
 		if (System.nanoTime() - this.next >= 0 && this.asking.compareAndSet(false, true)) {
 			this.next = System.nanoTime() + FRESH.toNanos();
-			Thread asking = new Thread(this::ask, "workhorse-health");
-			asking.setDaemon(true);
-			asking.start();
-			try {
-				asking.join(PATIENCE.toMillis());
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-			}
+			StarterThreads.run("health", PATIENCE, this::ask);
 		}
 		return this.answer;
 	}

@@ -82,7 +82,10 @@ final class WorkhorseHealth {
 		details.accept("failingStores", failing);
 	}
 
-	private static String whyDown(Map<String, String> failing) {
+	private String whyDown(Map<String, String> failing) {
+		if (this.workhorse.hasStores() && this.workhorse.stores().stream().allMatch(StoreStatus::isStarting)) {
+			return "no job store has started yet";
+		}
 		return (failing.isEmpty() || failing.containsKey("heartbeat")) ? "heartbeat does not reach the database"
 				: "failing";
 	}

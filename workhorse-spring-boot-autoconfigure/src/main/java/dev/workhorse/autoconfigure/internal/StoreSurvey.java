@@ -108,11 +108,7 @@ public final class StoreSurvey<T> {
 	// The threads end when they are idle, so there is nothing to close.
 	private static Executor newThreads() {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS_PER_DATABASE, THREADS_PER_DATABASE, 100,
-				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), (task) -> {
-					Thread thread = new Thread(task, "workhorse-survey");
-					thread.setDaemon(true);
-					return thread;
-				});
+				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), StarterThreads.factory("survey"));
 		threads.allowCoreThreadTimeOut(true);
 		return threads;
 	}

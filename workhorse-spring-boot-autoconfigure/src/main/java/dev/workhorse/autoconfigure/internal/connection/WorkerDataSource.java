@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
+import dev.workhorse.autoconfigure.internal.StarterThreads;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ final class WorkerDataSource extends HikariDataSource {
 	 */
 	private static final String PLANNER_SETTINGS = "set enable_seqscan = off; set enable_bitmapscan = off; "
 			+ "set jit = off; set plan_cache_mode = force_generic_plan";
+
+	private static final Duration MAX_CLOSE = Duration.ofSeconds(1);
 
 	private final Set<PGConnection> prepared = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -68,6 +72,12 @@ final class WorkerDataSource extends HikariDataSource {
 			connection.close();
 			throw ex;
 		}
+	}
+
+	// HikariCP waits for connection attempts, which hang if the database is gone.
+	@Override
+	public void close() {
+		StarterThreads.run("pool-close", MAX_CLOSE, super::close);
 	}
 
 	private void prepare(Connection connection) throws SQLException {

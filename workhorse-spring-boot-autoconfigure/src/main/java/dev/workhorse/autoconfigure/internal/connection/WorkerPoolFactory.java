@@ -5,6 +5,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.autoconfigure.internal.StarterThreads;
 import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ final class WorkerPoolFactory {
 		// passing the configuration to the constructor would connect at once
 		HikariDataSource pool = new WorkerDataSource(source::getCredentials);
 		config.copyStateTo(pool);
+		pool.setExceptionOverride(new ReadOnlyEviction(pool, source.getExceptionOverride()));
 		return pool;
 	}
 
@@ -102,6 +104,9 @@ final class WorkerPoolFactory {
 		}
 		config.setMetricsTrackerFactory(null);
 		config.setHealthCheckRegistry(null);
+		if (config.getThreadFactory() == null) {
+			config.setThreadFactory(StarterThreads.factory("connections"));
+		}
 		// LISTEN keeps its connection
 		config.setLeakDetectionThreshold(0);
 		config.setConnectionTimeout(Math.min(config.getConnectionTimeout(), LONGEST_WAIT_MILLIS));
