@@ -295,6 +295,11 @@
 					<scope>test</scope>
 				</dependency>
 				<dependency>
+					<groupId>com.fasterxml.jackson.dataformat</groupId>
+					<artifactId>jackson-dataformat-csv</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
 					<groupId>org.projectlombok</groupId>
 					<artifactId>lombok</artifactId>
 					<scope>test</scope>

@@ -158,8 +158,8 @@ final class Jackson2Compatibility {
 	}
 
 	/**
-	 * Jackson 3 writes {@code zh-Hant-TW}, whose script Jackson 2 would read as a
-	 * country.
+	 * Jackson 3 writes language tags such as {@code zh-Hant-TW}, whose second part
+	 * Jackson 2 would always read as a country.
 	 */
 	private static final class LocaleReader extends DelegatingDeserializer {
 
@@ -176,8 +176,14 @@ final class Jackson2Compatibility {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			return (parser.hasToken(JsonToken.VALUE_STRING) && WITH_SCRIPT.matcher(parser.getText()).matches())
-					? Locale.forLanguageTag(parser.getText()) : super.deserialize(parser, context);
+			String text = (parser.hasToken(JsonToken.VALUE_STRING)) ? parser.getText() : "";
+			if (text.contains("-")) {
+				Locale tagged = Locale.forLanguageTag(text);
+				if (tagged.toLanguageTag().equals(text) || WITH_SCRIPT.matcher(text).matches()) {
+					return tagged;
+				}
+			}
+			return super.deserialize(parser, context);
 		}
 
 	}

@@ -80,14 +80,14 @@ final class Jackson2Members {
 		}
 	}
 
-	private static boolean readsObjects(BeanDeserializerBase bean) {
+	static boolean readsObjects(BeanDeserializerBase bean) {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
 				&& bean.getObjectIdReader() == null && !creators.canCreateUsingDelegate()
 				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith());
 	}
 
-	private static boolean isOpen(BeanDescription description) {
+	static boolean isOpen(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
 			return member != null && OPENING.stream().anyMatch(member::hasAnnotation);

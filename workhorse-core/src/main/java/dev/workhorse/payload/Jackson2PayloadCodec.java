@@ -38,9 +38,13 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Jackson2PayloadCodec implements PayloadCodec {
 
+	private final Jackson2Spellings spellings = new Jackson2Spellings();
+
 	private final ObjectMapper mapper;
 
 	private final ObjectMapper orderKeeping;
+
+	private final Supplier<ObjectMapper> respelling;
 
 	private final Supplier<ObjectMapper> strict;
 
@@ -83,13 +87,16 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			.setStreamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build());
 		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes())
 			.setDeserializerModifier(new Jackson2Decimals()));
-		copy.addHandler(new Jackson2Spellings());
+		copy.registerModule(new SimpleModule("workhorse-enums").setDeserializerModifier(new Jackson2Enums()));
+		copy.addHandler(this.spellings).registerModule(Jackson2Spellings.unknownProperties());
 		Jackson2Compatibility compatibility = new Jackson2Compatibility(copy);
 		copy.registerModule(compatibility.readers());
 		this.likeJackson3 = SingletonSupplier.of(() -> compatibility.writingLikeJackson3(copy));
 		this.mapper = copy;
 		this.orderKeeping = copy.copy()
 			.registerModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+		this.respelling = SingletonSupplier
+			.of(() -> this.orderKeeping.copy().registerModule(this.spellings.respeller()));
 		this.strict = SingletonSupplier.of(() -> strictCopy(copy));
 	}
 
@@ -158,12 +165,12 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
-		return TypeIds.read(json, type, (plain) -> read(this.mapper, plain, type));
+		return TypeIds.read(json, type, (plain) -> readStored(this.mapper, plain, type));
 	}
 
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
-		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
+		return TypeIds.read(json, type, (plain) -> readStored(this.orderKeeping, plain, type));
 	}
 
 	@Override
@@ -174,6 +181,10 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	@Override
 	public @Nullable List<PayloadMember> members(Type type) {
 		return Jackson2Members.of(this.strict.get(), type);
+	}
+
+	private @Nullable Object readStored(ObjectMapper mapper, String json, Type type) {
+		return this.spellings.read(() -> read(mapper, json, type), () -> read(this.respelling.get(), json, type));
 	}
 
 	private static @Nullable Object read(ObjectMapper mapper, String json, Type type) {

@@ -50,8 +50,8 @@ final class Jackson3Members {
 	static @Nullable List<PayloadMember> of(ObjectMapper mapper, Type type) {
 		JavaType javaType = mapper.constructType(type);
 		DeserializationContext context = mapper._deserializationContext();
-		if (!(context.findRootValueDeserializer(javaType) instanceof BeanDeserializerBase bean)
-				|| !readsObjects(bean, context)) {
+		if (!(context.findRootValueDeserializer(javaType) instanceof BeanDeserializerBase bean) || !readsObjects(bean)
+				|| bean.getObjectIdReader(context) != null) {
 			return null;
 		}
 		BeanDescription description = context.introspectBeanDescription(javaType);
@@ -68,14 +68,14 @@ final class Jackson3Members {
 		return members;
 	}
 
-	private static boolean readsObjects(BeanDeserializerBase bean, DeserializationContext context) {
+	static boolean readsObjects(BeanDeserializerBase bean) {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
-				&& bean.getObjectIdReader(context) == null && !creators.canCreateUsingDelegate()
+				&& !creators.canCreateUsingDelegate()
 				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith());
 	}
 
-	private static boolean isOpen(BeanDescription description) {
+	static boolean isOpen(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
 			return member != null && OPENING.stream().anyMatch(member::hasAnnotation);

@@ -8,9 +8,11 @@ import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.PrintableText;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
@@ -18,6 +20,8 @@ import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.PayloadTooDeepException;
 import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -29,6 +33,7 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
@@ -50,15 +55,26 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class Jackson3PayloadCodec implements PayloadCodec {
 
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
 	/** Parses all JSON that Workhorse accepts. */
 	private static final JsonFactory STORED = JsonFactory.builder()
 		.streamReadConstraints(
 				StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNestingDepth(1_000).build())
 		.build();
 
+	private final Jackson3Spellings spellings = new Jackson3Spellings();
+
+	private final Set<Type> withUnreadableFinalFields = ConcurrentHashMap.newKeySet();
+
 	private final JsonMapper mapper;
 
 	private final JsonMapper orderKeeping;
+
+	private final Supplier<JsonMapper> respelling;
+
+	/** Null if the application's mapper sets final fields, too. */
+	private final @Nullable Supplier<JsonMapper> withoutFinalFields;
 
 	private final Supplier<JsonMapper> strict;
 
@@ -71,6 +87,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	 * @param mapper the mapper to copy
 	 */
 	Jackson3PayloadCodec(JsonMapper mapper) {
+		boolean setsFinalFields = mapper.isEnabled(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
 		this.mapper = mapper.rebuild()
 			.deactivateDefaultTyping()
 			// a NaN written as the text "NaN" would slip through the check of the payload
@@ -81,6 +98,8 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+			// Jackson 3 writes a final field, but by default only Jackson 2 reads it
+			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			// the ResolvableType of a generic application event is not payload
 			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
 			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
@@ -88,13 +107,26 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes())
 				.setDeserializerModifier(new Jackson3Decimals()))
 			.addModule(Jackson3Compatibility.readers())
-			.addHandler(new Jackson3Spellings())
+			.addModule(new SimpleModule("workhorse-enums").setDeserializerModifier(new Jackson3Enums()))
+			.addModule(new Jackson3Ambiguities().module())
+			.addModule(Jackson3Spellings.unknownProperties())
+			.addHandler(this.spellings)
 			.build();
 		this.orderKeeping = this.mapper.rebuild()
 			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
 			.build();
+		Supplier<JsonMapper> respelling = SingletonSupplier
+			.of(() -> this.orderKeeping.rebuild().addModule(this.spellings.respeller()).build());
+		this.respelling = respelling;
+		this.withoutFinalFields = (setsFinalFields) ? null : SingletonSupplier
+			.of(() -> respelling.get().rebuild().disable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS).build());
 		this.likeJackson2 = SingletonSupplier.of(() -> Jackson3Compatibility.writingLikeJackson2(this.mapper));
-		this.strict = SingletonSupplier.of(() -> this.mapper.rebuild()
+		this.strict = SingletonSupplier.of(() -> strictCopy(this.mapper, setsFinalFields));
+	}
+
+	private static JsonMapper strictCopy(JsonMapper lenient, boolean setsFinalFields) {
+		return lenient.rebuild()
+			.configure(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, setsFinalFields)
 			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
@@ -105,7 +137,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					(config) -> config.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail))
 			.disable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL,
 					EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
-			.build());
+			.build();
 	}
 
 	private static boolean adjustsToOwnZone(DeserializationConfig config) {
@@ -173,12 +205,12 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	@Override
 	public @Nullable Object read(String json, Type type) {
-		return TypeIds.read(json, type, (plain) -> read(this.mapper, plain, type));
+		return TypeIds.read(json, type, (plain) -> readStored(this.mapper, plain, type));
 	}
 
 	@Override
 	public @Nullable Object readInOrder(String json, Type type) {
-		return TypeIds.read(json, type, (plain) -> read(this.orderKeeping, plain, type));
+		return TypeIds.read(json, type, (plain) -> readStored(this.orderKeeping, plain, type));
 	}
 
 	@Override
@@ -191,12 +223,42 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		return Jackson3Members.of(this.strict.get(), type);
 	}
 
+	private @Nullable Object readStored(JsonMapper mapper, String json, Type type) {
+		try {
+			return this.spellings.read(() -> read(mapper, json, type), () -> read(this.respelling.get(), json, type));
+		}
+		catch (PayloadException ex) {
+			return readWithoutFinalFields(json, type, ex);
+		}
+	}
+
+	// A final field may hold a collaborator of the class instead of data.
+	private @Nullable Object readWithoutFinalFields(String json, Type type, PayloadException failure) {
+		if (this.withoutFinalFields == null) {
+			throw failure;
+		}
+		Object value;
+		try {
+			value = read(this.withoutFinalFields.get(), json, type);
+		}
+		catch (PayloadException ex) {
+			throw failure;
+		}
+		if (this.withUnreadableFinalFields.add(type)) {
+			logger.warn(
+					"Ignored the final fields in {}, because Jackson cannot read '{}'. "
+							+ "Mark final fields that the handler does not need @JsonIgnore",
+					type.getTypeName(), PrintableText.of(failure.path()));
+		}
+		return value;
+	}
+
 	private @Nullable Object read(JsonMapper mapper, String json, Type type) {
 		if (type instanceof Class<?> declared && JsonNode.class.isAssignableFrom(declared)) {
 			return this.jackson2.read(json, type);
 		}
 		try {
-			return readStored(mapper, json, mapper.constructType(type));
+			return readWithinOwnLimits(mapper, json, mapper.constructType(type));
 		}
 		catch (JacksonException ex) {
 			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
@@ -213,7 +275,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		return path.toString().replaceFirst("^\\.", "");
 	}
 
-	private static @Nullable Object readStored(JsonMapper mapper, String json, JavaType type) {
+	private static @Nullable Object readWithinOwnLimits(JsonMapper mapper, String json, JavaType type) {
 		try {
 			return mapper.readValue(json, type);
 		}

@@ -1,0 +1,113 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.util.Arrays;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.jdk.EnumDeserializer;
+import tools.jackson.databind.deser.jdk.JDKKeyDeserializer;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.introspect.AnnotatedClass;
+
+/**
+ * Reads an enum by its name or its {@code toString()}, where Jackson does not know the
+ * stored spelling and would read it as {@code null}, as the default constant or as an
+ * index.
+ */
+final class Jackson3Enums extends ValueDeserializerModifier {
+
+	/**
+	 * Return the only constant that a text can mean, or else the given value.
+	 */
+	static @Nullable Object constant(Class<?> type, String text, @Nullable Object otherwise) {
+		List<?> matches = Arrays.stream(type.getEnumConstants())
+			.filter((constant) -> text.equals(((Enum<?>) constant).name()) || text.equals(constant.toString()))
+			.toList();
+		return (matches.size() == 1) ? matches.get(0) : otherwise;
+	}
+
+	@Override
+	public ValueDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
+			BeanDescription.Supplier bean, ValueDeserializer<?> deserializer) {
+		return (deserializer instanceof EnumDeserializer) ? new ValueReader(deserializer, Constants.of(config, type))
+				: deserializer;
+	}
+
+	@Override
+	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
+		boolean standard = keys instanceof JDKKeyDeserializer;
+		return (type.isEnumType() && standard) ? new KeyReader(keys, Constants.of(config, type)) : keys;
+	}
+
+	private record Constants(Class<?> type, @Nullable Object fallback) {
+
+		static Constants of(DeserializationConfig config, JavaType type) {
+			AnnotatedClass annotated = config.classIntrospectorInstance().introspectClassAnnotations(type);
+			Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
+			return new Constants(type.getRawClass(),
+					config.getAnnotationIntrospector().findDefaultEnumValue(config, annotated, constants));
+		}
+
+		@Nullable Object correct(String text, @Nullable Object read) {
+			boolean unknown = read == null || read.equals(this.fallback) || isIndex(text, read);
+			return (unknown) ? constant(this.type, text, read) : read;
+		}
+
+		private static boolean isIndex(String text, Object read) {
+			return !text.isEmpty() && Character.isDigit(text.charAt(0)) && read instanceof Enum<?> constant
+					&& text.equals(Integer.toString(constant.ordinal()));
+		}
+
+	}
+
+	private static final class ValueReader extends DelegatingDeserializer {
+
+		private final Constants constants;
+
+		ValueReader(ValueDeserializer<?> plain, Constants constants) {
+			super(plain);
+			this.constants = constants;
+		}
+
+		@Override
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
+			return new ValueReader(plain, this.constants);
+		}
+
+		@Override
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
+			String text = (parser.hasToken(JsonToken.VALUE_STRING)) ? parser.getString() : null;
+			Object read = super.deserialize(parser, context);
+			return (text != null) ? this.constants.correct(text, read) : read;
+		}
+
+	}
+
+	private static final class KeyReader extends KeyDeserializer {
+
+		private final KeyDeserializer plain;
+
+		private final Constants constants;
+
+		KeyReader(KeyDeserializer plain, Constants constants) {
+			this.plain = plain;
+			this.constants = constants;
+		}
+
+		@Override
+		public @Nullable Object deserializeKey(String key, DeserializationContext context) {
+			return this.constants.correct(key, this.plain.deserializeKey(key, context));
+		}
+
+	}
+
+}
