@@ -21,7 +21,7 @@ import org.springframework.util.ObjectUtils;
  */
 final class LostProperties {
 
-	private static final int MAX_OBJECTS = 200;
+	static final int MAX_OBJECTS = 200;
 
 	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -79,7 +79,9 @@ final class LostProperties {
 			Object value = state.read(given);
 			// a subclass may have been read as its declared superclass
 			Object copied = (state.field().getDeclaringClass().isInstance(copy)) ? state.read(copy) : null;
-			if (state.writeOnly() || (isUnset(copied) && !isUnset(value))) {
+			// a lost field keeps its initial value, which need not be empty
+			boolean changed = state.doubtful() && state.isComparable() && value != null && !value.equals(copied);
+			if (state.writeOnly() || changed || (isUnset(copied) && !isUnset(value))) {
 				this.losses.add(new Loss(place, (state.fluent()) ? Kind.FLUENT_VALUE : Kind.VALUE));
 			}
 			else {
@@ -88,11 +90,11 @@ final class LostProperties {
 		}
 	}
 
-	private static boolean isScalar(Object value) {
+	static boolean isScalar(Object value) {
 		return value instanceof CharSequence || value instanceof Number || value instanceof Enum;
 	}
 
-	private static boolean isUnset(@Nullable Object value) {
+	static boolean isUnset(@Nullable Object value) {
 		return ObjectUtils.isEmpty(value) || Boolean.FALSE.equals(value)
 				|| (value instanceof Number number && number.doubleValue() == 0);
 	}

@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Reads the first value of each class back from its JSON and reports what did not
- * survive. Most findings are warnings, because a handler may read the JSON as another
- * class or may not need the property. Messages never contain values.
+ * Reads the first value of each class back from its JSON, and those in which one of its
+ * {@link DoubtfulFields} changes, and reports what did not survive. Most findings are
+ * warnings, because a handler may read the JSON as another class or may not need the
+ * property. Messages never contain values.
  */
 public final class RoundTripCheck {
 
@@ -35,6 +36,10 @@ public final class RoundTripCheck {
 	private static final int MAX_SAMPLE_LENGTH = 1 << 20;
 
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
+
+	private final Map<Class<?>, DoubtfulFields> unsettled = new ConcurrentHashMap<>();
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private final KotlinFailures failures = new KotlinFailures();
 
@@ -88,19 +93,64 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Log what a value loses, unless its class has been checked. For a collection or map,
-	 * check the class of its first element.
+	 * Log what a value loses, unless its class has been checked with such values. For a
+	 * collection or map, check the class of its first element.
 	 */
 	public void warnOnce(@Nullable Object value) {
 		this.failures.warnOnce(value);
 		Object sample = (value instanceof Map<?, ?> map) ? map.values() : value;
 		if (sample instanceof Collection<?> elements) {
 			Iterator<?> iterator = elements.iterator();
-			sample = (iterator.hasNext()) ? iterator.next() : null;
+			boolean settled = false;
+			for (int i = 0; !settled && i < LostProperties.MAX_OBJECTS && iterator.hasNext(); i++) {
+				settled = examine(iterator.next());
+			}
 		}
-		if (sample != null && !this.checked.contains(sample.getClass()) && this.checked.add(sample.getClass())
-				&& (sample instanceof ZonedDateTime || !StateField.of(sample.getClass()).isEmpty())) {
-			warn(sample);
+		else {
+			examine(sample);
+		}
+	}
+
+	/**
+	 * Check a value if it can show something new.
+	 * @return whether no further value of its class can
+	 */
+	private boolean examine(@Nullable Object value) {
+		if (value == null) {
+			return true;
+		}
+		Class<?> type = value.getClass();
+		boolean first = !this.checked.contains(type) && this.checked.add(type);
+		if (first && !(value instanceof ZonedDateTime) && StateField.of(type).isEmpty()) {
+			return true;
+		}
+		if (seesNewValue(value, first) || first) {
+			warn(value);
+		}
+		return !this.unsettled.containsKey(type);
+	}
+
+	private boolean seesNewValue(Object value, boolean first) {
+		Class<?> type = value.getClass();
+		try {
+			DoubtfulFields fields = (first) ? new DoubtfulFields(value) : this.unsettled.get(type);
+			if (fields == null) {
+				return false;
+			}
+			boolean seen = fields.seesNewValue(value);
+			if (fields.isSettled()) {
+				this.unsettled.remove(type);
+			}
+			else if (first) {
+				this.unsettled.put(type, fields);
+			}
+			return seen;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// a field that Jackson never touches may be a lazy collection, or of a
+			// missing class
+			this.unsettled.remove(type);
+			return false;
 		}
 	}
 
@@ -109,6 +159,7 @@ public final class RoundTripCheck {
 		try {
 			Object copy = this.codec.read(this.codec.write(value), value.getClass());
 			Set<Loss> losses = LostProperties.between(value, copy, this::warnOnce);
+			losses.removeIf((loss) -> !this.reported.add(name + " " + loss.path()));
 			List<String> zones = losses.stream().filter((loss) -> loss.kind() == Kind.ZONE).map(Loss::path).toList();
 			if (!zones.isEmpty()) {
 				logger
@@ -122,6 +173,7 @@ public final class RoundTripCheck {
 			}
 		}
 		catch (RuntimeException ex) {
+			this.unsettled.remove(value.getClass());
 			logger
 				.warn("{} cannot be read back from its JSON ({}), so a handler or step that reads this class will fail. "
 						+ "Give it and the classes of its properties a @JsonCreator, and annotate abstract types with "

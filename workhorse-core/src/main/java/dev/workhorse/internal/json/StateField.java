@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
@@ -28,8 +29,9 @@ import org.springframework.util.StringUtils;
  * @param field the accessible field
  * @param fluent whether it has an accessor of the same name that Jackson overlooks
  * @param writeOnly whether it is declared to be read from JSON but never written
+ * @param doubtful whether Jackson's conventions do not promise that it survives
  */
-record StateField(Field field, boolean fluent, boolean writeOnly) {
+record StateField(Field field, boolean fluent, boolean writeOnly, boolean doubtful) {
 
 	private static final List<String> LIBRARIES = List.of("java.", "com.fasterxml.jackson.", "tools.jackson.",
 			"kotlin.");
@@ -56,6 +58,14 @@ record StateField(Field field, boolean fluent, boolean writeOnly) {
 		return ReflectionUtils.getField(this.field, owner);
 	}
 
+	/**
+	 * Whether a surviving value is always equal to its copy.
+	 */
+	boolean isComparable() {
+		Class<?> type = this.field.getType();
+		return ClassUtils.isPrimitiveOrWrapper(type) || type.isEnum() || type == String.class;
+	}
+
 	private static StateField describe(Class<?> type, Field field) {
 		List<JsonProperty> declared = members(type, field)
 			.map((member) -> AnnotatedElementUtils.findMergedAnnotation(member, JsonProperty.class))
@@ -63,8 +73,19 @@ record StateField(Field field, boolean fluent, boolean writeOnly) {
 			.toList();
 		boolean fluent = !type.isRecord() && declared.isEmpty()
 				&& ReflectionUtils.findMethod(type, field.getName()) != null;
-		return new StateField(field, fluent,
-				declared.stream().anyMatch((property) -> property.access() == JsonProperty.Access.WRITE_ONLY));
+		List<JsonProperty.Access> access = declared.stream().map(JsonProperty::access).toList();
+		boolean found = type.isRecord() || !declared.isEmpty() || Modifier.isPublic(field.getModifiers())
+				|| hasBeanGetter(type, field);
+		return new StateField(field, fluent, access.contains(JsonProperty.Access.WRITE_ONLY),
+				!found || access.contains(JsonProperty.Access.READ_ONLY));
+	}
+
+	// Jackson does not link getEMail() to eMail, or isGiven() to isGiven.
+	private static boolean hasBeanGetter(Class<?> type, Field field) {
+		String name = field.getName();
+		boolean plain = name.chars().limit(2).noneMatch(Character::isUpperCase);
+		return plain && Stream.of("get", "is")
+			.anyMatch((prefix) -> ClassUtils.hasMethod(type, prefix + StringUtils.capitalize(name)));
 	}
 
 	private static boolean isState(Field field) {

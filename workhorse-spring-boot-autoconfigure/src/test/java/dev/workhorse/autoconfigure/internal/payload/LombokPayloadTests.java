@@ -1,10 +1,12 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import javax.tools.ToolProvider;
 
@@ -63,13 +65,35 @@ class LombokPayloadTests {
 			}
 			""";
 
+	/** Compiled with parameter names, so that Jackson finds the constructors. */
+	private static final String FLAGS = """
+			import com.fasterxml.jackson.annotation.JsonProperty;
+			import lombok.Value;
+
+			public class Flags extends Payloads {
+				@Value
+				public static class Consent { String user; boolean isGiven; }
+
+				@Value
+				public static class Cured { String user; @JsonProperty("isGiven") boolean isGiven; }
+
+				public static Object refused = new Consent("ada", false);
+				public static Object given = new Consent("ada", true);
+				public static Object curedRefused = new Cured("ada", false);
+				public static Object curedGiven = new Cured("ada", true);
+			}
+			""";
+
 	@AutoClose
 	private static URLClassLoader compiled;
 
 	private final PayloadCodec codec;
 
+	private final RoundTripCheck check;
+
 	LombokPayloadTests(int jackson) {
 		this.codec = (jackson == 2) ? new Jackson2PayloadCodec() : new Jackson3PayloadCodec(new JsonMapper());
+		this.check = new RoundTripCheck(this.codec);
 	}
 
 	@BeforeAll
@@ -78,13 +102,19 @@ class LombokPayloadTests {
 				lombok.jacksonized.jacksonVersion += 2
 				lombok.jacksonized.jacksonVersion += 3
 				""");
-		Path source = Files.writeString(directory.resolve("Payloads.java"), SOURCE);
-		assertThat(ToolProvider.getSystemJavaCompiler()
-			.run(null, null, null, "-processor", "lombok.launch.AnnotationProcessorHider$AnnotationProcessor", "-cp",
-					System.getProperty("java.class.path"), "-d", directory.toString(), source.toString()))
-			.isZero();
+		compile(Files.writeString(directory.resolve("Payloads.java"), SOURCE), "-g");
+		compile(Files.writeString(directory.resolve("Flags.java"), FLAGS), "-parameters");
 		compiled = new URLClassLoader(new URL[] { directory.toUri().toURL() },
 				LombokPayloadTests.class.getClassLoader());
+	}
+
+	private static void compile(Path source, String option) {
+		String directory = String.valueOf(source.getParent());
+		assertThat(ToolProvider.getSystemJavaCompiler()
+			.run(null, null, null, option, "-processor", "lombok.launch.AnnotationProcessorHider$AnnotationProcessor",
+					"-cp", System.getProperty("java.class.path") + File.pathSeparator + directory, "-d", directory,
+					source.toString()))
+			.isZero();
 	}
 
 	@ParameterizedTest
@@ -107,9 +137,26 @@ class LombokPayloadTests {
 			.withMessageContaining("Fluent.id");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "refused", "given" })
+	void lostFlagIsReportedOnceWhicheverValueComesFirst(String first, CapturedOutput output) throws Exception {
+		for (String name : List.of(first, "refused", "given", "given")) {
+			checked(name);
+		}
+		assertThat(output).containsOnlyOnce("loses [Consent.isGiven]");
+	}
+
+	@Test
+	void flagWithTheRecommendedAnnotationArrives(CapturedOutput output) throws Exception {
+		checked("curedRefused");
+		Object given = checked("curedGiven");
+		assertThat(this.codec.read(this.codec.write(given), given.getClass())).isEqualTo(given);
+		assertThat(output).doesNotContain("read back");
+	}
+
 	private Object checked(String name) throws ReflectiveOperationException {
-		Object payload = compiled.loadClass("Payloads").getField(name).get(null);
-		new RoundTripCheck(this.codec).checkPayload(payload, this.codec.write(payload));
+		Object payload = compiled.loadClass("Flags").getField(name).get(null);
+		this.check.checkPayload(payload, this.codec.write(payload));
 		return payload;
 	}
 

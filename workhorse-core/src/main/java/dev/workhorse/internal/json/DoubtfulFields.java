@@ -1,0 +1,191 @@
+package dev.workhorse.internal.json;
+
+import java.lang.reflect.Field;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+
+/**
+ * Watches the {@linkplain StateField#doubtful() doubtful} fields within the values of one
+ * class. A field that is lost looks intact while it has its initial value, so each is
+ * watched until it has had two values. Most classes have none.
+ */
+final class DoubtfulFields {
+
+	/** The bound of a type variable can refer to itself. */
+	private static final int MAX_GENERICS_DEPTH = 5;
+
+	/** The fields that lead to a doubtful one. */
+	private final Set<Field> routes = ConcurrentHashMap.newKeySet();
+
+	/** The doubtful fields that have not had two values. */
+	private final Set<Field> watched = ConcurrentHashMap.newKeySet();
+
+	private final Map<Field, Integer> firstValues = new ConcurrentHashMap<>();
+
+	/**
+	 * Find the fields from the declared types, and from the first value where those do
+	 * not tell, as in an {@code Envelope<T>}.
+	 */
+	DoubtfulFields(Object first) {
+		Set<Class<?>> explored = new HashSet<>();
+		Map<Field, Set<Class<?>>> holds = new HashMap<>();
+		new Walk((state) -> true, (holder, owner, state, value) -> {
+			explore(owner, explored, holds);
+			if (holder != null) {
+				holds.computeIfAbsent(holder, (key) -> new HashSet<>()).add(owner);
+			}
+		}).visit(null, first);
+		boolean grown = !this.watched.isEmpty();
+		while (grown) {
+			grown = this.routes.addAll(holds.keySet()
+				.stream()
+				.filter((field) -> holds.get(field).stream().anyMatch(this::leadsToDoubt))
+				.toList());
+		}
+	}
+
+	private void explore(Class<?> type, Set<Class<?>> explored, Map<Field, Set<Class<?>>> holds) {
+		if (!explored.add(type)) {
+			return;
+		}
+		for (StateField state : StateField.of(type)) {
+			if (state.doubtful()) {
+				this.watched.add(state.field());
+			}
+			Set<Class<?>> declared = new HashSet<>();
+			collect(ResolvableType.forField(state.field(), type), 0, declared);
+			holds.computeIfAbsent(state.field(), (key) -> new HashSet<>()).addAll(declared);
+			declared.forEach((each) -> explore(each, explored, holds));
+		}
+	}
+
+	private static void collect(ResolvableType type, int depth, Set<Class<?>> found) {
+		Class<?> raw = type.resolve();
+		if (raw == null || raw.isEnum() || depth == MAX_GENERICS_DEPTH) {
+			return;
+		}
+		found.add(raw);
+		collect(type.getComponentType(), depth + 1, found);
+		Stream.of(type.getGenerics()).forEach((argument) -> collect(argument, depth + 1, found));
+		JsonSubTypes subtypes = raw.getAnnotation(JsonSubTypes.class);
+		if (subtypes != null) {
+			Stream.of(subtypes.value()).forEach((subtype) -> found.add(subtype.value()));
+		}
+		if (raw.isSealed()) {
+			found.addAll(List.of(raw.getPermittedSubclasses()));
+		}
+	}
+
+	private boolean leadsToDoubt(Class<?> type) {
+		return StateField.of(type).stream().anyMatch(this::isFollowed);
+	}
+
+	private boolean isFollowed(StateField state) {
+		return this.watched.contains(state.field()) || this.routes.contains(state.field());
+	}
+
+	boolean isSettled() {
+		return this.watched.isEmpty();
+	}
+
+	/**
+	 * Return whether a watched field has its first or second value in the given one.
+	 */
+	boolean seesNewValue(Object root) {
+		AtomicBoolean seen = new AtomicBoolean();
+		new Walk(this::isFollowed, (holder, owner, state, value) -> {
+			if (this.watched.contains(state.field()) && isNew(state, value)) {
+				seen.set(true);
+			}
+		}).visit(null, root);
+		return seen.get();
+	}
+
+	private boolean isNew(StateField state, @Nullable Object value) {
+		// only a hash is kept, because values may be secret
+		int current = (state.isComparable()) ? Objects.hashCode(value)
+				: Boolean.hashCode(LostProperties.isUnset(value));
+		Integer first = this.firstValues.get(state.field());
+		if (first == null) {
+			this.firstValues.putIfAbsent(state.field(), current);
+			return true;
+		}
+		return first != current && this.watched.remove(state.field());
+	}
+
+	/**
+	 * Visits the fields of a bounded number of objects.
+	 */
+	private static final class Walk {
+
+		private final Predicate<StateField> followed;
+
+		private final Visitor visitor;
+
+		private int remaining = LostProperties.MAX_OBJECTS;
+
+		Walk(Predicate<StateField> followed, Visitor visitor) {
+			this.followed = followed;
+			this.visitor = visitor;
+		}
+
+		void visit(@Nullable Field holder, @Nullable Object value) {
+			if (value == null || LostProperties.isScalar(value) || this.remaining-- <= 0) {
+				return;
+			}
+			Iterator<?> elements = elements(value).iterator();
+			for (int i = 0; i < LostProperties.MAX_OBJECTS && this.remaining > 0 && elements.hasNext(); i++) {
+				visit(holder, elements.next());
+			}
+			for (StateField state : StateField.of(value.getClass())) {
+				if (this.followed.test(state)) {
+					Object content = state.read(value);
+					this.visitor.visit(holder, value.getClass(), state, content);
+					visit(state.field(), content);
+				}
+			}
+		}
+
+		private static Collection<?> elements(Object value) {
+			if (value instanceof Map<?, ?> map) {
+				return map.values();
+			}
+			if (value instanceof Optional<?> optional) {
+				return optional.stream().toList();
+			}
+			if (value instanceof Object[] array) {
+				return Arrays.asList(array);
+			}
+			return (value instanceof Collection<?> collection) ? collection : List.of();
+		}
+
+	}
+
+	@FunctionalInterface
+	private interface Visitor {
+
+		/**
+		 * Visit a field of an object, which the holder refers to unless it is the root.
+		 */
+		void visit(@Nullable Field holder, Class<?> owner, StateField state, @Nullable Object value);
+
+	}
+
+}
