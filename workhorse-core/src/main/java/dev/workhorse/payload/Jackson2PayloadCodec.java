@@ -68,7 +68,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	 * @param mapper the mapper to copy
 	 */
 	public Jackson2PayloadCodec(ObjectMapper mapper) {
-		ObjectMapper copy = mapper.copy();
+		ObjectMapper copy = Jackson2Copy.of(mapper);
 		copy.deactivateDefaultTyping();
 		// other versions of the type wrote what is stored
 		copy.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,

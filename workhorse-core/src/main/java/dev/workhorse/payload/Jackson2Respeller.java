@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -133,7 +134,7 @@ final class Jackson2Respeller extends BeanDeserializerModifier {
 			for (String name : unknown) {
 				List<String> candidates = this.expected.getOrDefault(fold(name), List.of());
 				if (candidates.size() == 1 && !members.containsKey(candidates.get(0))) {
-					members.put(candidates.get(0), members.remove(name));
+					members.put(candidates.get(0), Objects.requireNonNull(members.remove(name)));
 					reportRename(name, candidates.get(0));
 				}
 			}

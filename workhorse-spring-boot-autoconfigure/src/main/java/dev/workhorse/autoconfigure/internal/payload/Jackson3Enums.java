@@ -62,6 +62,7 @@ final class Jackson3Enums extends ValueDeserializerModifier {
 			return (unknown) ? constant(this.type, text, read) : read;
 		}
 
+		@SuppressWarnings("EnumOrdinal")
 		private static boolean isIndex(String text, Object read) {
 			return !text.isEmpty() && Character.isDigit(text.charAt(0)) && read instanceof Enum<?> constant
 					&& text.equals(Integer.toString(constant.ordinal()));

@@ -1,15 +1,28 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Payloads are written the way the application writes JSON elsewhere. To be imported in
@@ -17,11 +30,45 @@ import org.springframework.context.annotation.Configuration;
  */
 public final class PayloadCodecConfigurations {
 
+	private static final String MAPPER = "workhorse.payload.mapper";
+
+	/** The properties with which an application on Spring Boot 4 keeps Jackson 2. */
+	private static final List<String> PREFERENCES = List.of("spring.graphql.rsocket.preferred-json-mapper",
+			"spring.http.codecs.preferred-json-mapper", "spring.http.converters.preferred-json-mapper",
+			"spring.rsocket.preferred-mapper", "spring.websocket.messaging.preferred-json-mapper");
+
 	private PayloadCodecConfigurations() {
 	}
 
+	static @Nullable Mapper chosenMapper(Environment environment) {
+		return Binder.get(environment).bind(MAPPER, Mapper.class).orElse(null);
+	}
+
+	static boolean prefersJackson2(Environment environment) {
+		return PREFERENCES.stream().anyMatch((name) -> "jackson2".equalsIgnoreCase(environment.getProperty(name)));
+	}
+
 	/**
-	 * With the application's Jackson 3.
+	 * Create a codec on the only or primary mapper. A mapper of CSV, XML or another
+	 * format says nothing about the application's JSON.
+	 */
+	static Jackson2PayloadCodec jackson2Codec(ObjectProvider<ObjectMapper> mappers) {
+		ObjectMapper unique = mappers.getIfUnique();
+		List<ObjectMapper> json = ((unique != null && writesJson(unique)) ? Stream.of(unique) : mappers.stream())
+			.filter(PayloadCodecConfigurations::writesJson)
+			.toList();
+		return (unique != null && json.size() == 1) ? new Jackson2PayloadCodec(json.get(0))
+				: new Jackson2PayloadCodec();
+	}
+
+	// A subclass of the JSON factory has no format name unless it declares one.
+	private static boolean writesJson(ObjectMapper mapper) {
+		String format = mapper.getFactory().getFormatName();
+		return format == null || format.equals(JsonFactory.FORMAT_NAME_JSON);
+	}
+
+	/**
+	 * With the application's Jackson 3, and with its Jackson 2 if it has kept that.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(JsonMapper.class)
@@ -30,8 +77,21 @@ public final class PayloadCodecConfigurations {
 	public static class Jackson3 {
 
 		@Bean
-		Jackson3PayloadCodec workhorsePayloadCodec(JsonMapper mapper) {
-			return new Jackson3PayloadCodec(mapper);
+		PayloadCodec workhorsePayloadCodec(JsonMapper mapper, ObjectProvider<ObjectMapper> jackson2,
+				Environment environment) {
+			PayloadCodec jackson3 = new Jackson3PayloadCodec(mapper);
+			Mapper chosen = chosenMapper(environment);
+			if (chosen == null && !prefersJackson2(environment)) {
+				return jackson3;
+			}
+			return new TwoMappersCodec(jackson2Codec(jackson2), jackson3, (chosen != null) ? chosen : Mapper.JACKSON3);
+		}
+
+		@Bean
+		StoredJsonWriter workhorseStoredJsonWriter(@Qualifier("workhorsePayloadCodec") PayloadCodec codec,
+				ObjectProvider<Jobs> jobs, ObjectProvider<JobHandlerBeans> handlers, Environment environment) {
+			boolean open = chosenMapper(environment) == null;
+			return new StoredJsonWriter((open && codec instanceof TwoMappersCodec both) ? both : null, jobs, handlers);
 		}
 
 	}
@@ -41,12 +101,19 @@ public final class PayloadCodecConfigurations {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(PayloadCodec.class)
-	@ConditionalOnSingleCandidate(ObjectMapper.class)
 	public static class Jackson2 {
 
+		Jackson2(Environment environment) {
+			if (chosenMapper(environment) == Mapper.JACKSON3) {
+				throw new StartupException(MAPPER + " is jackson3, but there is no single JsonMapper bean of Jackson 3",
+						"Add spring-boot-starter-jackson, mark one JsonMapper @Primary, or remove the property", null);
+			}
+		}
+
 		@Bean
-		Jackson2PayloadCodec workhorsePayloadCodec(ObjectMapper mapper) {
-			return new Jackson2PayloadCodec(mapper);
+		@ConditionalOnSingleCandidate(ObjectMapper.class)
+		Jackson2PayloadCodec workhorsePayloadCodec(ObjectProvider<ObjectMapper> mappers) {
+			return jackson2Codec(mappers);
 		}
 
 	}

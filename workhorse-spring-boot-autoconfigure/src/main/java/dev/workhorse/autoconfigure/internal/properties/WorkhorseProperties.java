@@ -75,11 +75,26 @@ public record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Key
 	}
 
 	/**
-	 * Payload limits.
+	 * How payloads are stored.
 	 *
 	 * @param maxSize Maximum size of a payload or result as JSON, up to 16MB
+	 * @param mapper Mapper that writes JSON if the application has both Jacksons and no
+	 * PayloadCodec bean. JSON that the other one wrote stays readable
 	 */
-	public record Payload(@DefaultValue("1MB") DataSize maxSize) {
+	public record Payload(@DefaultValue("1MB") DataSize maxSize, @Nullable Mapper mapper) {
+
+	}
+
+	/**
+	 * A generation of Jackson.
+	 */
+	public enum Mapper {
+
+		/** The {@code ObjectMapper} of Jackson 2. */
+		JACKSON2,
+
+		/** The {@code JsonMapper} of Jackson 3. */
+		JACKSON3
 
 	}
 

@@ -18,17 +18,20 @@ import org.springframework.context.annotation.Import;
 @SuppressWarnings({ "deprecation", "removal" })
 final class BootMappers {
 
-	static final ApplicationContextRunner TWO = application(Jackson2AutoConfiguration.class);
+	static final Class<?> JACKSON2 = Jackson2AutoConfiguration.class;
 
-	static final ApplicationContextRunner THREE = application(JacksonAutoConfiguration.class);
+	static final Class<?> JACKSON3 = JacksonAutoConfiguration.class;
 
-	static final ApplicationContextRunner BOTH = application(Jackson2AutoConfiguration.class,
-			JacksonAutoConfiguration.class);
+	static final ApplicationContextRunner TWO = application(JACKSON2);
+
+	static final ApplicationContextRunner THREE = application(JACKSON3);
+
+	static final ApplicationContextRunner BOTH = application(JACKSON2, JACKSON3);
 
 	private BootMappers() {
 	}
 
-	static ApplicationContextRunner application(Class<?>... mappers) {
+	private static ApplicationContextRunner application(Class<?>... mappers) {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(mappers))
 			.withConfiguration(AutoConfigurations.of(Codecs.class));
 	}

@@ -198,7 +198,7 @@ class JacksonDefaultsTests {
 
 	}
 
-	static class Basket {
+	public static class Basket {
 
 		public final String owner;
 
@@ -219,7 +219,7 @@ class JacksonDefaultsTests {
 
 	}
 
-	static class Link {
+	public static class Link {
 
 		private String address = "";
 
@@ -243,7 +243,7 @@ class JacksonDefaultsTests {
 
 		public int id;
 
-		public final Supplier<String> rule = () -> "net";
+		public final Supplier<String> rule = String::new;
 
 		static Priced of(int id) {
 			Priced priced = new Priced();
@@ -253,7 +253,7 @@ class JacksonDefaultsTests {
 
 	}
 
-	static class Overlooked {
+	public static class Overlooked {
 
 		public int id;
 

@@ -1,0 +1,73 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.workhorse.payload.PayloadException;
+
+/**
+ * Counts the texts, numbers and booleans that JSON has under each path of member names.
+ * Values and their order do not count, since a deserializer may normalize them.
+ */
+final class JsonShape {
+
+	private static final JsonFactory PARSERS = JsonFactory.builder()
+		.streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
+		.build();
+
+	/** Paths are hashed, because together they can be far longer than the JSON. */
+	private final Map<Long, Integer> counts = new HashMap<>();
+
+	JsonShape(String json) {
+		Deque<Long> objects = new ArrayDeque<>();
+		long path = 0;
+		try (JsonParser parser = PARSERS.createParser(json)) {
+			for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+				switch (token) {
+					case START_OBJECT -> objects.push(path);
+					case END_OBJECT -> path = objects.pop();
+					case FIELD_NAME -> path = extend(objects.element(), parser.currentName());
+					case VALUE_STRING -> count(path, "text");
+					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> count(path, "number");
+					case VALUE_TRUE, VALUE_FALSE -> count(path, "boolean");
+					default -> {
+						// the elements of an array share its path, and null is no value
+					}
+				}
+			}
+		}
+		catch (IOException ex) {
+			throw new PayloadException("The text is not JSON; store valid JSON", ex);
+		}
+	}
+
+	private void count(long path, String kind) {
+		this.counts.merge(extend(path, kind), 1, Integer::sum);
+	}
+
+	private static long extend(long path, String name) {
+		return (path + name.hashCode() + 1) * 0x9E3779B97F4A7C15L;
+	}
+
+	int size() {
+		return this.counts.values().stream().mapToInt(Integer::intValue).sum();
+	}
+
+	/**
+	 * Count the values that other JSON lacks, or has as another kind.
+	 */
+	int missingFrom(JsonShape other) {
+		return this.counts.entrySet()
+			.stream()
+			.mapToInt((place) -> Math.max(0, place.getValue() - other.counts.getOrDefault(place.getKey(), 0)))
+			.sum();
+	}
+
+}
