@@ -17,12 +17,13 @@ import org.springframework.core.ParameterizedTypeReference;
 /**
  * The running attempt, as its handler sees it. Valid until the handler returns.
  * <p>
- * A handler can take steps that survive retries, crashes and restarts: checkpoints,
- * sleeps, children and waits for events. Each step has a unique name within its job, 1 to
- * 256 UTF-8 bytes. A wait exits the handler with {@link SuspendExecution}. Afterwards the
- * handler runs again from the top, and finished steps return their stored values. Steps
- * are found by name, in any order; take them on the handler's own thread. Code between
- * steps is repeated. A wait commits the {@code @Transactional} methods that it leaves.
+ * A handler can take steps that survive retries, crashes and restarts: effects,
+ * checkpoints, sleeps, children and waits for events. Each step has a unique name within
+ * its job, 1 to 256 UTF-8 bytes. A wait exits the handler with {@link SuspendExecution}.
+ * Afterwards the handler runs again from the top, and finished steps return their stored
+ * values. Steps are found by name, in any order; take them on the handler's own thread.
+ * Code between steps is repeated. A wait commits the {@code @Transactional} methods that
+ * it leaves.
  */
 public interface JobContext {
 
@@ -110,7 +111,8 @@ public interface JobContext {
 	 * Compute a value and store it. Later attempts get the stored value without running
 	 * the work. If the node dies before the value is stored, the work runs again. Joins
 	 * any transaction on the job store's {@code DataSource}, including that of a
-	 * transactional handler.
+	 * transactional handler, so a rollback repeats the work. For work that calls another
+	 * system, use {@link #effect(String, Class, Callable)}.
 	 * <p>
 	 * If the work throws, nothing is stored and the exception propagates unchanged, even
 	 * a checked one.
@@ -137,6 +139,45 @@ public interface JobContext {
 	 */
 	<T extends @Nullable Object> T checkpoint(String name, ParameterizedTypeReference<T> type,
 			Callable<? extends T> work);
+
+	/**
+	 * Call another system, and store its answer at once, outside any transaction of the
+	 * handler. No rollback repeats the work, and a {@linkplain JobFailure#steps() failure
+	 * handler} sees the step. In all other ways this is a
+	 * {@linkplain #checkpoint(String, Class, Callable) checkpoint}, and you can change
+	 * one into the other while jobs are stored.
+	 * <p>
+	 * The work runs again if the attempt ends before the value is stored, as when its
+	 * node dies, so pass an idempotency key to the other system. The work itself still
+	 * runs in the handler's transaction. Write to your database after this call, because
+	 * a rollback would lose a write inside it permanently.
+	 * @param <T> the type of the value
+	 * @param name the name of the step; reusing it returns the first value
+	 * @param type the type to read the stored JSON as
+	 * @param work makes the call and returns its answer, at most 1 MiB of JSON; may be
+	 * {@code null}
+	 * @return the value
+	 * @throws PermanentFailureException if the value cannot be written as JSON
+	 * @throws LeaseLostException if the attempt has lost its lease; the work does not
+	 * begin if the node already knows that
+	 */
+	default <T extends @Nullable Object> T effect(String name, Class<T> type, Callable<? extends T> work) {
+		return checkpoint(name, type, work);
+	}
+
+	/**
+	 * Call another system, and store its answer of a generic type at once.
+	 * @param <T> the type of the value
+	 * @param name the name of the step
+	 * @param type the type that the value is read as
+	 * @param work makes the call and returns its answer
+	 * @return the value
+	 * @see #effect(String, Class, Callable)
+	 */
+	default <T extends @Nullable Object> T effect(String name, ParameterizedTypeReference<T> type,
+			Callable<? extends T> work) {
+		return checkpoint(name, type, work);
+	}
 
 	/**
 	 * Release the worker and resume later, in the same attempt. The duration counts from

@@ -41,10 +41,10 @@ public interface JobFailure {
 	int attempts();
 
 	/**
-	 * The steps that the job has finished: its checkpoints and the waits that received an
-	 * event or signal, in the order in which it reached them, then the children that have
-	 * succeeded. A checkpoint whose work threw or lost its node is not among them,
-	 * although it may have had an effect.
+	 * The steps that the job has finished: its effects, checkpoints and the waits that
+	 * received an event or signal, in the order in which it reached them, then the
+	 * children that have succeeded. A step whose work threw or lost its node is not among
+	 * them, although it may have had an effect.
 	 * @return their names
 	 */
 	List<String> steps();

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.durable.EffectWriter;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.transaction.DatabaseGuard;
 import dev.workhorse.internal.transaction.OwnConnections;
@@ -43,6 +44,8 @@ final class StoreDatabase {
 
 	/** Two threads, so that one long migration does not hold up the other stores. */
 	final ScheduledExecutorService starts = SharedThreads.create("stores-start", 2);
+
+	final ScheduledExecutorService effects = EffectWriter.newThread();
 
 	private @Nullable AutoCloseable ownPool;
 

@@ -23,6 +23,9 @@ import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.durable.EffectWriter;
+import dev.workhorse.internal.durable.StepSupport;
+import dev.workhorse.internal.durable.StepWarnings;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.event.PostgresSubscriptions;
 import dev.workhorse.internal.failure.FailureHandlers;
@@ -211,7 +214,10 @@ final class StoreRuntime {
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events,
-				(type) -> FailureHandlers.existsFor(type, this.handlers.values()));
+				new StepSupport(
+						new StepWarnings(transaction,
+								(type) -> FailureHandlers.existsFor(type, this.handlers.values())),
+						(this.manual) ? null : new EffectWriter(workerJdbc, database.effects)));
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;

@@ -85,7 +85,9 @@ final class RetryTraffic implements Traffic {
 	public List<HandlerDefinition> handlers(Node node) {
 		return List.of(node.handler(KIND, (work, job) -> runWorkflow(node, work, job)),
 				node.handler(CHILD, (work, job) -> {
-					UUID run = node.runFor(Duration.ZERO, work, job);
+					// each rollback and retry must find the same value
+					int drawn = job.effect("draw", Integer.class, () -> ThreadLocalRandom.current().nextInt());
+					UUID run = node.runFor(Duration.ZERO, new Work(work.subject(), drawn), job);
 					node.jdbc().update("insert into posting (job_id, receipt) values (?, ?)", job.jobId(), run);
 					failHalfTheTime();
 					return run;
@@ -146,7 +148,7 @@ final class RetryTraffic implements Traffic {
 	@Override
 	public void check(Evidence evidence) {
 		evidence.checkRequestsThatMayFail(KIND);
-		evidence.check("a retry keeps the job, its checkpoint and its child", STARTED_OVER, KIND, CHILD);
+		evidence.check("a retry keeps the job, its checkpoint, its effect and its child", STARTED_OVER, KIND, CHILD);
 		evidence.check("a retried transactional child writes once", NOT_POSTED_ONCE, CHILD);
 		evidence.check("a job runs again if and only if its retry was committed", WRONG_ANSWER, RETRY);
 		evidence.check("one request retries a job once", RETRIED_TWICE, KIND, CHILDLESS);

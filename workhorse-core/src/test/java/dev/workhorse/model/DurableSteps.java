@@ -95,6 +95,33 @@ final class DurableSteps {
 
 	}
 
+	record Effect() implements Program.Instruction {
+
+		@Override
+		public void perform(World world, Claim claim, Options child) {
+			Object stored = claim.job.steps.get("call");
+			Object answer = Handlers.call(claim, (context) -> context.effect("call", String.class, () -> claim.name));
+			if (!claim.hasLease()) {
+				// it may also have lost its session
+				Violation.require(answer instanceof Exception || answer.equals(stored),
+						"A handler without its lease stores no effect", claim, answer);
+			}
+			else if (stored != null) {
+				Violation.expect(stored, answer, "repeated effect", claim);
+			}
+			else if (claim.result != null) {
+				Violation.require(answer instanceof LeaseLostException, "A handler begins no effect after its timeout",
+						claim, answer);
+			}
+			else {
+				Violation.expect(claim.name, answer, "new effect", claim);
+				claim.job.steps.put("call", answer);
+				claim.ahead = false;
+			}
+		}
+
+	}
+
 	record Sleep() implements Program.Instruction {
 
 		@Override

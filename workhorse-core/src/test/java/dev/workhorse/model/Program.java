@@ -32,7 +32,7 @@ enum Program {
 		return switch (this) {
 			case PLAIN, ONE_ATTEMPT, BATCH, COMPENSATED -> List.of();
 			case FAILURE -> List.of(new Failures.Compensate());
-			case TRANSACTIONAL -> List.of(new DurableSteps.Checkpoint());
+			case TRANSACTIONAL -> List.of(new DurableSteps.Effect(), new DurableSteps.Checkpoint());
 			case SLEEPER -> List.of(new DurableSteps.Checkpoint(), new DurableSteps.Sleep());
 			case PARENT ->
 				List.of(new Children.Start("tied", true), new Children.Start("free", false), new Children.AwaitAll());

@@ -2,12 +2,16 @@ package dev.workhorse.racing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.racing.Change.Kind;
 import dev.workhorse.runtime.WorkhorseBuilder;
+
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Erasing jobs while their handlers store steps, progress and events. The invariants
@@ -40,6 +44,9 @@ final class Erasures implements Feature {
 				job.checkpoint("step " + step, UUID.class, () -> job.emit("stored", work));
 				Time.spend(20);
 			}
+			TransactionTemplate transaction = new TransactionTemplate(
+					new JdbcTransactionManager(Objects.requireNonNull(round.database.jdbc().getDataSource())));
+			transaction.executeWithoutResult((status) -> job.effect("call", Object.class, () -> work));
 		}));
 	}
 

@@ -1,7 +1,6 @@
 package dev.workhorse.internal.durable;
 
 import java.lang.reflect.Type;
-import java.sql.Types;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 import dev.workhorse.JobOptions;
 import dev.workhorse.PrintableText;
@@ -27,7 +25,6 @@ import dev.workhorse.internal.json.BoundedJson;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.json.JsonText;
-import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.json.RoundTripCheck;
 import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -89,7 +86,7 @@ public final class DurableExecution {
 
 	private final PostgresEvents events;
 
-	private final RolledBackSteps rolledBackSteps;
+	private final StepSupport support;
 
 	/**
 	 * Create it.
@@ -99,10 +96,10 @@ public final class DurableExecution {
 	 * @param maxBytes the largest value
 	 * @param children starts children
 	 * @param events emits events
-	 * @param hasFailureHandler tests a job type
+	 * @param support serves steps in transactions
 	 */
 	public DurableExecution(CallerTransaction transaction, PayloadCodec codec, TypedAnswers answers, int maxBytes,
-			Children children, PostgresEvents events, Predicate<String> hasFailureHandler) {
+			Children children, PostgresEvents events, StepSupport support) {
 		this.transaction = transaction;
 		this.codec = codec;
 		this.answers = answers;
@@ -110,11 +107,22 @@ public final class DurableExecution {
 		this.maxBytes = maxBytes;
 		this.children = children;
 		this.events = events;
-		this.rolledBackSteps = new RolledBackSteps(transaction, hasFailureHandler);
+		this.support = support;
 	}
 
-	RolledBackSteps rolledBackSteps() {
-		return this.rolledBackSteps;
+	StepWarnings warnings() {
+		return this.support.warnings();
+	}
+
+	@Nullable EffectWriter effectWriter() {
+		return this.support.effects();
+	}
+
+	/**
+	 * Create the check for one attempt, {@code null} on a worker.
+	 */
+	@Nullable MisplacedWrites misplacedWrites() {
+		return (this.support.isManual()) ? new MisplacedWrites(this.transaction) : null;
 	}
 
 	@Nullable String store() {
@@ -197,11 +205,7 @@ public final class DurableExecution {
 	}
 
 	void storeCheckpoint(Lease lease, Step checkpoint, Type type) {
-		MapSqlParameterSource values = lease.values()
-			.addValue("name", checkpoint.name())
-			.addValue("seq", checkpoint.seq())
-			.addValue("value", checkpoint.value())
-			.addValue("value_text", (MemberOrder.isVisibleIn(type)) ? checkpoint.value() : null, Types.VARCHAR);
+		MapSqlParameterSource values = checkpoint.values(lease, type);
 		boolean stored = !this.transaction.isActive() && this.transaction.write("store a step",
 				(session) -> session.isAutoCommit() && session.jdbc().update(COMMIT_CHECKPOINT, values) == 1);
 		if (!stored) {

@@ -1,18 +1,22 @@
 package dev.workhorse.internal.durable;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.StepMismatchException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stops a loop that uses one name for all its waits. Only the first of them waits, so the
  * loop would spin. Some repeats are legitimate: a retry inside the handler passes its
- * sleeps again, and a handler may ask for the same event wherever it needs the payload.
+ * sleeps again, a loop with a new step in each round gets somewhere, and a handler may
+ * ask for the same event wherever it needs the payload.
  */
 final class RepeatedWaits {
 
@@ -28,8 +32,22 @@ final class RepeatedWaits {
 
 	private final Map<String, Integer> passes = new HashMap<>();
 
+	/** The steps that the handler has reached since it first repeated a wait. */
+	private @Nullable Set<String> reached;
+
+	private boolean warned;
+
 	RepeatedWaits(UUID jobId) {
 		this.jobId = jobId;
+	}
+
+	/**
+	 * Note that the handler reaches a step of any kind.
+	 */
+	void reach(String name) {
+		if (this.reached != null && this.reached.add(name)) {
+			this.passes.clear();
+		}
 	}
 
 	/**
@@ -38,7 +56,11 @@ final class RepeatedWaits {
 	void pass(Step wait) {
 		int count = this.passes.merge(wait.name(), 1, Integer::sum);
 		boolean sleep = wait.kind() == StepKind.SLEEP;
-		if (sleep && count == 2) {
+		if (count == 2 && this.reached == null) {
+			this.reached = new HashSet<>(Set.of(wait.name()));
+		}
+		if (sleep && count == 2 && !this.warned) {
+			this.warned = true;
 			logger.warn("Job {} reached the sleep '{}' again, which is over and returns at once; in a loop, {}",
 					this.jobId, PrintableText.of(wait.name()), CURE);
 		}

@@ -1,13 +1,18 @@
 package dev.workhorse.internal.durable;
 
+import java.lang.reflect.Type;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Instant;
 import java.util.UUID;
 
 import dev.workhorse.Labeled;
+import dev.workhorse.internal.json.MemberOrder;
 import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * A step that is stored.
@@ -38,6 +43,18 @@ record Step(StepKind kind, String name, int seq, @Nullable String value, @Nullab
 
 	static Step child(String name, UUID child) {
 		return new Step(StepKind.CHILD, name, 0, null, child, null, null, true, false);
+	}
+
+	/**
+	 * The parameters of {@code insert-checkpoint.part.sql}.
+	 * @param type the type that the value is read as
+	 */
+	MapSqlParameterSource values(Lease lease, Type type) {
+		return lease.values()
+			.addValue("name", this.name)
+			.addValue("seq", this.seq)
+			.addValue("value", this.value)
+			.addValue("value_text", (MemberOrder.isVisibleIn(type)) ? this.value : null, Types.VARCHAR);
 	}
 
 	Step withoutValue() {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.accept.Children.Child;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
@@ -49,6 +51,12 @@ public abstract class StepContext implements JobContext {
 
 	private final RepeatedWaits repeatedWaits;
 
+	private final AttemptEffects effects;
+
+	private @Nullable MisplacedWrites misplacedWrites;
+
+	private boolean hasUsedEffects;
+
 	private boolean working;
 
 	/** Whether the database has refused a write, because the lease is lost. */
@@ -69,6 +77,7 @@ public abstract class StepContext implements JobContext {
 		this.record = new StepRecord(durable, lease);
 		this.children = new ChildLookup(durable, lease.jobId(), this.record);
 		this.repeatedWaits = new RepeatedWaits(lease.jobId());
+		this.effects = new AttemptEffects(durable, lease);
 	}
 
 	@Override
@@ -110,6 +119,53 @@ public abstract class StepContext implements JobContext {
 	protected abstract boolean isOver();
 
 	/**
+	 * Whether the attempt continues after a wait.
+	 */
+	protected abstract boolean isResumed();
+
+	/**
+	 * Whether Workhorse has ended the attempt, or asked its handler to end it.
+	 */
+	public final boolean isStopped() {
+		return this.refused || isOver() || isCancelled();
+	}
+
+	/**
+	 * Whether the job has reached a wait or started a child, in any attempt.
+	 */
+	public final boolean hasWaited() {
+		return this.record.hasWaited();
+	}
+
+	/**
+	 * Note that the handler is about to be called, in the current transaction if there is
+	 * one.
+	 */
+	public final void noteTransaction() {
+		this.misplacedWrites = this.durable.misplacedWrites();
+		if (this.misplacedWrites != null && isResumed()) {
+			this.misplacedWrites.resume();
+		}
+	}
+
+	/**
+	 * Store the effects that could not be stored at once, in the transaction that also
+	 * stores the attempt's result.
+	 */
+	public final void commitLateEffects() {
+		this.effects.storeLate();
+	}
+
+	/**
+	 * Store the effects that are still missing, after the handler's transaction has ended
+	 * and before the attempt's result is recorded. Never throws.
+	 * @param committed whether that transaction has stored them, with the result
+	 */
+	public final void finishEffects(boolean committed) {
+		this.effects.finish(committed);
+	}
+
+	/**
 	 * Divide the memory for step values among the attempts of a batch.
 	 */
 	protected final void shareMemoryWith(int attempts) {
@@ -137,27 +193,101 @@ public abstract class StepContext implements JobContext {
 	}
 
 	private <T extends @Nullable Object> T checkpoint(String name, Type type, Callable<? extends T> work) {
-		begin(name);
 		String what = "checkpoint '%s'".formatted(name);
-		Step known = this.record.reach(name, StepKind.CHECKPOINT);
+		Step known = reachValue(name, what);
 		if (known != null) {
 			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
-		if (this.refused || isOver()) {
-			throw new LeaseLostException(what);
-		}
 		// before the work, which would otherwise run again at every attempt
 		this.durable.requireWritable();
+		// a handler that uses both calls has chosen between them
+		boolean warns = !this.hasUsedEffects;
+		if (warns) {
+			this.durable.warnings().beforeCheckpoint(type(), name, isTransactional());
+		}
 		T value = run(work);
-		KotlinFailures.refuse(what, value);
-		Step checkpoint = Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
+		Step checkpoint = toStep(name, what, value);
 		underLease(() -> {
 			this.durable.storeCheckpoint(this.lease, checkpoint, type);
 			return checkpoint;
 		});
 		this.record.add(checkpoint);
-		this.durable.rolledBackSteps().watch(type(), name);
+		if (warns) {
+			this.durable.warnings().afterCheckpoint(type(), name);
+		}
 		return value;
+	}
+
+	@Override
+	public <T extends @Nullable Object> T effect(String name, Class<T> type, Callable<? extends T> work) {
+		return effect(name, (Type) type, work);
+	}
+
+	@Override
+	public <T extends @Nullable Object> T effect(String name, ParameterizedTypeReference<T> type,
+			Callable<? extends T> work) {
+		return effect(name, type.getType(), work);
+	}
+
+	private <T extends @Nullable Object> T effect(String name, Type type, Callable<? extends T> work) {
+		this.hasUsedEffects = true;
+		String what = "effect '%s'".formatted(name);
+		Step known = reachValue(name, what);
+		if (known != null) {
+			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
+		}
+		MisplacedWrites check = this.misplacedWrites;
+		Map<String, Long> before = (check != null) ? check.count() : null;
+		T value = run(work);
+		Step effect;
+		try {
+			effect = toStep(name, what, value);
+		}
+		catch (RuntimeException ex) {
+			throw new PermanentFailureException(
+					("The value of %s cannot be stored, so a retry would repeat its work; "
+							+ "return a smaller or simpler value, such as an id. %s")
+						.formatted(what, ex.getMessage()),
+					ex);
+		}
+		this.record.addEffect(effect, underLease(() -> this.effects.store(effect, type)));
+		if (check != null) {
+			check.afterEffect(type(), name, before);
+		}
+		return value;
+	}
+
+	/**
+	 * Reach a checkpoint or an effect.
+	 * @return the stored step, {@code null} if its work may run
+	 */
+	private @Nullable Step reachValue(String name, String what) {
+		begin(name);
+		Step known = this.record.reach(name, StepKind.CHECKPOINT);
+		if (known == null && (this.refused || isOver())) {
+			throw new LeaseLostException(what);
+		}
+		if (known == null) {
+			takeNewStep();
+		}
+		return known;
+	}
+
+	private Step toStep(String name, String what, @Nullable Object value) {
+		KotlinFailures.refuse(what, value);
+		return Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
+	}
+
+	private void takeNewStep() {
+		if (this.misplacedWrites != null) {
+			this.misplacedWrites.moveOn();
+		}
+	}
+
+	private void reachWait(String name, boolean stored) {
+		if (this.misplacedWrites != null) {
+			this.misplacedWrites.beforeWait(type(), name, stored);
+		}
 	}
 
 	// the compiler takes X for unchecked, so that any exception passes through as it is
@@ -206,6 +336,7 @@ public abstract class StepContext implements JobContext {
 	private boolean hasSlept(String name) {
 		Step known = this.record.reach(name, StepKind.SLEEP);
 		if (known != null) {
+			reachWait(name, true);
 			this.repeatedWaits.pass(known);
 		}
 		return known != null;
@@ -222,6 +353,7 @@ public abstract class StepContext implements JobContext {
 		if (known != null) {
 			return Objects.requireNonNull(known.child());
 		}
+		takeNewStep();
 		if (this.depth >= MAX_LEVELS) {
 			throw new InvalidRequestException("name", "the name of a child with at most 32 ancestors",
 					"'%s' with %d".formatted(name, this.depth + 1));
@@ -256,6 +388,7 @@ public abstract class StepContext implements JobContext {
 						"No child named '%s' was started; call invokeChild first".formatted(name));
 			}
 		}
+		names.stream().findFirst().ifPresent((name) -> reachWait(name, false));
 		List<AwaitedChild> children = underLease(() -> this.children.find(names));
 		List<String> late = children.stream().filter(AwaitedChild::late).map((child) -> child.child().name()).toList();
 		if (!late.isEmpty()) {
@@ -292,6 +425,7 @@ public abstract class StepContext implements JobContext {
 		checkMaySuspend();
 		begin(name);
 		Step known = this.record.reach(name, StepKind.EVENT);
+		reachWait(name, known != null);
 		if (known != null && known.ended()) {
 			this.repeatedWaits.pass(known);
 			return readEvent(known, type);
@@ -362,6 +496,7 @@ public abstract class StepContext implements JobContext {
 						.formatted(name));
 		}
 		this.record.load();
+		this.repeatedWaits.reach(name);
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.durable;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class StepRecord {
 	private final Lease lease;
 
 	private Map<String, Step> steps = new HashMap<>();
+
+	/** No rollback takes these back, but a transaction may be too old to see them. */
+	private final List<Step> effects = new ArrayList<>();
 
 	private boolean loaded;
 
@@ -57,6 +61,7 @@ final class StepRecord {
 	void load() {
 		if (!this.loaded) {
 			this.durable.findSteps(this.lease.jobId(), maxValueBytes()).forEach(this::put);
+			this.effects.forEach(this::put);
 			this.loaded = true;
 		}
 	}
@@ -116,11 +121,36 @@ final class StepRecord {
 		return this.highestSeq + 1;
 	}
 
+	/**
+	 * Whether the job has reached a wait or started a child.
+	 */
+	boolean hasWaited() {
+		load();
+		return this.steps.values().stream().anyMatch((step) -> step.kind() != StepKind.CHECKPOINT);
+	}
+
+	/**
+	 * Add a step that is stored in the current transaction, if there is one.
+	 */
 	void add(Step step) {
+		put(withinMemory(step));
+		this.durable.afterRollback(this::forget);
+	}
+
+	/**
+	 * Add an effect.
+	 * @param stored whether its value can be read from the database
+	 */
+	void addEffect(Step effect, boolean stored) {
+		Step kept = (stored) ? withinMemory(effect) : effect;
+		this.effects.add(kept);
+		put(kept);
+	}
+
+	private Step withinMemory(Step step) {
 		String value = step.value();
 		this.addedBytes += (value != null) ? (long) Character.BYTES * value.length() : 0;
-		put((this.addedBytes <= maxValueBytes()) ? step : step.withoutValue());
-		this.durable.afterRollback(this::forget);
+		return (this.addedBytes <= maxValueBytes()) ? step : step.withoutValue();
 	}
 
 	private void put(Step step) {

@@ -101,6 +101,13 @@ public final class CallerTransaction {
 	}
 
 	/**
+	 * Whether a failed statement has aborted the caller's transaction.
+	 */
+	public boolean isAborted() {
+		return open().filter((open) -> open.connection.is(TransactionState.FAILED)).isPresent();
+	}
+
+	/**
 	 * Whether the caller's transaction is marked so that it cannot commit.
 	 */
 	public boolean isRollbackOnly() {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
 
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -17,9 +18,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class ReportedTransaction extends Transaction {
 
-	private final TransactionExecution execution;
+	private final DefaultTransactionStatus execution;
 
 	private final boolean defaultIsolation;
+
+	private final boolean plainJdbc;
 
 	private boolean endedCleanly;
 
@@ -28,6 +31,7 @@ final class ReportedTransaction extends Transaction {
 	private ReportedTransaction(BoundConnection connection, DefaultTransactionStatus status) {
 		super(connection);
 		this.execution = status;
+		this.plainJdbc = connection.holder().getConnectionHandle() instanceof SimpleConnectionHandle;
 		this.defaultIsolation = status.isNewSynchronization()
 				&& TransactionSynchronizationManager.getCurrentTransactionIsolationLevel() == null;
 	}
@@ -51,6 +55,14 @@ final class ReportedTransaction extends Transaction {
 	@Override
 	boolean isRollbackOnly() {
 		return this.execution.isRollbackOnly();
+	}
+
+	// A JDBC transaction would flush the entity managers of other databases.
+	@Override
+	void flushChanges() {
+		if (!this.plainJdbc && !isReadOnly()) {
+			this.execution.flush();
+		}
 	}
 
 	@Override

@@ -58,6 +58,10 @@ abstract class Transaction implements TransactionSynchronization, PriorityOrdere
 		return this.connection.holder().isRollbackOnly();
 	}
 
+	/** Send pending changes to the database, if the manager keeps any. */
+	void flushChanges() {
+	}
+
 	/** Whether the manager has cleaned up without a last callback. */
 	boolean isGone() {
 		return false;

@@ -9,6 +9,8 @@ import dev.workhorse.internal.worker.Logs;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -16,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks when the log says that a failure handler will miss a step.
+ * Checks when the log says that a rollback repeats a step.
  */
 class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 
@@ -59,11 +61,41 @@ class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 		assertThat(warnings()).isEmpty();
 	}
 
-	@Test
-	void isSilentWithoutAFailureHandler() {
-		handle(HandlerDefinition.of("order", String.class, (text, job) -> chargeAndShip(job)).inTransaction());
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void warnsBeforeTheWorkOfTheFirstStep(boolean transactional) {
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
+		HandlerDefinition handler = HandlerDefinition.of("order", String.class, (text, job) -> transaction
+			.execute((status) -> job.checkpoint("charge", String.class, () -> effect(warnings().size() + " warning"))));
+		handle((transactional) ? handler.inTransaction() : handler);
+		if (transactional) {
+			recordStepsOnFailure();
+		}
 		enqueueAndRun("order");
-		assertThat(this.effects).containsExactly("charged");
+		assertThat(this.effects).containsExactly("1 warning");
+	}
+
+	@Test
+	void transactionalHandlerWithoutAFailureHandlerIsWarnedOnlyByARollback() {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> chargeAndShip(job)).inTransaction());
+		this.down = false;
+		enqueueAndRun("order");
+		assertThat(warnings()).isEmpty();
+		this.down = true;
+		enqueueAndRun("order");
+		assertThat(warnings()).singleElement().asString().contains("'charge'", "was rolled back");
+	}
+
+	@Test
+	void failureHandlerSeesTheEffectOfATransactionalHandler() {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> {
+			job.effect("charge", String.class, () -> effect("charged"));
+			job.checkpoint("book", String.class, () -> "booked");
+			return job.effect("ship", String.class, () -> call("shipped"));
+		}).inTransaction());
+		recordStepsOnFailure();
+		enqueueAndRun("order");
+		assertThat(this.effects).containsExactly("charged", "undo [charge]");
 		assertThat(warnings()).isEmpty();
 	}
 
@@ -77,7 +109,7 @@ class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 	}
 
 	private List<String> warnings() {
-		return this.logs.containing("was rolled back with");
+		return this.logs.containing("use job.effect");
 	}
 
 }

@@ -11,6 +11,8 @@ import dev.workhorse.internal.accept.Children;
 import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.durable.StepSupport;
+import dev.workhorse.internal.durable.StepWarnings;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.key.KeyHasher;
@@ -59,7 +61,7 @@ final class Attempts {
 						listeners),
 				new PostgresEvents(transaction, EnqueueSettings.DEFAULTS, Duration.ofDays(1), codec, hasher,
 						new WakeUps(), listeners, interceptors),
-				(type) -> false);
+				new StepSupport(new StepWarnings(transaction, (type) -> false), null));
 	}
 
 	static SchemaJdbc jdbc(CoreDatabase database) {

@@ -99,6 +99,23 @@ class StepNamesIntegrationTests {
 	}
 
 	@Test
+	void loopWithANewStepInEachRoundMayPassItsSleepOftenButOneWithTheSameStepMayNot() {
+		for (boolean newSteps : List.of(true, false)) {
+			UUID job = enqueue();
+			Handler<String> paging = (payload, context) -> {
+				for (int page = 0; page < 25; page++) {
+					take("page " + ((newSteps) ? page : 0), context);
+					context.sleep("pause", DAY);
+				}
+				return null;
+			};
+			run(job, paging);
+			run(job, paging);
+			assertThat(this.nodes.job(job).state()).isEqualTo((newSteps) ? JobState.SUCCEEDED : JobState.FAILED);
+		}
+	}
+
+	@Test
 	void loopThatAwaitsSignalsUnderOneNameIsStopped() {
 		UUID job = enqueue();
 		database.builder().build().workflows().signal(job, "done", false);

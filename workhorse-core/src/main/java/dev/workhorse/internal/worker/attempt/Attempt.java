@@ -127,6 +127,11 @@ public final class Attempt extends StepContext {
 	}
 
 	@Override
+	protected boolean isResumed() {
+		return this.job.origin().resumed();
+	}
+
+	@Override
 	protected boolean isTransactional() {
 		return this.definition.transactional();
 	}
@@ -370,6 +375,15 @@ public final class Attempt extends StepContext {
 
 	void leaveThread() {
 		this.thread.leave();
+	}
+
+	/**
+	 * Note that the handler and its transaction have ended.
+	 */
+	void handlerReturned() {
+		leaveThread();
+		finishEffects(this.stage.isCommitted());
+		this.stage.handlerReturned();
 	}
 
 	public Duration sinceClaim() {

@@ -143,8 +143,7 @@ public final class AttemptRunner {
 			return this.handlerRunner.run(attempt);
 		}
 		finally {
-			attempt.leaveThread();
-			attempt.stage().handlerReturned();
+			attempt.handlerReturned();
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}

@@ -10,6 +10,8 @@ import java.util.function.Function;
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.Rollbacks;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ final class BatchCall {
 	private final HandlerDefinition definition;
 
 	private final BatchResults results;
+
+	/** Whether the failure of an item has taken back the work of the others. */
+	private boolean rolledBackByItem;
 
 	BatchCall(List<BatchItem> items, BatchResults results) {
 		this.results = results;
@@ -79,14 +84,18 @@ final class BatchCall {
 	private void handle() throws Exception {
 		this.attempts.forEach(Attempt::handlerCalled);
 		try {
-			ThreadState.call(() -> {
+			ThreadState.call(() -> HandlerCall.runBatch(this.attempts, this::hasFailedItem, () -> {
 				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
 				return true;
-			});
+			}));
 		}
 		finally {
 			this.items.forEach(BatchItem::close);
 		}
+	}
+
+	private boolean hasFailedItem() {
+		return this.items.stream().anyMatch(BatchItem::hasFailed);
 	}
 
 	private void handleInTransaction(TransactionalRunner transactions) throws Exception {
@@ -94,7 +103,7 @@ final class BatchCall {
 			transactions.runBatch(this.items.stream().map(BatchItem::context).toList(), () -> {
 				handle();
 				this.attempts.forEach(Attempt::leaveThread);
-				if (this.items.stream().anyMatch(BatchItem::hasFailed)) {
+				if (hasFailedItem()) {
 					throw new AttemptsRollback(List.of());
 				}
 				return this.items.stream().map((item) -> item.result(duration())).toList();
@@ -112,8 +121,9 @@ final class BatchCall {
 	}
 
 	private void failWith(Throwable error) {
-		if (this.definition.transactional() && this.items.stream().anyMatch(BatchItem::hasFailed)) {
+		if (hasFailedItem() && (this.definition.transactional() || Rollbacks.isConsequence(error))) {
 			// An item's failed statement aborts the transaction, so the next one throws.
+			this.rolledBackByItem = true;
 			logger.warn("The handler of '{}' threw after an item had failed; the other items run again: {}",
 					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
 			return;
@@ -139,13 +149,27 @@ final class BatchCall {
 			.anyMatch((item) -> item.hasFailed() && !item.foundTransactionAborted());
 		for (BatchItem item : this.all) {
 			if (item.context().stage().end()) {
-				boolean rolledBack = this.definition.transactional()
-						&& (!item.hasFailed() || (hasCulprit && item.foundTransactionAborted()));
-				ended.add((rolledBack) ? AttemptResult.released(item.context()) : item.result(duration));
+				ended.add(
+						(runsAgain(item, hasCulprit)) ? AttemptResult.released(item.context()) : item.result(duration));
 			}
 		}
 		this.results.end();
 		return ended;
+	}
+
+	/**
+	 * Whether an item has lost its work through no fault of its own.
+	 */
+	private boolean runsAgain(BatchItem item, boolean hasCulprit) {
+		if (!this.definition.transactional() && !this.rolledBackByItem) {
+			return false;
+		}
+		if (item.hasFailed()) {
+			return hasCulprit && item.foundTransactionAborted();
+		}
+		// a success in a transaction of the handler's own has either committed or been
+		// taken back
+		return this.definition.transactional() || !item.isDecided();
 	}
 
 	Duration duration() {

@@ -1,12 +1,11 @@
 package dev.workhorse.internal.worker.attempt;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
 
 import dev.workhorse.handler.JobItem;
-import dev.workhorse.internal.observation.Causes;
+import dev.workhorse.internal.handler.Rollbacks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -17,8 +16,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * An attempt as a batch handler sees it, and the result that the handler gives it.
  */
 final class BatchItem implements JobItem<@Nullable Object> {
-
-	private static final String IN_FAILED_TRANSACTION = "25P02";
 
 	private final Attempt attempt;
 
@@ -150,9 +147,7 @@ final class BatchItem implements JobItem<@Nullable Object> {
 	 * Whether the item failed because an earlier statement had aborted the transaction.
 	 */
 	synchronized boolean foundTransactionAborted() {
-		return this.error != null && Causes.of(this.error)
-			.stream()
-			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
+		return this.error != null && Rollbacks.foundTransactionAborted(this.error);
 	}
 
 	/**

@@ -127,7 +127,7 @@ public final class BatchRunner {
 		}
 		finally {
 			attempts.forEach(Attempt::leaveThread);
-			attempts.forEach((each) -> each.stage().handlerReturned());
+			attempts.forEach(Attempt::handlerReturned);
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);
 			}

@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.durable.Suspension;
+import dev.workhorse.internal.handler.HandlerCall;
 import dev.workhorse.internal.legacy.ReceivedTimes;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.TraceContext;
@@ -112,7 +113,8 @@ public final class HandlerRunner {
 		attempt.handlerCalled();
 		Object result;
 		try {
-			result = ThreadState.call(() -> attempt.definition().handler().handle(payload, attempt));
+			result = ThreadState
+				.call(() -> HandlerCall.run(attempt, () -> attempt.definition().handler().handle(payload, attempt)));
 		}
 		catch (Throwable ex) {
 			Suspension suspension = attempt.suspension();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import dev.workhorse.internal.durable.Suspension;
+import dev.workhorse.internal.handler.Rollbacks;
 import dev.workhorse.internal.transaction.CallerTransaction;
 
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -136,7 +137,11 @@ public final class TransactionalRunner {
 			throw new UnexpectedRollbackException("The handler returned, but its transaction is marked as "
 					+ "rollback-only, for example by a @Transactional method that threw an exception");
 		}
+		if (this.jobStore.isAborted()) {
+			throw Rollbacks.afterFailedStatement("The handler");
+		}
 		flush(status);
+		running.forEach(Attempt::commitLateEffects);
 		return result;
 	}
 

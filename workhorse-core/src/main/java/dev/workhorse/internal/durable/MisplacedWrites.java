@@ -1,0 +1,113 @@
+package dev.workhorse.internal.durable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.transaction.BoundTransactions;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds writes that a handler's transaction repeats after a wait, or can lose with an
+ * effect. Only manual runs do this, as in tests, because it flushes JPA and reads the
+ * whole catalog.
+ */
+final class MisplacedWrites {
+
+	private static final Logger logger = LoggerFactory.getLogger(MisplacedWrites.class);
+
+	/**
+	 * Not an SQL file, since Citus would run that in another session. The counts include
+	 * earlier transactions of the session, so only their differences tell something.
+	 */
+	private static final String COUNT_WRITES = """
+			select relname, n_tup_ins + n_tup_upd + n_tup_del from pg_stat_xact_user_tables
+			where n_tup_ins + n_tup_upd + n_tup_del > 0 and relname <> 'job_wait'
+			""";
+
+	private final CallerTransaction transaction;
+
+	/**
+	 * The counts when the handler began to repeat its code, until it does anything new.
+	 */
+	private @Nullable Map<String, Long> atResumption;
+
+	private boolean passedWait;
+
+	MisplacedWrites(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	/**
+	 * Note that the transaction of a handler has begun, whose job has waited.
+	 */
+	void resume() {
+		this.atResumption = count();
+	}
+
+	/**
+	 * Note that the handler runs a step for the first time.
+	 */
+	void moveOn() {
+		this.atResumption = null;
+	}
+
+	/**
+	 * Check the code before a wait, if the job has reached that wait before.
+	 * @param stored whether the wait is stored. The first wait of a job that has resumed
+	 * was reached in any case.
+	 */
+	void beforeWait(String type, String step, boolean stored) {
+		List<String> tables = (stored || !this.passedWait) ? writtenSince(this.atResumption) : List.of();
+		this.passedWait = true;
+		if (!tables.isEmpty()) {
+			moveOn();
+			logger.warn("Job type '{}' writes to {} again each time it resumes, because the code before the wait '{}' "
+					+ "runs again; put that write into job.checkpoint", type, tables, PrintableText.of(step));
+		}
+	}
+
+	/**
+	 * Check the work of an effect.
+	 * @param before the {@linkplain #count() counts} before it
+	 */
+	void afterEffect(String type, String step, @Nullable Map<String, Long> before) {
+		List<String> tables = writtenSince(before);
+		if (!tables.isEmpty()) {
+			logger.warn("Effect '{}' of job type '{}' writes to {} in the handler's transaction. A rollback loses that "
+					+ "write, and the effect does not run again; return the value from job.effect, and write it "
+					+ "afterwards", PrintableText.of(step), type, tables);
+		}
+	}
+
+	private List<String> writtenSince(@Nullable Map<String, Long> before) {
+		Map<String, Long> now = (before != null) ? count() : null;
+		if (before == null || now == null) {
+			return List.of();
+		}
+		now.entrySet().removeIf((table) -> table.getValue() <= before.getOrDefault(table.getKey(), 0L));
+		return now.keySet().stream().sorted().toList();
+	}
+
+	/**
+	 * Count the rows that the session has written, by table.
+	 * @return {@code null} without a usable transaction
+	 */
+	@Nullable Map<String, Long> count() {
+		if (!this.transaction.isActive() || BoundTransactions.isDoomed()) {
+			return null;
+		}
+		BoundTransactions.flush();
+		return this.transaction.execute((session) -> session.jdbc()
+			.template()
+			.query(COUNT_WRITES, (row, index) -> Map.entry(row.getString(1), row.getLong(2)))
+			.stream()
+			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum, HashMap::new)));
+	}
+
+}

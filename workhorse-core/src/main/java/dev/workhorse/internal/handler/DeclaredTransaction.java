@@ -1,0 +1,97 @@
+package dev.workhorse.internal.handler;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.transaction.BoundTransactions;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+
+/**
+ * Follows the transaction of a {@code @Transactional} handler method, so that no job
+ * succeeds whose work was lost. It ends before the job's result is stored, so a loss that
+ * every attempt would repeat fails the job without a retry.
+ */
+public final class DeclaredTransaction implements TransactionSynchronization {
+
+	private final Object handler;
+
+	private final BooleanSupplier hasFailedItem;
+
+	private final List<FirstStatement> firstStatements;
+
+	private boolean methodFailed;
+
+	private boolean hasCalls;
+
+	private boolean rolledBack;
+
+	DeclaredTransaction(Object handler, int jobs, BooleanSupplier hasFailedItem) {
+		this.handler = handler;
+		this.hasFailedItem = hasFailedItem;
+		// one statement of a batch may stand for many jobs
+		this.firstStatements = (jobs > 1) ? List.of()
+				: BoundTransactions.holders().stream().map(FirstStatement::new).toList();
+	}
+
+	/**
+	 * Note that the method has ended, while its transaction is still open.
+	 * @param failed whether it threw anything but a suspension
+	 */
+	public void methodEnded(boolean failed) {
+		this.methodFailed = failed;
+		this.hasCalls = BoundTransactions.hasCalls();
+		this.firstStatements.forEach(FirstStatement::stopWatching);
+	}
+
+	@Override
+	public void beforeCommit(boolean readOnly) {
+		if (!readOnly && !this.methodFailed && losesWork()) {
+			UnexpectedRollbackException rollback = Rollbacks.afterFailedStatement(this.handler);
+			throw new PermanentFailureException(String.valueOf(rollback.getMessage()), rollback);
+		}
+	}
+
+	private boolean losesWork() {
+		return BoundTransactions.holders()
+			.stream()
+			.filter(BoundTransactions::isAborted)
+			.anyMatch((aborted) -> this.firstStatements.stream().noneMatch((first) -> first.failedAloneOn(aborted)));
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		this.rolledBack = status != STATUS_COMMITTED;
+	}
+
+	public boolean wasRolledBack() {
+		return this.rolledBack;
+	}
+
+	/**
+	 * Check a handler that has returned through all its advice. A rollback that it asked
+	 * for, as in a dry run, is a success unless it has lost a step or a job, or was meant
+	 * for a failed item.
+	 * @param swallowed an exception that an advice has caught, {@code null} for none
+	 */
+	public void requireSuccess(@Nullable Throwable swallowed) {
+		if (!this.rolledBack) {
+			return;
+		}
+		if (swallowed != null) {
+			throw new PermanentFailureException(this.handler + " returned although its transaction was rolled back, "
+					+ "so its work is not done. Let the exception reach Workhorse instead of catching it in an aspect",
+					swallowed);
+		}
+		if (this.hasCalls || this.hasFailedItem.getAsBoolean()) {
+			String message = this.handler + " called setRollbackOnly(), which took back a step, an enqueued job or the "
+					+ "result of an item. Throw an exception to fail the attempt, or move @Transactional to a service "
+					+ "that the handler calls";
+			throw new PermanentFailureException(message, new UnexpectedRollbackException(message));
+		}
+	}
+
+}

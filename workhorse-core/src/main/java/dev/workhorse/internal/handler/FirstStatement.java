@@ -1,0 +1,151 @@
+package dev.workhorse.internal.handler;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+import org.springframework.jdbc.datasource.ConnectionHandle;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds out whether a transaction was aborted by its only statement, as when a handler
+ * inserts first and catches the duplicate. Its rollback then loses nothing. PostgreSQL
+ * cannot tell afterwards what an aborted transaction has written, so this watches the
+ * connection until a statement has succeeded. It takes no round trip, and knows nothing
+ * where it cannot watch.
+ */
+final class FirstStatement implements ConnectionHandle {
+
+	/** Spring has no other way to follow the use of a transaction's connection. */
+	private static final @Nullable Field HANDLE = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
+
+	private final ConnectionHolder holder;
+
+	private final @Nullable ConnectionHandle original;
+
+	private @Nullable Connection target;
+
+	private @Nullable Connection watched;
+
+	private State state = State.NONE_YET;
+
+	FirstStatement(ConnectionHolder holder) {
+		this.holder = holder;
+		// whoever is using the connection would get past the watch
+		this.original = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
+		handOut(this);
+	}
+
+	void stopWatching() {
+		if (this.holder.getConnectionHandle() == this) {
+			handOut(this.original);
+		}
+	}
+
+	private void handOut(@Nullable ConnectionHandle handle) {
+		if (HANDLE != null && this.original != null) {
+			// drops the connection that the holder has cached, unless it is in use
+			this.holder.requested();
+			this.holder.released();
+			ReflectionUtils.makeAccessible(HANDLE);
+			ReflectionUtils.setField(HANDLE, this.holder, handle);
+		}
+	}
+
+	boolean failedAloneOn(ConnectionHolder aborted) {
+		return aborted == this.holder && this.state == State.FAILED_ALONE;
+	}
+
+	@Override
+	public Connection getConnection() {
+		Connection connection = requireOriginal().getConnection();
+		// the application may cast a connection that no pool has wrapped
+		if (this.state == State.OTHERS || connection instanceof BaseConnection) {
+			return connection;
+		}
+		if (this.watched == null || connection != this.target) {
+			this.target = connection;
+			this.watched = watch(connection);
+		}
+		return this.watched;
+	}
+
+	@Override
+	public void releaseConnection(Connection connection) {
+		Connection unwatched = this.target;
+		requireOriginal().releaseConnection((connection == this.watched && unwatched != null) ? unwatched : connection);
+	}
+
+	private ConnectionHandle requireOriginal() {
+		return Objects.requireNonNull(this.original);
+	}
+
+	private Connection watch(Connection connection) {
+		return (Connection) proxy(ConnectionProxy.class, (proxy, method, arguments) -> {
+			if (method.getName().equals("getTargetConnection")) {
+				return connection;
+			}
+			Object result = call(connection, method, arguments);
+			return (result instanceof Statement statement && this.state != State.OTHERS)
+					? watch(statement, method.getReturnType(), connection) : result;
+		});
+	}
+
+	private Object watch(Statement statement, Class<?> type, Connection connection) {
+		return proxy(type, (proxy, method, arguments) -> {
+			if (!method.getName().startsWith("execute")) {
+				return call(statement, method, arguments);
+			}
+			// JPA and COPY get past the watch, but the driver has then begun the
+			// transaction
+			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch") && isIdle(connection);
+			this.state = State.OTHERS;
+			try {
+				return call(statement, method, arguments);
+			}
+			catch (SQLException ex) {
+				this.state = (alone) ? State.FAILED_ALONE : State.OTHERS;
+				throw ex;
+			}
+		});
+	}
+
+	private static boolean isIdle(Connection connection) throws SQLException {
+		return connection.isWrapperFor(BaseConnection.class)
+				&& connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
+	}
+
+	private static Object proxy(Class<?> type, InvocationHandler handler) {
+		return Proxy.newProxyInstance(FirstStatement.class.getClassLoader(), new Class<?>[] { type },
+				(proxy, method, arguments) -> (method.getName().equals("equals") && arguments != null)
+						? Boolean.valueOf(proxy == arguments[0]) : handler.invoke(proxy, method, arguments));
+	}
+
+	private static @Nullable Object call(Object target, Method method, Object @Nullable [] arguments) throws Throwable {
+		try {
+			return method.invoke(target, arguments);
+		}
+		catch (InvocationTargetException ex) {
+			throw ex.getTargetException();
+		}
+	}
+
+	private enum State {
+
+		NONE_YET, FAILED_ALONE, OTHERS
+
+	}
+
+}

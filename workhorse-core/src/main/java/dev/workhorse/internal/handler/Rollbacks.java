@@ -1,0 +1,46 @@
+package dev.workhorse.internal.handler;
+
+import java.sql.SQLException;
+
+import dev.workhorse.internal.observation.Causes;
+
+import org.springframework.transaction.UnexpectedRollbackException;
+
+/**
+ * Explains and recognizes the rollback of a handler that did not ask for one by throwing.
+ */
+public final class Rollbacks {
+
+	/** PostgreSQL raises it for nothing but a statement in an aborted transaction. */
+	private static final String IN_FAILED_TRANSACTION = "25P02";
+
+	private Rollbacks() {
+	}
+
+	/**
+	 * Explain the rollback of a handler that has caught a database error.
+	 */
+	public static UnexpectedRollbackException afterFailedStatement(Object handler) {
+		return new UnexpectedRollbackException(handler + " went on after a failed SQL statement, so PostgreSQL rolls "
+				+ "back all its work. Let the exception reach Workhorse, avoid it with \"on conflict do nothing\", or "
+				+ "run the statement in a REQUIRES_NEW transaction");
+	}
+
+	/**
+	 * Whether an error only says that an earlier statement has aborted the transaction.
+	 */
+	public static boolean foundTransactionAborted(Throwable error) {
+		return Causes.of(error)
+			.stream()
+			.anyMatch((cause) -> cause instanceof SQLException sql && IN_FAILED_TRANSACTION.equals(sql.getSQLState()));
+	}
+
+	/**
+	 * Whether an error only says that an earlier failure has doomed the transaction.
+	 */
+	public static boolean isConsequence(Throwable error) {
+		return foundTransactionAborted(error)
+				|| Causes.of(error).stream().anyMatch(UnexpectedRollbackException.class::isInstance);
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.workhorse.internal.transaction;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.postgresql.core.TransactionState;
+
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Facts about the transactions of this thread, on any database. None takes a round trip.
+ */
+public final class BoundTransactions {
+
+	private BoundTransactions() {
+	}
+
+	/**
+	 * Whether the thread has a transaction or a connection, even a suspended one.
+	 */
+	public static boolean isAnyKnown() {
+		return !Transaction.ofThread().isEmpty() || !holders().isEmpty();
+	}
+
+	/**
+	 * The connections that are bound to the thread.
+	 */
+	public static List<ConnectionHolder> holders() {
+		return TransactionSynchronizationManager.getResourceMap()
+			.values()
+			.stream()
+			.filter(ConnectionHolder.class::isInstance)
+			.map(ConnectionHolder.class::cast)
+			.toList();
+	}
+
+	/**
+	 * Whether a statement has failed on a connection, so that PostgreSQL will answer the
+	 * commit with a rollback that Spring does not see.
+	 */
+	public static boolean isAborted(ConnectionHolder holder) {
+		return new BoundConnection(holder).is(TransactionState.FAILED);
+	}
+
+	/**
+	 * Whether a current transaction is aborted or marked as rollback-only.
+	 */
+	public static boolean isDoomed() {
+		return holders().stream().anyMatch(BoundTransactions::isAborted)
+				|| current().anyMatch(Transaction::isRollbackOnly);
+	}
+
+	/**
+	 * Whether a current transaction has taken a step, accepted a request, or changed jobs
+	 * in another way.
+	 */
+	public static boolean hasCalls() {
+		return current().anyMatch((transaction) -> !transaction.actions.isEmpty() || !transaction.locks.isEmpty());
+	}
+
+	/**
+	 * Send the pending changes of JPA to the database.
+	 */
+	public static void flush() {
+		current().toList().forEach(Transaction::flushChanges);
+	}
+
+	private static Stream<Transaction> current() {
+		List<ConnectionHolder> bound = holders();
+		return Transaction.ofThread()
+			.stream()
+			.filter((transaction) -> transaction.isOpen() && bound.contains(transaction.connection.holder()));
+	}
+
+}
