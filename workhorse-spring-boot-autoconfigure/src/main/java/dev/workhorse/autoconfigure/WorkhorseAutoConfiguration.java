@@ -16,8 +16,8 @@ import dev.workhorse.autoconfigure.internal.handler.AnnotationValues;
 import dev.workhorse.autoconfigure.internal.handler.AnswerValidator;
 import dev.workhorse.autoconfigure.internal.handler.HandlerConfiguration;
 import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.autoconfigure.internal.handler.RollbackRules;
 import dev.workhorse.autoconfigure.internal.handler.ThreadStateInterceptor;
-import dev.workhorse.autoconfigure.internal.handler.WaitsCommit;
 import dev.workhorse.autoconfigure.internal.payload.PayloadCodecConfigurations;
 import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
@@ -119,8 +119,8 @@ public final class WorkhorseAutoConfiguration {
 	}
 
 	@Bean
-	static WaitsCommit workhorseWaitsCommit() {
-		return new WaitsCommit();
+	static RollbackRules workhorseRollbackRules() {
+		return new RollbackRules();
 	}
 
 	@Bean

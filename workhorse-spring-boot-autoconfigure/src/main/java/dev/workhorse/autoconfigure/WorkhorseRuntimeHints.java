@@ -1,6 +1,9 @@
 package dev.workhorse.autoconfigure;
 
+import java.sql.CallableStatement;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.Statement;
 import java.util.List;
 
 import dev.workhorse.Queue;
@@ -14,6 +17,8 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
 
 /**
  * Keeps the SQL, the files of the page, the proxy around connections, and what tells the
@@ -35,7 +40,10 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 			.registerPattern("META-INF/resources/webjars/preact/*/hooks/dist/hooks.umd.js")
 			.registerPattern("META-INF/resources/_static/htm/*/LICENSE")
 			.registerPattern("META-INF/resources/_static/htm/*/dist/htm.umd.js");
-		hints.proxies().registerJdkProxy(Connection.class);
+		// the others watch the first statement of a @Transactional handler
+		List.of(Connection.class, ConnectionProxy.class, Statement.class, PreparedStatement.class, CallableStatement.class)
+			.forEach(hints.proxies()::registerJdkProxy);
+		hints.reflection().registerType(ConnectionHolder.class, (type) -> type.withField("connectionHandle"));
 		// with several job stores, proxies send these to the current one
 		for (Class<?> routed : List.of(Queue.class, Conductor.class, Jobs.class, RecurringJobs.class,
 				Workflows.class)) {

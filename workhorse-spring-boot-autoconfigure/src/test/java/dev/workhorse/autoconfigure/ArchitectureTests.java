@@ -7,6 +7,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.workhorse.testsupport.Kind;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -16,9 +18,9 @@ class ArchitectureTests {
 
 	@ArchTest
 	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
-		.dependOnClassesThat()
-		.resideInAPackage("dev.workhorse.internal..")
-		.because("what the starter can do, an application without Spring Boot must be able to do");
+		.dependOnClassesThat(resideInAPackage("dev.workhorse.internal..")
+			.and(not(resideInAPackage("dev.workhorse.internal.handler"))))
+		.because("what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

@@ -1,7 +1,6 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
-import java.util.List;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobHandler;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.Pointcut;
-import org.springframework.aop.aspectj.AbstractAspectJAdvice;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -26,13 +24,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * Adds advice to the proxies that handler beans already have; it creates no proxy. One
  * advice runs next to the method and reports to the {@link ProxyCall}. Others stand
  * between the application's advices and pass a suspension on, whatever the advice inside
- * has made of it. Calls that are not jobs pass through unchanged.
+ * has made of it, in the form that {@link AdviceKinds} chooses. Calls that are not jobs pass through unchanged.
  */
 final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
-
-	/** These would retry a wait or count it as an error, so they see it as a return. */
-	private static final List<String> ERROR_HANDLERS = List.of("org.springframework.resilience.",
-			"org.springframework.retry.", "io.micrometer.");
 
 	private static final Pointcut HANDLERS = new StaticMethodMatcherPointcut() {
 
@@ -45,10 +39,6 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	};
 
 	private static final Advisor AT_METHOD = advisor(HandlerAdvice::callMethod);
-
-	private static final Advisor RETHROWING = advisor((invocation) -> passSuspension(invocation, true));
-
-	private static final Advisor RETURNING = advisor((invocation) -> passSuspension(invocation, false));
 
 	private static Advisor advisor(MethodInterceptor interceptor) {
 		return new DefaultPointcutAdvisor(HANDLERS, interceptor);
@@ -88,17 +78,18 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	private static void advise(Advised proxy) {
 		Advisor[] own = proxy.getAdvisors();
 		proxy.addAdvisor(AT_METHOD);
+		Class<?> inner = null;
 		for (int i = own.length; i > 0; i--) {
-			proxy.addAdvisor(i, (handlesErrors(own[i - 1])) ? RETURNING : RETHROWING);
+			Advice advice = own[i - 1].getAdvice();
+			boolean rethrow = AdviceKinds.letsWaitsPass(advice);
+			proxy.addAdvisor(i, between(inner, rethrow));
+			inner = (rethrow) ? null : AdviceKinds.classOf(advice);
 		}
-		proxy.addAdvisor(0, RETHROWING);
+		proxy.addAdvisor(0, between(inner, true));
 	}
 
-	private static boolean handlesErrors(Advisor advisor) {
-		Advice advice = advisor.getAdvice();
-		Class<?> type = (advice instanceof AbstractAspectJAdvice aspect)
-				? aspect.getAspectJAdviceMethod().getDeclaringClass() : advice.getClass();
-		return ERROR_HANDLERS.stream().anyMatch(type.getName()::startsWith);
+	private static Advisor between(@Nullable Class<?> inner, boolean rethrow) {
+		return advisor((invocation) -> passSuspension(invocation, inner, rethrow));
 	}
 
 	private static @Nullable Object callMethod(MethodInvocation invocation) throws Throwable {
@@ -106,11 +97,12 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 		return (call == null || isAdvised(invocation.getThis())) ? invocation.proceed() : call.enter(invocation);
 	}
 
-	private static @Nullable Object passSuspension(MethodInvocation invocation, boolean rethrow) throws Throwable {
+	private static @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Class<?> inner, boolean rethrow) throws Throwable {
 		ProxyCall call = ProxyCall.of(invocation);
 		if (call == null) {
 			return invocation.proceed();
 		}
+		call.passTo(inner);
 		Object result = null;
 		try {
 			result = invocation.proceed();

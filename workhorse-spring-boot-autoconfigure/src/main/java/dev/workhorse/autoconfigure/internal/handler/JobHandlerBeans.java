@@ -193,7 +193,10 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 			JobHandler annotation = this.values.resolve(written, JobHandler.class);
 			PayloadType payload = PayloadType.of(ResolvableType.forType(handler.payloadType()).toClass());
 			if (annotation.transactional()) {
-				JobHandlerSignature.checkJoinsTransaction(method, beanClass, handler.toString());
+				handler.transactionAttributes().checkJoining();
+			}
+			else {
+				handler.transactionAttributes().checkRollbackRules(this.beanFactory);
 			}
 			// fails now instead of at the first request
 			payload.keyTtl(this.values::resolveJobType);

@@ -41,6 +41,8 @@ final class JobHandlerMethod implements Handler<Object> {
 
 	private final @Nullable PayloadValidation validation;
 
+	private final TransactionAttributes transactionAttributes;
+
 	/** The method to call on a bean of a class, which for a proxy is another one. */
 	private final Map<Class<?>, Method> invocable = new ConcurrentHashMap<>();
 
@@ -48,6 +50,7 @@ final class JobHandlerMethod implements Handler<Object> {
 		this.beanFactory = beanFactory;
 		this.beanName = beanName;
 		this.method = method;
+		this.transactionAttributes = new TransactionAttributes(method, beanClass, toString());
 		this.signature = JobHandlerSignature.of(method, beanClass, toString());
 		if (BatchHandlerMethod.itemType(this.signature.payloadType()) != null) {
 			BatchHandlerMethod.checkSignature(method, this.signature, toString());
@@ -60,6 +63,10 @@ final class JobHandlerMethod implements Handler<Object> {
 	Type payloadType() {
 		Type parameter = this.signature.payloadType();
 		return Objects.requireNonNullElse(BatchHandlerMethod.itemType(parameter), parameter);
+	}
+
+	TransactionAttributes transactionAttributes() {
+		return this.transactionAttributes;
 	}
 
 	boolean takesBatch() {

@@ -8,7 +8,6 @@ import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -26,11 +25,7 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
-import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * The parameters of a handler method.
@@ -52,9 +47,6 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 	/** The annotations whose methods Spring calls on another thread. */
 	private static final String[] ASYNC = { "org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous" };
-
-	private static final Set<Integer> APART = Set.of(TransactionDefinition.PROPAGATION_REQUIRES_NEW,
-			TransactionDefinition.PROPAGATION_NOT_SUPPORTED, TransactionDefinition.PROPAGATION_NEVER);
 
 	private static final String TOO_EARLY = ", so the job would count as done before its work is finished";
 
@@ -158,20 +150,6 @@ record JobHandlerSignature(Type payloadType, int payloadIndex, List<Class<?>> pa
 		reject(byClass && Modifier.isFinal(method.getModifiers()),
 				description + " is final, so the proxy around its bean cannot delegate it",
 				"remove the final modifier");
-	}
-
-	/**
-	 * Check that the method's own transaction settings let it join that of its job.
-	 */
-	static void checkJoinsTransaction(Method method, Class<?> beanClass, String description) {
-		TransactionAttribute own = new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method,
-				beanClass);
-		// a qualifier may name the manager of another database
-		reject(own != null && !StringUtils.hasLength(own.getQualifier())
-				&& APART.contains(own.getPropagationBehavior()),
-				description + " has transactional = true, but its @Transactional does not join that transaction, so "
-						+ "its changes could be repeated",
-				"annotate the method with a plain @Transactional, or remove transactional = true");
 	}
 
 	private static void reject(boolean condition, String description, String action) {

@@ -1,21 +1,15 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
-import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.SuspendExecution;
+import dev.workhorse.internal.handler.DeclaredTransaction;
+import dev.workhorse.internal.handler.HandlerCall;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.core.BaseConnection;
-import org.postgresql.core.TransactionState;
-
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * One call of a handler method through the proxies of its bean. {@link HandlerAdvice}
@@ -36,9 +30,12 @@ final class ProxyCall {
 	/** Whether the method is running, so that calls of handlers are its own calls. */
 	private boolean inMethod;
 
-	private boolean rolledBack;
+	/** The advice that has the call and has not passed it on, if it sees waits as returns. */
+	private @Nullable Class<?> holdingAdvice;
 
-	/** What the method threw, or the failure of the commit at its wait. */
+	private @Nullable DeclaredTransaction transaction;
+
+	/** What the method threw, or the failure of its commit. */
 	private @Nullable Throwable thrown;
 
 	private @Nullable SuspendExecution suspension;
@@ -66,18 +63,37 @@ final class ProxyCall {
 		OF_THREAD.set(this);
 		try {
 			Object result = proxy.call();
-			if (this.rolledBack) {
-				throw new PermanentFailureException(this.handler
-						+ " returned although its transaction was rolled back, "
-						+ "so its work is not done. Let the exception reach Workhorse instead of catching it in an "
-						+ "aspect or calling setRollbackOnly(), or move @Transactional to a service that the handler "
-						+ "calls", this.thrown);
+			requireResumption();
+			if (this.transaction != null) {
+				this.transaction.requireSuccess(this.thrown);
 			}
 			return result;
 		}
 		finally {
 			OF_THREAD.set(outer);
+			if (this.transaction != null && this.thrown != null && !wasRolledBack()) {
+				this.handler.transactionAttributes().committedOn(this.thrown);
+			}
 		}
+	}
+
+	// The advice may have taken the return at a wait for the end of the work.
+	private void requireResumption() {
+		if (this.holdingAdvice != null && HandlerCall.hasWaited()) {
+			throw new IllegalStateException(("%s has waited and is not finished, but the advice %s answered instead of "
+					+ "calling it. If that advice took the wait for a result, let it catch and rethrow SuspendExecution, "
+					+ "or move it to a service that the handler calls")
+				.formatted(this.handler, this.holdingAdvice.getName()));
+		}
+	}
+
+	/**
+	 * Note that the call goes on to the next advice, or to the method.
+	 * @param advice the class of the advice if it sees waits as returns, otherwise
+	 * {@code null}
+	 */
+	void passTo(@Nullable Class<?> advice) {
+		this.holdingAdvice = advice;
 	}
 
 	/**
@@ -89,8 +105,8 @@ final class ProxyCall {
 			throw Objects.requireNonNullElse(this.thrown, this.suspension);
 		}
 		this.thrown = null;
-		this.rolledBack = false;
-		watchTransaction();
+		DeclaredTransaction watched = HandlerCall.watchTransaction(this.handler);
+		this.transaction = watched;
 		this.inMethod = true;
 		try {
 			return KotlinFunctions.proceed(invocation);
@@ -103,6 +119,9 @@ final class ProxyCall {
 		}
 		finally {
 			this.inMethod = false;
+			if (watched != null) {
+				watched.methodEnded(this.thrown != null);
+			}
 		}
 	}
 
@@ -115,18 +134,11 @@ final class ProxyCall {
 			.orElse(null);
 	}
 
-	private void watchTransaction() {
-		if (TransactionSynchronizationManager.isActualTransactionActive()
-				&& TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new Watch());
-		}
-	}
-
 	/**
 	 * Note an exception that an advice has thrown or let pass.
 	 */
 	void adviceThrew(Throwable exception) {
-		if (this.rolledBack && this.thrown == null) {
+		if (wasRolledBack() && this.thrown == null) {
 			this.thrown = exception;
 		}
 	}
@@ -135,45 +147,11 @@ final class ProxyCall {
 	 * The suspension with which the method has left, unless the commit has failed since.
 	 */
 	@Nullable SuspendExecution suspension() {
-		return (!this.rolledBack) ? this.suspension : null;
+		return (!wasRolledBack()) ? this.suspension : null;
 	}
 
-	/**
-	 * Follows the transaction that the method runs in.
-	 */
-	private final class Watch implements TransactionSynchronization {
-
-		// PostgreSQL would answer the commit with a rollback that Spring does not see.
-		@Override
-		public void beforeCommit(boolean readOnly) {
-			if (!readOnly && ProxyCall.this.thrown == null
-					&& TransactionSynchronizationManager.getResourceMap()
-						.values()
-						.stream()
-						.anyMatch((resource) -> resource instanceof ConnectionHolder holder && isAborted(holder))) {
-				throw new PermanentFailureException(ProxyCall.this.handler + " went on after a failed SQL statement, "
-						+ "so PostgreSQL rolls back all its work. Let the exception reach Workhorse, avoid it with "
-						+ "\"on conflict do nothing\", or run the statement in a NESTED transaction");
-			}
-		}
-
-		private static boolean isAborted(ConnectionHolder holder) {
-			try {
-				return holder.getConnection()
-					.unwrap(BaseConnection.class)
-					.getTransactionState() == TransactionState.FAILED;
-			}
-			catch (SQLException | RuntimeException ex) {
-				// another database, or a wrapper that hides the driver
-				return false;
-			}
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			ProxyCall.this.rolledBack = status != STATUS_COMMITTED;
-		}
-
+	private boolean wasRolledBack() {
+		return this.transaction != null && this.transaction.wasRolledBack();
 	}
 
 }

@@ -8,16 +8,18 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
 
 /**
- * Lets every {@code @Transactional} method commit when a handler leaves it to wait.
- * Spring would roll back, because {@link SuspendExecution} is an {@code Error}. Runs
- * first, since Spring caches the rules of a method when it creates the proxy.
+ * Adds two default rules to every {@code @Transactional} method, which match only in jobs.
+ * A wait commits, although {@link SuspendExecution} is an {@code Error}, and
+ * {@linkplain StopsRollBack a stop rolls back}. Runs first, since Spring caches the rules
+ * of a method when it creates the proxy.
  */
-public final class WaitsCommit implements BeanPostProcessor, PriorityOrdered {
+public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof AnnotationTransactionAttributeSource annotations) {
 			annotations.addDefaultRollbackRule(new NoRollbackRuleAttribute(SuspendExecution.class));
+			annotations.addDefaultRollbackRule(new StopsRollBack());
 		}
 		return bean;
 	}

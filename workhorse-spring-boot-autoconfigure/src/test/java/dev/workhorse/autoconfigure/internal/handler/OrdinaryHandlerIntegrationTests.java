@@ -134,8 +134,13 @@ class OrdinaryHandlerIntegrationTests {
 	}
 
 	@Test
-	void handlerThatRollsBackDoesNotSucceed() {
-		JobDetails job = run("rollback");
+	void dryRunSucceeds() {
+		assertThat(run("rollback").state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@Test
+	void handlerThatRollsBackAStepDoesNotSucceed() {
+		JobDetails job = run("rollback.step");
 		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
 		assertThat(job.errors().get(0).message()).contains("setRollbackOnly()");
 	}
@@ -300,6 +305,12 @@ class OrdinaryHandlerIntegrationTests {
 		void rollback(String name) {
 			this.effects.cause(name);
 			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+		}
+
+		@JobHandler("rollback.step")
+		void rollbackWithStep(String name, JobContext job) {
+			job.checkpoint("charge", String.class, () -> name);
+			rollback(name);
 		}
 
 		@JobHandler("read-only")

@@ -1,0 +1,150 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Checks the {@code @Transactional} of a handler method for what it will not do.
+ */
+final class TransactionAttributes {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransactionAttributes.class);
+
+	private static final Set<Integer> APART = Set.of(TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+			TransactionDefinition.PROPAGATION_NOT_SUPPORTED, TransactionDefinition.PROPAGATION_NEVER);
+
+	private static final Set<Integer> BEGINNING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
+			TransactionDefinition.PROPAGATION_REQUIRES_NEW, TransactionDefinition.PROPAGATION_NESTED);
+
+	private static final Set<Integer> READ_COMMITTED = Set.of(TransactionDefinition.ISOLATION_DEFAULT,
+			TransactionDefinition.ISOLATION_READ_COMMITTED, TransactionDefinition.ISOLATION_READ_UNCOMMITTED);
+
+	private final Method method;
+
+	private final Class<?> beanClass;
+
+	private final String handler;
+
+	/** The rules of a transaction that Spring begins for the method and that may write. */
+	private volatile @Nullable RuleBasedTransactionAttribute rules;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	TransactionAttributes(Method method, Class<?> beanClass, String handler) {
+		this.method = method;
+		this.beanClass = beanClass;
+		this.handler = handler;
+	}
+
+	/**
+	 * Check a handler with {@code transactional = true}, whose annotation only joins.
+	 */
+	void checkJoining() {
+		TransactionAttribute written = new AnnotationTransactionAttributeSource(false)
+			.getTransactionAttribute(this.method, this.beanClass);
+		// a qualifier may name the manager of another database
+		if (written == null || StringUtils.hasLength(written.getQualifier())) {
+			return;
+		}
+		if (APART.contains(written.getPropagationBehavior())) {
+			throw new StartupException(
+					this.handler + " has transactional = true, but its @Transactional does not join that transaction, "
+							+ "so its changes could be repeated",
+					"annotate the method with a plain @Transactional, or remove transactional = true", null);
+		}
+		List<String> ignored = ignoredAttributes(written);
+		if (!ignored.isEmpty()) {
+			logger.warn("{} has transactional = true, so its @Transactional only joins the job's transaction, and {} has "
+					+ "no effect. That transaction is READ COMMITTED, ends with the executionTimeout, and rolls back "
+					+ "for every exception. Annotate the method with a plain @Transactional, or remove "
+					+ "transactional = true", this.handler, ignored);
+		}
+	}
+
+	private List<String> ignoredAttributes(TransactionAttribute written) {
+		List<String> ignored = new ArrayList<>();
+		if (!READ_COMMITTED.contains(written.getIsolationLevel())) {
+			ignored.add("isolation");
+		}
+		if (written.getTimeout() != TransactionDefinition.TIMEOUT_DEFAULT) {
+			ignored.add("timeout");
+		}
+		// on a class, it is the default for methods that do not ask for more
+		if (written.isReadOnly() && AnnotatedElementUtils.hasAnnotation(this.method, Transactional.class)) {
+			ignored.add("readOnly");
+		}
+		if (written instanceof RuleBasedTransactionAttribute rules
+				&& rules.getRollbackRules().stream().anyMatch(NoRollbackRuleAttribute.class::isInstance)) {
+			ignored.add("noRollbackFor");
+		}
+		return ignored;
+	}
+
+	/**
+	 * Check a handler whose transaction, if any, is Spring's.
+	 */
+	void checkRollbackRules(BeanFactory beans) {
+		// the application's source knows its default, such as rollbackOn = ALL_EXCEPTIONS
+		this.rules = beans.getBeanProvider(TransactionAttributeSource.class)
+			.stream()
+			.map((source) -> source.getTransactionAttribute(this.method, this.beanClass))
+			.filter(RuleBasedTransactionAttribute.class::isInstance)
+			.map(RuleBasedTransactionAttribute.class::cast)
+			.filter((attribute) -> BEGINNING.contains(attribute.getPropagationBehavior()) && !attribute.isReadOnly())
+			.findFirst()
+			.orElse(null);
+		warnOfCommit(Stream.of(this.method.getExceptionTypes()), "declares");
+	}
+
+	/**
+	 * Check an exception on which the method's transaction has committed. Kotlin, Lombok
+	 * and the work of a step can throw a checked one that the method does not declare.
+	 */
+	void committedOn(Throwable exception) {
+		warnOfCommit(Stream.of(exception.getClass()), "threw");
+	}
+
+	private void warnOfCommit(Stream<Class<?>> exceptions, String verb) {
+		List<String> names = exceptions.filter(this::commitsUnasked).map(Class::getName).toList();
+		if (!names.isEmpty() && this.warned.compareAndSet(false, true)) {
+			logger.warn("{} {} {}. Its @Transactional commits on a checked exception, so each retry repeats the writes "
+					+ "before it. Set rollbackFor = Exception.class, or transactional = true on the handler. If you "
+					+ "want the commit, set noRollbackFor", this.handler, verb, String.join(", ", names));
+		}
+	}
+
+	private boolean commitsUnasked(Class<?> exception) {
+		RuleBasedTransactionAttribute attribute = this.rules;
+		// an interrupt comes from a stop, for which StopsRollBack decides
+		if (attribute == null || Stream.of(RuntimeException.class, Error.class, InterruptedException.class)
+			.anyMatch((safe) -> safe.isAssignableFrom(exception))) {
+			return false;
+		}
+		return Stream.<Class<?>>iterate(exception, Objects::nonNull, Class::getSuperclass)
+			.noneMatch((type) -> attribute.getRollbackRules()
+				.stream()
+				.anyMatch((rule) -> type.getName().contains(rule.getExceptionName())));
+	}
+
+}

@@ -1,0 +1,147 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.util.Objects;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.RollbackRuleAttribute;
+import org.springframework.util.ReflectionUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What the log says about the {@code @Transactional} of a handler.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class TransactionAttributesTests {
+
+	private final AnnotationTransactionAttributeSource source = new AnnotationTransactionAttributeSource(false);
+
+	private final StaticListableBeanFactory beans = new StaticListableBeanFactory();
+
+	TransactionAttributesTests() {
+		this.beans.addBean("source", new RollbackRules().postProcessBeforeInitialization(this.source, "source"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "checked", "partlyCovered", "jakarta" })
+	void declaredExceptionThatWouldCommitIsNamed(String method, CapturedOutput output) {
+		attributes(method).checkRollbackRules(this.beans);
+		assertThat(output).contains("WARN", method + "() declares java.io.IOException.", "rollbackFor");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "plain", "interrupted", "covered", "coveredByName", "commitsOnPurpose", "reads", "supports" })
+	void correctHandlerGetsNoWarning(String method, CapturedOutput output) {
+		attributes(method).checkRollbackRules(this.beans);
+		assertThat(output).doesNotContain("WARN");
+	}
+
+	@Test
+	void applicationThatRollsBackOnAllExceptionsGetsNoWarning(CapturedOutput output) {
+		this.source.addDefaultRollbackRule(RollbackRuleAttribute.ROLLBACK_ON_ALL_EXCEPTIONS);
+		attributes("checked").checkRollbackRules(this.beans);
+		assertThat(output).doesNotContain("WARN");
+	}
+
+	@Test
+	void undeclaredExceptionIsNamedOnceWhenItCommits(CapturedOutput output) {
+		TransactionAttributes attributes = attributes("plain");
+		attributes.checkRollbackRules(this.beans);
+		attributes.committedOn(new IOException());
+		attributes.committedOn(new IOException());
+		assertThat(output).containsOnlyOnce("plain() threw java.io.IOException");
+	}
+
+	@Test
+	void checkedExceptionStillCommitsOutsideJobs() {
+		assertThat(this.source.getTransactionAttribute(method("interrupted"), Handlers.class)
+			.rollbackOn(new InterruptedException())).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "serializable, isolation", "brief, timeout", "reads, readOnly", "commitsOnPurpose, noRollbackFor" })
+	void attributeThatTheTransactionOfTheJobIgnoresIsNamed(String method, String attribute, CapturedOutput output) {
+		attributes(method).checkJoining();
+		assertThat(output).contains("WARN", "[%s] has no effect".formatted(attribute));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "plain", "covered", "readCommitted", "ofTheClass", "otherDatabase" })
+	void annotationThatLosesNothingByJoiningGetsNoWarning(String method, CapturedOutput output) {
+		attributes(method).checkJoining();
+		assertThat(output).doesNotContain("WARN");
+	}
+
+	private static TransactionAttributes attributes(String method) {
+		return new TransactionAttributes(method(method), Handlers.class, method + "()");
+	}
+
+	private static Method method(String name) {
+		return Objects.requireNonNull(ReflectionUtils.findMethod(Handlers.class, name));
+	}
+
+	@Transactional(readOnly = true)
+	interface Handlers {
+
+		void ofTheClass();
+
+		@Transactional
+		void plain();
+
+		@Transactional
+		void checked() throws IOException, InterruptedException;
+
+		@jakarta.transaction.Transactional
+		void jakarta() throws IOException;
+
+		@Transactional(rollbackFor = FileNotFoundException.class)
+		void partlyCovered() throws IOException;
+
+		@Transactional
+		void interrupted() throws InterruptedException, IllegalStateException;
+
+		@Transactional(rollbackFor = Exception.class)
+		void covered() throws IOException;
+
+		@Transactional(rollbackForClassName = "IOException")
+		void coveredByName() throws FileNotFoundException;
+
+		@Transactional(noRollbackFor = IOException.class)
+		void commitsOnPurpose() throws IOException;
+
+		@Transactional(readOnly = true)
+		void reads() throws IOException;
+
+		@Transactional(propagation = Propagation.SUPPORTS)
+		void supports() throws IOException;
+
+		@Transactional(isolation = Isolation.SERIALIZABLE)
+		void serializable();
+
+		@Transactional(isolation = Isolation.READ_COMMITTED)
+		void readCommitted();
+
+		@Transactional(timeout = 5)
+		void brief();
+
+		@Transactional(transactionManager = "reports", isolation = Isolation.SERIALIZABLE)
+		void otherDatabase();
+
+	}
+
+}
