@@ -60,10 +60,18 @@ final class WorkerPoolFactory {
 		config.setMaximumPoolSize((properties.enabled()) ? size : 1);
 		config.setMinimumIdle((properties.enabled()) ? 1 : 0);
 		// passing the configuration to the constructor would connect at once
-		HikariDataSource pool = new WorkerDataSource(source::getCredentials);
+		HikariDataSource pool = new WorkerDataSource(() -> current(application, source).getCredentials());
 		config.copyStateTo(pool);
 		pool.setExceptionOverride(new ReadOnlyEviction(pool, source.getExceptionOverride()));
 		return pool;
+	}
+
+	/**
+	 * Look for the pool again. A proxy may have replaced it, as a refresh scope does.
+	 */
+	private static HikariDataSource current(DataSource application, HikariDataSource first) {
+		HikariDataSource current = source(application);
+		return (current != null) ? current : first;
 	}
 
 	/**

@@ -31,6 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -113,6 +115,32 @@ class WorkerConnectionsIntegrationTests {
 		finally {
 			admin.execute("drop role before; drop role after");
 		}
+	}
+
+	@Test
+	void workerConnectsWithTheCredentialsOfAPoolThatARefreshHasReplaced() {
+		JdbcTemplate admin = new JdbcTemplate(database.dataSource());
+		admin.execute("create role stale login superuser; create role refreshed login superuser");
+		try (HikariDataSource stale = poolOf("stale"); HikariDataSource refreshed = poolOf("refreshed")) {
+			HotSwappableTargetSource scope = new HotSwappableTargetSource(stale);
+			DataSource application = ProxyFactory.getProxy(DataSource.class, scope);
+			try (WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
+				scope.swap(refreshed);
+				assertThat(
+						new JdbcTemplate(connections.dataSource()).queryForObject("select current_user", String.class))
+					.isEqualTo("refreshed");
+			}
+		}
+		finally {
+			admin.execute("drop role stale; drop role refreshed");
+		}
+	}
+
+	private static HikariDataSource poolOf(String user) {
+		return database.newDataSource((config) -> {
+			config.setJdbcUrl(database.jdbcUrl().replaceFirst("\\?.*", ""));
+			config.setUsername(user);
+		});
 	}
 
 	@Test
