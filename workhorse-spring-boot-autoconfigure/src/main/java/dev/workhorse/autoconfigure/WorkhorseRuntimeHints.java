@@ -41,7 +41,8 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 			.registerPattern("META-INF/resources/_static/htm/*/LICENSE")
 			.registerPattern("META-INF/resources/_static/htm/*/dist/htm.umd.js");
 		// the others watch the first statement of a @Transactional handler
-		List.of(Connection.class, ConnectionProxy.class, Statement.class, PreparedStatement.class, CallableStatement.class)
+		List.of(Connection.class, ConnectionProxy.class, Statement.class, PreparedStatement.class,
+				CallableStatement.class)
 			.forEach(hints.proxies()::registerJdkProxy);
 		hints.reflection().registerType(ConnectionHolder.class, (type) -> type.withField("connectionHandle"));
 		// with several job stores, proxies send these to the current one

@@ -20,7 +20,8 @@ class ArchitectureTests {
 	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
 		.dependOnClassesThat(resideInAPackage("dev.workhorse.internal..")
 			.and(not(resideInAPackage("dev.workhorse.internal.handler"))))
-		.because("what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional");
+		.because(
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

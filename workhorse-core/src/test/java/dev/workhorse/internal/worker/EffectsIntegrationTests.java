@@ -1,7 +1,6 @@
 package dev.workhorse.internal.worker;
 
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -143,11 +142,11 @@ class EffectsIntegrationTests {
 	}
 
 	@Test
-	void handlersThatHoldEveryConnectionOfASharedPoolDoNotWaitForAnother() throws SQLException {
+	void handlersThatHoldEveryConnectionOfASharedPoolDoNotWaitForAnother() {
 		int handlers = 3;
 		CountDownLatch allBegun = new CountDownLatch(handlers);
 		try (HikariDataSource pool = new HikariDataSource(); Nodes own = new Nodes(database)) {
-			pool.setJdbcUrl(database.dataSource().unwrap(HikariDataSource.class).getJdbcUrl());
+			pool.setJdbcUrl(database.database().jdbcUrl());
 			// the last one listens
 			pool.setMaximumPoolSize(handlers + 1);
 			pool.setConnectionTimeout(Duration.ofHours(1).toMillis());
@@ -171,8 +170,8 @@ class EffectsIntegrationTests {
 		UUID id = enqueue();
 		start(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
 			outside().update("update workhorse.job_run set fence = fence + 1 where job_id = ?", job.jobId());
-			if (catchThrowable(() -> charge(job)) instanceof LeaseLostException && catchThrowable(
-					() -> job.effect("ship", Integer.class, this.charges::incrementAndGet)) instanceof LeaseLostException) {
+			if (catchThrowable(() -> charge(job)) instanceof LeaseLostException && catchThrowable(() -> job
+				.effect("ship", Integer.class, this.charges::incrementAndGet)) instanceof LeaseLostException) {
 				checked.countDown();
 			}
 			return null;
@@ -184,8 +183,8 @@ class EffectsIntegrationTests {
 
 	@Test
 	void valueThatCannotBeStoredFailsTheJobBeforeTheEffectIsRepeated() {
-		JobDetails job = runInTransaction(
-				(payload, context) -> context.effect("charge", String.class, () -> "\0" + this.charges.incrementAndGet()));
+		JobDetails job = runInTransaction((payload, context) -> context.effect("charge", String.class,
+				() -> "\0" + this.charges.incrementAndGet()));
 		assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
 		assertThat(job.errors().get(0).message()).contains("effect 'charge'", "such as an id");
 	}
@@ -250,7 +249,8 @@ class EffectsIntegrationTests {
 	}
 
 	private static int storedSteps(UUID job) {
-		return outside().queryForObject("select count(*) from workhorse.checkpoint where job_id = ?", Integer.class, job);
+		return outside().queryForObject("select count(*) from workhorse.checkpoint where job_id = ?", Integer.class,
+				job);
 	}
 
 	/** Takes no part in the handler's transaction. */

@@ -23,10 +23,10 @@ import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.util.ClassUtils;
 
 /**
- * Decides how an advice sees that a handler waits. It must not take that for a failure, so
- * it sees a return, whatever its library. But it must not take it for the job's result
- * either, so the {@link SuspendExecution} passes through an advice that is known to let it
- * pass, which skips the code after its call.
+ * Decides how an advice sees that a handler waits. It must not take that for a failure,
+ * so it sees a return, whatever its library. But it must not take it for the job's result
+ * either, so the {@link SuspendExecution} passes through an advice that is known to let
+ * it pass, which skips the code after its call.
  */
 final class AdviceKinds {
 

@@ -24,7 +24,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * Adds advice to the proxies that handler beans already have; it creates no proxy. One
  * advice runs next to the method and reports to the {@link ProxyCall}. Others stand
  * between the application's advices and pass a suspension on, whatever the advice inside
- * has made of it, in the form that {@link AdviceKinds} chooses. Calls that are not jobs pass through unchanged.
+ * has made of it, in the form that {@link AdviceKinds} chooses. Calls that are not jobs
+ * pass through unchanged.
  */
 final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 
@@ -97,7 +98,8 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 		return (call == null || isAdvised(invocation.getThis())) ? invocation.proceed() : call.enter(invocation);
 	}
 
-	private static @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Class<?> inner, boolean rethrow) throws Throwable {
+	private static @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Class<?> inner,
+			boolean rethrow) throws Throwable {
 		ProxyCall call = ProxyCall.of(invocation);
 		if (call == null) {
 			return invocation.proceed();

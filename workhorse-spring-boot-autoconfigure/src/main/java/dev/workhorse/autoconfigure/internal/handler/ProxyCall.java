@@ -30,7 +30,9 @@ final class ProxyCall {
 	/** Whether the method is running, so that calls of handlers are its own calls. */
 	private boolean inMethod;
 
-	/** The advice that has the call and has not passed it on, if it sees waits as returns. */
+	/**
+	 * The advice that has the call and has not passed it on, if it sees waits as returns.
+	 */
 	private @Nullable Class<?> holdingAdvice;
 
 	private @Nullable DeclaredTransaction transaction;

@@ -8,8 +8,8 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
 
 /**
- * Adds two default rules to every {@code @Transactional} method, which match only in jobs.
- * A wait commits, although {@link SuspendExecution} is an {@code Error}, and
+ * Adds two default rules to every {@code @Transactional} method, which match only in
+ * jobs. A wait commits, although {@link SuspendExecution} is an {@code Error}, and
  * {@linkplain StopsRollBack a stop rolls back}. Runs first, since Spring caches the rules
  * of a method when it creates the proxy.
  */

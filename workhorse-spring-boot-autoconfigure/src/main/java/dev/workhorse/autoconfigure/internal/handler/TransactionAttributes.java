@@ -46,7 +46,9 @@ final class TransactionAttributes {
 
 	private final String handler;
 
-	/** The rules of a transaction that Spring begins for the method and that may write. */
+	/**
+	 * The rules of a transaction that Spring begins for the method and that may write.
+	 */
 	private volatile @Nullable RuleBasedTransactionAttribute rules;
 
 	private final AtomicBoolean warned = new AtomicBoolean();
@@ -75,10 +77,11 @@ final class TransactionAttributes {
 		}
 		List<String> ignored = ignoredAttributes(written);
 		if (!ignored.isEmpty()) {
-			logger.warn("{} has transactional = true, so its @Transactional only joins the job's transaction, and {} has "
-					+ "no effect. That transaction is READ COMMITTED, ends with the executionTimeout, and rolls back "
-					+ "for every exception. Annotate the method with a plain @Transactional, or remove "
-					+ "transactional = true", this.handler, ignored);
+			logger
+				.warn("{} has transactional = true, so its @Transactional only joins the job's transaction, and {} has "
+						+ "no effect. That transaction is READ COMMITTED, ends with the executionTimeout, and rolls back "
+						+ "for every exception. Annotate the method with a plain @Transactional, or remove "
+						+ "transactional = true", this.handler, ignored);
 		}
 	}
 

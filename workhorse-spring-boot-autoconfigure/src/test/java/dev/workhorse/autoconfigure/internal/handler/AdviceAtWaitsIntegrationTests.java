@@ -45,8 +45,8 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * No advice takes a wait for a failure, and advice that acts after a return still waits for
- * the end of the job.
+ * No advice takes a wait for a failure, and advice that acts after a return still waits
+ * for the end of the job.
  */
 @SpringJUnitConfig
 @DirtiesContext
@@ -110,7 +110,8 @@ class AdviceAtWaitsIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
 			WorkhorseAutoConfiguration.class })
-	@Import({ Handlers.class, Counting.class, Delegating.class, Declaring.class, Once.class, Aware.class, Misled.class })
+	@Import({ Handlers.class, Counting.class, Delegating.class, Declaring.class, Once.class, Aware.class,
+			Misled.class })
 	static class Application {
 
 	}

@@ -45,7 +45,8 @@ class TransactionAttributesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "plain", "interrupted", "covered", "coveredByName", "commitsOnPurpose", "reads", "supports" })
+	@ValueSource(
+			strings = { "plain", "interrupted", "covered", "coveredByName", "commitsOnPurpose", "reads", "supports" })
 	void correctHandlerGetsNoWarning(String method, CapturedOutput output) {
 		attributes(method).checkRollbackRules(this.beans);
 		assertThat(output).doesNotContain("WARN");

@@ -53,8 +53,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Every way in which an attempt ends, against {@code transactional = true} (the attribute)
- * and {@code @Transactional} (the annotation). The manual prints this table.
+ * Every way in which an attempt ends, against {@code transactional = true} (the
+ * attribute) and {@code @Transactional} (the annotation). The manual prints this table.
  */
 @DirtiesContext
 abstract class AbstractEndingsTests {
@@ -144,7 +144,8 @@ abstract class AbstractEndingsTests {
 			Ending ending = Ending.valueOf(row[0]);
 			Stream<Arguments> forms = Stream.of(Arguments.of(ending, "attribute", row[1]),
 					Arguments.of(ending, "annotation", row[2]));
-			// a plain handler that calls a @Transactional service is stopped in the same way
+			// a plain handler that calls a @Transactional service is stopped in the same
+			// way
 			return (ending.isStop()) ? Stream.concat(forms, Stream.of(Arguments.of(ending, "service", row[2]))) : forms;
 		});
 	}
@@ -163,8 +164,8 @@ abstract class AbstractEndingsTests {
 			assertThat(rows()).containsExactly("debit", "credit");
 		}
 		if (expected.equals("failed") && !ending.isStop()) {
-			assertThat(Polling.await("the failure handler").until(() -> this.scripts.failures.get(this.name), Objects::nonNull))
-				.containsExactly("charge");
+			assertThat(Polling.await("the failure handler")
+				.until(() -> this.scripts.failures.get(this.name), Objects::nonNull)).containsExactly("charge");
 		}
 		assertThat(this.charges).hasValue(1);
 	}
@@ -205,7 +206,8 @@ abstract class AbstractEndingsTests {
 						case "duplicate" -> this.jdbc.update(duplicate);
 						case "write" -> write("debit");
 						case "duplicate-in-batch" -> this.jdbc.batchUpdate(other, duplicate);
-						case "duplicate-in-callback" -> this.jdbc.execute((Statement both) -> both.executeUpdate(other) + both.executeUpdate(duplicate));
+						case "duplicate-in-callback" -> this.jdbc
+							.execute((Statement both) -> both.executeUpdate(other) + both.executeUpdate(duplicate));
 						default -> this.jdbc.update(other);
 					}
 				});
@@ -339,7 +341,9 @@ abstract class AbstractEndingsTests {
 				releaseWhen(() -> this.attempt.isCancelled());
 			}
 			case LOST_LEASE_AND_THROWS, LOST_LEASE_AND_RETURNS -> {
-				this.jdbc.update("update workhorse.job_run set fence = fence + 1, lease_until = lease_until + interval '1 hour' where job_id = ?", job);
+				this.jdbc.update(
+						"update workhorse.job_run set fence = fence + 1, lease_until = lease_until + interval '1 hour' where job_id = ?",
+						job);
 				Timers.heartbeat(this.node);
 				releaseWhen(() -> this.attempt.isLeaseLost());
 			}
@@ -387,9 +391,10 @@ abstract class AbstractEndingsTests {
 				this.node.queue().enqueue("service", "lost");
 				rollBack();
 			}
-			case CATCHES_SERVICE_EXCEPTION -> assertThatIllegalStateException().isThrownBy(() -> this.service.serve((inner) -> {
-				throw new IllegalStateException("Failed");
-			}, job));
+			case CATCHES_SERVICE_EXCEPTION ->
+				assertThatIllegalStateException().isThrownBy(() -> this.service.serve((inner) -> {
+					throw new IllegalStateException("Failed");
+				}, job));
 			case CATCHES_SQL_ERROR -> ignoringFailure(() -> this.jdbc.execute("select 1 / 0"));
 			case FAILS_AT_COMMIT -> this.jdbc.update("insert into checked_at_commit values ('twice'), ('twice')");
 			default -> {

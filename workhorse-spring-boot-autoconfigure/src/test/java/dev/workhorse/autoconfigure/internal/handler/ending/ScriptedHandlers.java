@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * One handler for each form of transaction. They all run the script that the test has set.
+ * One handler for each form of transaction. They all run the script that the test has
+ * set.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({ ScriptedHandlers.Scripts.class, ScriptedHandlers.TransactionalBean.class, ScriptedHandlers.PlainBean.class })
