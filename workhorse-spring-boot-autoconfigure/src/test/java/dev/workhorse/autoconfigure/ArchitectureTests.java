@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure;
 
+import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -7,8 +8,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.workhorse.testsupport.Kind;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -18,8 +17,8 @@ class ArchitectureTests {
 
 	@ArchTest
 	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
-		.dependOnClassesThat(resideInAPackage("dev.workhorse.internal..")
-			.and(not(resideInAPackage("dev.workhorse.internal.handler"))))
+		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
+			.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.handler")))
 		.because(
 				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional");
 

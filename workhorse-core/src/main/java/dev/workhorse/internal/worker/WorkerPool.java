@@ -274,7 +274,8 @@ public final class WorkerPool {
 		await(this::areResultsRecorded, deadline);
 		List<Attempt> left = this.held.all().stream().filter(Attempt::abandon).toList();
 		if (!left.isEmpty()) {
-			logger.warn("Releasing {} jobs that did not finish within {}", left.size(), grace);
+			logger.warn("Releasing {} jobs that did not finish within {}; to let them finish, raise "
+					+ "workhorse.worker.shutdown-grace", left.size(), grace);
 		}
 		await(this::areResultsRecorded, deadline + PATIENCE.toNanos());
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);

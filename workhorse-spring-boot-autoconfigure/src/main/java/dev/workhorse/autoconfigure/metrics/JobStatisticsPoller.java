@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
+import dev.workhorse.autoconfigure.internal.StarterThreads;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
@@ -89,11 +90,7 @@ final class JobStatisticsPoller implements SmartLifecycle {
 		if (this.interval.isZero() || this.schedule != null) {
 			return;
 		}
-		ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "workhorse-statistics");
-			thread.setDaemon(true);
-			return thread;
-		});
+		ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, StarterThreads.factory("statistics"));
 		ScheduledFuture<?> unused = started.scheduleWithFixedDelay(this::poll, 0, this.interval.toMillis(),
 				TimeUnit.MILLISECONDS);
 		this.schedule = started;

@@ -97,8 +97,8 @@ final class TransactionAttributes {
 		if (written.isReadOnly() && AnnotatedElementUtils.hasAnnotation(this.method, Transactional.class)) {
 			ignored.add("readOnly");
 		}
-		if (written instanceof RuleBasedTransactionAttribute rules
-				&& rules.getRollbackRules().stream().anyMatch(NoRollbackRuleAttribute.class::isInstance)) {
+		if (written instanceof RuleBasedTransactionAttribute withRules
+				&& withRules.getRollbackRules().stream().anyMatch(NoRollbackRuleAttribute.class::isInstance)) {
 			ignored.add("noRollbackFor");
 		}
 		return ignored;
