@@ -67,18 +67,18 @@ class DurableDocsIntegrationTests {
 
 	// tag::order[]
 	String fulfil(Order order, JobContext job) {
-		String reservation = job.checkpoint("reserve", String.class, () -> reserve(order));
-		String charge = job.checkpoint("charge", String.class, () -> charge(order, job.jobId()));
+		String reservation = job.effect("reserve", String.class, () -> reserve(order));
+		String charge = job.effect("charge", String.class, () -> charge(order, job.jobId()));
 		try {
 			job.awaitEvent("payment", EventMatch.of("payment.settled").where("/charge", charge), Map.class,
 					Duration.ofMinutes(15));
 		}
 		catch (WaitTimeoutException ex) {
-			job.checkpoint("release", String.class, () -> release(reservation));
+			job.effect("release", String.class, () -> release(reservation));
 			return "released";
 		}
 		job.sleep("until picked", Duration.ofMillis(100));
-		job.checkpoint("ship", String.class, () -> ship(reservation));
+		job.effect("ship", String.class, () -> ship(reservation));
 		job.checkpoint("tell", UUID.class, () -> job.emit("order.shipped", order));
 		return "shipped";
 	}

@@ -21,8 +21,8 @@ class Checkout {
 	// tag::order[]
 	@JobHandler
 	void fulfil(Order order, JobContext job) {
-		job.checkpoint("charge", String.class, () -> this.payments.charge(job.jobId(), order.cents()));
-		job.checkpoint("ship", String.class, () -> this.carrier.book(job.jobId(), order.id()));
+		job.effect("charge", String.class, () -> this.payments.charge(job.jobId(), order.cents()));
+		job.effect("ship", String.class, () -> this.carrier.book(job.jobId(), order.id()));
 	}
 
 	@JobFailureHandler
@@ -33,7 +33,7 @@ class Checkout {
 		});
 	}
 
-	@JobType(value = "order.fulfil", queue = "orders")
+	@JobType(value = "order.fulfil", queue = "orders", ttl = "P365D")
 	record Order(@JobKey long id, long cents) {
 	}
 	// end::order[]

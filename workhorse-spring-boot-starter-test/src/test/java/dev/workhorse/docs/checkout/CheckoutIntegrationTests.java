@@ -68,6 +68,15 @@ class CheckoutIntegrationTests {
 	// end::test[]
 
 	@Test
+	void orderThatIsRepeatedMonthsLaterIsChargedOnce() {
+		UUID order = this.queue.enqueue(new Order(7, 1250));
+		this.jobs.advance(Duration.ofDays(100));
+		assertThat(this.queue.enqueue(new Order(7, 1250))).isEqualTo(order);
+		this.jobs.runDue();
+		then(this.payments).should().charge(any(), anyLong());
+	}
+
+	@Test
 	void refundOutlastsAnOutageAndTheOrderCanOnlyStartOver() {
 		given(this.carrier.book(any(), anyLong())).willThrow(new PermanentFailureException("No such address"))
 			.willReturn("parcel-1");
