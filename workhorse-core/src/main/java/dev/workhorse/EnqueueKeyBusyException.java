@@ -15,7 +15,7 @@ public class EnqueueKeyBusyException extends WorkhorseException {
 	 * @param waited how long the request waited
 	 */
 	public EnqueueKeyBusyException(String keys, Duration waited) {
-		super(("%s: still held by another open transaction after %d ms; try again, or raise "
+		super(("%s: still held by another open transaction after %d ms, or a job table is locked; try again, or raise "
 				+ "workhorse.enqueue.key-wait")
 			.formatted(keys, waited.toMillis()));
 	}

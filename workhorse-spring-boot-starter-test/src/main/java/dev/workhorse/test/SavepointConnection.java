@@ -10,6 +10,8 @@ import java.sql.Savepoint;
 
 import dev.workhorse.test.Savepoints.Transaction;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * A connection whose transactions are {@link Savepoints}. With auto-commit, each
@@ -74,12 +76,25 @@ final class SavepointConnection implements InvocationHandler {
 			case "equals" -> proxy == arguments[0];
 			case "hashCode" -> System.identityHashCode(proxy);
 			case "setSavepoint" -> transaction().track((Savepoint) execute(target, method, arguments));
-			// the caller may write through the driver's own API, such as COPY
-			case "unwrap" -> (this.autoCommit) ? call(target, method, arguments) : execute(target, method, arguments);
+			case "unwrap" -> unwrap(target, method, arguments);
 			case "createStatement", "prepareStatement", "prepareCall" ->
 				statement(proxy, method.getReturnType(), call(target, method, arguments));
 			default -> call(target, method, arguments);
 		};
+	}
+
+	private Object unwrap(Connection target, Method unwrap, Object[] type) throws Throwable {
+		if (this.autoCommit) {
+			return call(target, unwrap, type);
+		}
+		if (!BaseConnection.class.equals(type[0]) || !transaction().isIdle()) {
+			// the caller may write through the driver's own API, such as COPY
+			return execute(target, unwrap, type);
+		}
+		// The driver would report the test's transaction, which has always begun.
+		return proxy(BaseConnection.class,
+				(proxy, method, arguments) -> (method.getName().equals("getTransactionState") && transaction().isIdle())
+						? TransactionState.IDLE : call(execute(target, unwrap, type), method, arguments));
 	}
 
 	private Object statement(Object connection, Class<?> type, Object target) {

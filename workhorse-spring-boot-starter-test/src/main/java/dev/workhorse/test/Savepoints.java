@@ -141,6 +141,14 @@ final class Savepoints {
 			}
 		}
 
+		/**
+		 * Whether it has neither written nor run a statement since it last had the
+		 * connection.
+		 */
+		boolean isIdle() {
+			return this.start == null && this.aborted == null;
+		}
+
 		private void stepAside() throws SQLException {
 			if (this.savepoints.size() > 1) {
 				// the application may still roll back to a savepoint of its own
@@ -170,7 +178,7 @@ final class Savepoints {
 		}
 
 		void commit() throws SQLException {
-			if (this.start == null && this.aborted == null) {
+			if (isIdle()) {
 				return;
 			}
 			try {
@@ -188,7 +196,10 @@ final class Savepoints {
 			}
 			catch (SQLException ex) {
 				rollback();
-				throw ex;
+				// PostgreSQL answers the commit of an aborted transaction with a silent rollback
+				if (!PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(ex.getSQLState())) {
+					throw ex;
+				}
 			}
 		}
 

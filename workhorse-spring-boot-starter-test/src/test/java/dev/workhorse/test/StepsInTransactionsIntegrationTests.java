@@ -21,10 +21,12 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Import;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * The tester runs the steps of transactional handlers as a worker does, and shows the
@@ -85,6 +87,15 @@ class StepsInTransactionsIntegrationTests {
 		assertThat(output).contains("Effect 'charge' of job type 'steps.lose' writes to [invoice]");
 	}
 
+	@Test
+	void caughtDuplicateEndsAsOnAWorker() {
+		this.queue.enqueue("steps.duplicate", false);
+		assertThat(this.jobs.runDue()).isOne();
+		this.queue.enqueue("steps.duplicate", true);
+		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.jobs::runDue)
+			.withStackTraceContaining("after a failed SQL statement");
+	}
+
 	private void run(String type) {
 		this.queue.enqueue(type);
 		this.jobs.advance(DAY.multipliedBy(3));
@@ -139,6 +150,21 @@ class StepsInTransactionsIntegrationTests {
 			}
 			remind();
 			job.awaitChild("child", String.class);
+		}
+
+		@JobHandler("steps.duplicate")
+		String duplicate(boolean writesFirst) {
+			if (writesFirst) {
+				remind();
+				this.entities.flush();
+			}
+			try {
+				this.jdbc.update("insert into invoice select * from invoice");
+				return "new";
+			}
+			catch (DuplicateKeyException ex) {
+				return "known";
+			}
 		}
 
 		@JobHandler("steps.lose")

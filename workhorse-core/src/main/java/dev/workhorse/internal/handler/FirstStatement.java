@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
@@ -30,6 +31,8 @@ final class FirstStatement implements ConnectionHandle {
 
 	/** Spring has no other way to follow the use of a transaction's connection. */
 	private static final @Nullable Field HANDLE = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
+
+	private static final Pattern SEPARATOR = Pattern.compile(";\\s*\\S");
 
 	private final ConnectionHolder holder;
 
@@ -97,6 +100,7 @@ final class FirstStatement implements ConnectionHandle {
 			if (method.getName().equals("getTargetConnection")) {
 				return connection;
 			}
+			noteScript(arguments);
 			Object result = call(connection, method, arguments);
 			return (result instanceof Statement statement && this.state != State.OTHERS)
 					? watch(statement, method.getReturnType(), connection) : result;
@@ -108,6 +112,7 @@ final class FirstStatement implements ConnectionHandle {
 			if (!method.getName().startsWith("execute")) {
 				return call(statement, method, arguments);
 			}
+			noteScript(arguments);
 			// JPA and COPY get past the watch, but the driver has then begun the
 			// transaction
 			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch") && isIdle(connection);
@@ -120,6 +125,13 @@ final class FirstStatement implements ConnectionHandle {
 				throw ex;
 			}
 		});
+	}
+
+	// One text can hold several statements.
+	private void noteScript(Object @Nullable [] arguments) {
+		if (arguments != null && arguments[0] instanceof String sql && SEPARATOR.matcher(sql).find()) {
+			this.state = State.OTHERS;
+		}
 	}
 
 	private static boolean isIdle(Connection connection) throws SQLException {

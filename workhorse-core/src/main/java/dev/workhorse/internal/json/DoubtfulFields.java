@@ -56,7 +56,7 @@ final class DoubtfulFields {
 		while (grown) {
 			grown = this.routes.addAll(holds.keySet()
 				.stream()
-				.filter((field) -> holds.get(field).stream().anyMatch(this::leadsToDoubt))
+				.filter((field) -> holds.getOrDefault(field, Set.of()).stream().anyMatch(this::leadsToDoubt))
 				.toList());
 		}
 	}

@@ -27,6 +27,7 @@ import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.MDC;
@@ -74,6 +75,7 @@ class AdviceAtWaitsIntegrationTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			counted   | success, finished, success
 			delegated | success, finished, success
+			decorated | success, finished, success
 			declared  | finished, returned
 			once      | finished, done
 			aware     | wait, finished, success
@@ -110,7 +112,7 @@ class AdviceAtWaitsIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
 			WorkhorseAutoConfiguration.class })
-	@Import({ Handlers.class, Counting.class, Delegating.class, Declaring.class, Once.class, Aware.class,
+	@Import({ Handlers.class, Counting.class, Delegating.class, Decorating.class, Declaring.class, Once.class, Aware.class,
 			Misled.class })
 	static class Application {
 
@@ -125,6 +127,11 @@ class AdviceAtWaitsIntegrationTests {
 
 		@JobHandler("delegated")
 		void delegated(String name, JobContext job) {
+			work(job);
+		}
+
+		@JobHandler("decorated")
+		void decorated(String name, JobContext job) {
 			work(job);
 		}
 
@@ -180,6 +187,23 @@ class AdviceAtWaitsIntegrationTests {
 		@Around("execution(* *..Handlers.delegated(..))")
 		Object delegate(ProceedingJoinPoint call) throws Throwable {
 			return (call.getArgs().length == 0) ? call.proceed() : new Counting().count(call);
+		}
+
+	}
+
+	/** Like a circuit breaker that counts a call only if it ends without an error. */
+	@Aspect
+	static class Decorating {
+
+		@Around("execution(* *..Handlers.decorated(..))")
+		Object decorate(ProceedingJoinPoint call) throws Throwable {
+			if (call.getArgs().length == 0) {
+				return call.proceed();
+			}
+			ThrowingSupplier<Object> decorated = call::proceed;
+			Object result = decorated.get();
+			seen.add("success");
+			return result;
 		}
 
 	}

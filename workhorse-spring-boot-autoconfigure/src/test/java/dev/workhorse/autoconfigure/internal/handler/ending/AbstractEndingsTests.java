@@ -193,6 +193,7 @@ abstract class AbstractEndingsTests {
 			sql-write duplicate       | FAILED
 			duplicate-in-batch        | FAILED
 			duplicate-in-callback     | FAILED
+			duplicate-in-script       | FAILED
 			""")
 	void caughtDuplicateIsASuccessIfNothingElseWasWritten(String statements, JobState expected) {
 		String insert = "insert into entry values ('%s')";
@@ -205,6 +206,7 @@ abstract class AbstractEndingsTests {
 					switch (statement) {
 						case "duplicate" -> this.jdbc.update(duplicate);
 						case "write" -> write("debit");
+						case "duplicate-in-script" -> this.jdbc.update(other + "; " + duplicate);
 						case "duplicate-in-batch" -> this.jdbc.batchUpdate(other, duplicate);
 						case "duplicate-in-callback" -> this.jdbc
 							.execute((Statement both) -> both.executeUpdate(other) + both.executeUpdate(duplicate));
