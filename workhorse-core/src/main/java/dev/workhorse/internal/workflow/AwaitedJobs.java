@@ -12,6 +12,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.LoopHost;
@@ -32,6 +33,9 @@ public final class AwaitedJobs implements WorkhorseListener {
 	private static final int MAX_WAITERS = 10_000;
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+	/** How long a stop waits for more results from a database that has just answered. */
+	private static final Duration NEXT_RESULTS = Duration.ofSeconds(10);
 
 	private static final int MAX_IDLE_POLLS = 100;
 
@@ -170,30 +174,39 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	/**
 	 * Deliver the results that are there, and end all other waits.
-	 * @param deadline when to stop reading results, in terms of {@link System#nanoTime()}
+	 * @param deadline when to give up on a database that has not answered, in terms of
+	 * {@link System#nanoTime()}
 	 */
 	public void stop(long deadline) {
 		RuntimeException stopped = new CancellationException(
 				"This node is stopping or no longer serves the job store; wait for the job on another node");
-		if (!this.waiters.isEmpty()) {
-			SharedThreads.runUntil(deadline, "last-results", () -> readAll(stopped));
-		}
+		readAll(deadline, stopped);
 		for (List<Waiter> ofJob : waitersOf(this.waiters.keySet()).values()) {
 			ofJob.forEach((waiter) -> waiter.ended.completeExceptionally(stopped));
 		}
 		stopIfIdle();
 	}
 
-	private void readAll(RuntimeException stopped) {
-		try {
-			// Large results take several statements. Later callers cannot prolong this.
-			int statements = this.waiters.size();
-			while (statements > 0 && read(this.waiters.keySet())) {
-				statements--;
+	private void readAll(long deadline, RuntimeException stopped) {
+		long until = deadline;
+		// Large results take several statements. Later callers cannot prolong this.
+		for (int statements = this.waiters.size(); statements > 0; statements--) {
+			AtomicBoolean hasMore = new AtomicBoolean();
+			SharedThreads.runUntil(until, "last-results", () -> hasMore.set(tryRead(stopped)));
+			if (!hasMore.get()) {
+				return;
 			}
+			until = System.nanoTime() + NEXT_RESULTS.toNanos();
+		}
+	}
+
+	private boolean tryRead(RuntimeException stopped) {
+		try {
+			return read(this.waiters.keySet());
 		}
 		catch (DataAccessException ex) {
 			stopped.addSuppressed(ex);
+			return false;
 		}
 	}
 
