@@ -13,6 +13,11 @@ public final class StarterThreads {
 	private StarterThreads() {
 	}
 
+	/**
+	 * Create a factory of daemon threads with the caller's context class loader.
+	 * @param name the name of the threads, without the prefix
+	 * @return the factory
+	 */
 	public static ThreadFactory factory(String name) {
 		ClassLoader loader = Thread.currentThread().getContextClassLoader();
 		return (task) -> {
@@ -26,6 +31,9 @@ public final class StarterThreads {
 
 	/**
 	 * Run a task that may hang. After the max wait it continues in the background.
+	 * @param name the name of its thread, without the prefix
+	 * @param maxWait how long to wait for it
+	 * @param task the task
 	 */
 	public static void run(String name, Duration maxWait, Runnable task) {
 		Thread thread = factory(name).newThread(task);
