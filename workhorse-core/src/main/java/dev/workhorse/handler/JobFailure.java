@@ -62,7 +62,7 @@ public interface JobFailure {
 	/**
 	 * Record that steps were undone. From then on the dead letter can only start over,
 	 * because a retry would treat them as done. Joins any transaction on the job store's
-	 * {@code DataSource}, including that of a transactional handler. Repeating the call
+	 * {@code DataSource}, including that of a transactional handler. If the handler takes an {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable) effect}, the mark is stored again after a rollback. Repeating the call
 	 * changes nothing.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */

@@ -26,6 +26,7 @@ import dev.workhorse.internal.accept.Children.Child;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
 import dev.workhorse.internal.json.KotlinFailures;
+import dev.workhorse.internal.transaction.BoundTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -163,6 +164,10 @@ public abstract class StepContext implements JobContext {
 	 */
 	public final void finishEffects(boolean committed) {
 		this.effects.finish(committed);
+		// no rollback takes back a refund, even one whose call threw
+		if (this.hasUsedEffects && !committed && failure() instanceof StoredFailure failure) {
+			failure.keepCompensation();
+		}
 	}
 
 	/**
@@ -238,7 +243,11 @@ public abstract class StepContext implements JobContext {
 		}
 		MisplacedWrites check = this.misplacedWrites;
 		Map<String, Long> before = (check != null) ? check.count() : null;
+		int calls = BoundTransactions.countCalls();
 		T value = run(work);
+		if (BoundTransactions.countCalls() > calls) {
+			this.durable.warnings().requestInEffect(type(), name);
+		}
 		Step effect;
 		try {
 			effect = toStep(name, what, value);
@@ -492,7 +501,7 @@ public abstract class StepContext implements JobContext {
 		}
 		if (this.working) {
 			throw new IllegalStateException(
-					("Step '%s' is inside the work of a checkpoint; move it out, because steps cannot be " + "nested")
+					("Step '%s' is inside the work of a checkpoint or effect; move it out, because steps cannot be " + "nested")
 						.formatted(name));
 		}
 		this.record.load();

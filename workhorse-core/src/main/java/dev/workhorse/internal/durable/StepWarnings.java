@@ -25,6 +25,8 @@ public final class StepWarnings {
 
 	private final Set<String> reportedTypes = ConcurrentHashMap.newKeySet();
 
+	private final Set<String> typesWithRequests = ConcurrentHashMap.newKeySet();
+
 	/**
 	 * Create the warnings of a job store.
 	 * @param hasFailureHandler tests a job type
@@ -60,6 +62,17 @@ public final class StepWarnings {
 		if (!this.reportedTypes.contains(type)) {
 			this.transaction
 				.afterRollback(() -> report(type, step, "was rolled back with its transaction, so a retry repeats it"));
+		}
+	}
+
+	/**
+	 * Warn of an effect whose work has enqueued or emitted in the handler's transaction.
+	 */
+	void requestInEffect(String type, String step) {
+		if (this.typesWithRequests.add(type)) {
+			logger.warn("Effect '{}' of job type '{}' enqueues or emits in the handler's transaction. A rollback loses "
+					+ "that request, and the effect does not run again; make the request in job.checkpoint instead",
+					PrintableText.of(step), type);
 		}
 	}
 

@@ -16,6 +16,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -24,6 +26,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * while that job is live.
  */
 final class StoredFailure implements JobFailure {
+
+	private static final Logger logger = LoggerFactory.getLogger(StoredFailure.class);
 
 	private static final SqlStatement FIND_FAILURE = SqlStatement.load(StoredFailure.class, "find-failure.sql");
 
@@ -42,6 +46,8 @@ final class StoredFailure implements JobFailure {
 	private @Nullable Map<String, Step> finished;
 
 	private Map<String, AwaitedChild> children = Map.of();
+
+	private boolean compensated;
 
 	StoredFailure(DurableExecution durable, CallerTransaction transaction, Lease lease, UUID jobId) {
 		this.durable = durable;
@@ -139,6 +145,23 @@ final class StoredFailure implements JobFailure {
 	public void compensated() {
 		this.durable.write(this.lease, "the compensation", MARK_COMPENSATED,
 				this.lease.values().addValue("letter_id", this.jobId), (row, index) -> true);
+		this.compensated = true;
+	}
+
+	/**
+	 * Store the mark of {@link #compensated()} again, in case a rollback has taken it back.
+	 * Never throws.
+	 */
+	void keepCompensation() {
+		try {
+			if (this.compensated) {
+				compensated();
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Could not record that steps of job {} may be undone; do not retry it before its failure job "
+					+ "has succeeded: {}", this.jobId, ex.getMessage());
+		}
 	}
 
 	@Override

@@ -19,6 +19,8 @@ public final class DeclaredTransaction implements TransactionSynchronization {
 
 	private final Object handler;
 
+	private final int jobs;
+
 	private final BooleanSupplier hasFailedItem;
 
 	private final List<FirstStatement> firstStatements;
@@ -31,6 +33,7 @@ public final class DeclaredTransaction implements TransactionSynchronization {
 
 	DeclaredTransaction(Object handler, int jobs, BooleanSupplier hasFailedItem) {
 		this.handler = handler;
+		this.jobs = jobs;
 		this.hasFailedItem = hasFailedItem;
 		// one statement of a batch may stand for many jobs
 		this.firstStatements = (jobs > 1) ? List.of()
@@ -51,7 +54,9 @@ public final class DeclaredTransaction implements TransactionSynchronization {
 	public void beforeCommit(boolean readOnly) {
 		if (!readOnly && !this.methodFailed && losesWork()) {
 			UnexpectedRollbackException rollback = Rollbacks.afterFailedStatement(this.handler);
-			throw new PermanentFailureException(String.valueOf(rollback.getMessage()), rollback);
+			// retries halve a batch until the job at fault is alone
+			throw (this.jobs > 1) ? rollback
+ : new PermanentFailureException(String.valueOf(rollback.getMessage()), rollback);
 		}
 	}
 

@@ -60,6 +60,13 @@ public final class BoundTransactions {
 	}
 
 	/**
+	 * A number that grows with each request in a current transaction.
+	 */
+	public static int countCalls() {
+		return current().mapToInt((transaction) -> transaction.actions.size()).sum();
+	}
+
+	/**
 	 * Send the pending changes of JPA to the database.
 	 */
 	public static void flush() {

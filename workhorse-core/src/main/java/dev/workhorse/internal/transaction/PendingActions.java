@@ -28,6 +28,10 @@ final class PendingActions {
 		this.actions.add(new Action(false, action));
 	}
 
+	int size() {
+		return this.actions.size();
+	}
+
 	boolean isEmpty() {
 		return this.actions.isEmpty();
 	}

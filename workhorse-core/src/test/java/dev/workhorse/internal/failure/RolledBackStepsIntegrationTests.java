@@ -99,6 +99,28 @@ class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 		assertThat(warnings()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void compensationOutlivesARollbackIfItsRefundIsAnEffect(boolean effect) {
+		handle("order", (text, job) -> chargeAndShip(job));
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> {
+			job.failure().compensated();
+			return (effect) ? job.effect("refund", String.class, () -> call("refunded")) : call("refunded");
+		}).inTransaction().asFailureHandler());
+		assertThat(job(enqueueAndRun("order")).isCompensated()).isEqualTo(effect);
+	}
+
+	@Test
+	void warnsOfARequestThatARollbackWouldLoseWithItsEffect() {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> {
+			this.node.queue().enqueue("work", "outside");
+			job.effect("charge", String.class, () -> "charged");
+			return job.effect("send", String.class, () -> this.node.queue().enqueue("work", "inside").toString());
+		}).inTransaction());
+		enqueueAndRun("order");
+		assertThat(this.logs.containing("enqueues or emits")).singleElement().asString().contains("Effect 'send'");
+	}
+
 	private String chargeAndShip(JobContext job) {
 		job.checkpoint("charge", String.class, () -> effect("charged"));
 		return job.checkpoint("ship", String.class, () -> call("shipped"));

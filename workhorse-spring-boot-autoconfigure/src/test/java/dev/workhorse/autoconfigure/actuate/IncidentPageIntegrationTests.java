@@ -139,7 +139,7 @@ class IncidentPageIntegrationTests {
 		Gauge age = Polling.await("the gauge")
 			.until(() -> page.bean(MeterRegistry.class).find("workhorse.recurring.unsuccessful").gauge(),
 					Objects::nonNull);
-		assertThat(age.value()).isGreaterThan(Duration.ofDays(365).toSeconds());
+		assertThat(age.value()).isGreaterThan((double) Duration.ofDays(365).toSeconds());
 		schedules.remove("nightly.sync");
 		Polling.await("the gauge").until(() -> age.value() == 0);
 	}

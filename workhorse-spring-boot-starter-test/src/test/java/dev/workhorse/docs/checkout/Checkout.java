@@ -26,10 +26,10 @@ class Checkout {
 	}
 
 	@JobFailureHandler
-	void giveUp(Order order, JobFailure failure) {
+	void giveUp(Order order, JobFailure failure, JobContext job) {
 		failure.step("charge", String.class).ifPresent((charge) -> {
 			failure.compensated();
-			this.payments.refund(failure.jobId(), charge);
+			job.effect("refund", String.class, () -> this.payments.refund(failure.jobId(), charge));
 		});
 	}
 

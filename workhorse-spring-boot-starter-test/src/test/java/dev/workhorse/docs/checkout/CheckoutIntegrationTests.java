@@ -26,7 +26,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
-import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 
@@ -80,7 +79,7 @@ class CheckoutIntegrationTests {
 	void refundOutlastsAnOutageAndTheOrderCanOnlyStartOver() {
 		given(this.carrier.book(any(), anyLong())).willThrow(new PermanentFailureException("No such address"))
 			.willReturn("parcel-1");
-		willThrow(new IllegalStateException("503")).willDoNothing().given(this.payments).refund(any(), any());
+		given(this.payments.refund(any(), any())).willThrow(new IllegalStateException("503")).willReturn("refund-1");
 		UUID order = this.queue.enqueue(new Order(7, 1250));
 		this.jobs.ignoringFailures().advance(Duration.ofHours(1));
 		then(this.payments).should(times(2)).refund(order, "charge-1");

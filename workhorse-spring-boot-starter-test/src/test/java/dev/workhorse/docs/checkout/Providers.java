@@ -11,7 +11,7 @@ interface Providers {
 
 		String charge(UUID key, long cents);
 
-		void refund(UUID key, String charge);
+		String refund(UUID key, String charge);
 
 	}
 

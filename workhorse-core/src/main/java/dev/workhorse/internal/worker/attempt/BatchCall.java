@@ -121,9 +121,14 @@ final class BatchCall {
 	}
 
 	private void failWith(Throwable error) {
-		if (hasFailedItem() && (this.definition.transactional() || Rollbacks.isConsequence(error))) {
-			// An item's failed statement aborts the transaction, so the next one throws.
+		if (hasFailedItem() && !this.definition.transactional() && Rollbacks.isConsequence(error)) {
 			this.rolledBackByItem = true;
+			logger.info("A failed item has rolled back the transaction of '{}'; the other items run again",
+					this.definition.type());
+			return;
+		}
+		if (hasFailedItem() && this.definition.transactional()) {
+			// An item's failed statement aborts the transaction, so the next one throws.
 			logger.warn("The handler of '{}' threw after an item had failed; the other items run again: {}",
 					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
 			return;

@@ -289,11 +289,11 @@ abstract class AbstractEndingsTests {
 	}
 
 	@Test
-	void batchThatIgnoresTheFailureOfItsOnlyStatementDoesNotSucceed() {
+	void batchThatIgnoresTheFailureOfItsOnlyStatementIsRetried() {
 		this.jdbc.update("insert into entry values (?)", this.name);
 		List<JobDetails> jobs = runBatch("annotation", (items) -> ignoringFailure(
 				() -> this.jdbc.update("insert into entry values (?), (?)", this.name + " 1", this.name)));
-		assertThat(jobs).extracting(JobDetails::state).containsOnly(JobState.FAILED);
+		assertThat(jobs).extracting(JobDetails::state).containsOnly(JobState.SCHEDULED);
 	}
 
 	private List<JobDetails> runBatch(String form, BatchScript script) {
