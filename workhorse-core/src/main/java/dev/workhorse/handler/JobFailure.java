@@ -62,8 +62,10 @@ public interface JobFailure {
 	/**
 	 * Record that steps were undone. From then on the dead letter can only start over,
 	 * because a retry would treat them as done. Joins any transaction on the job store's
-	 * {@code DataSource}, including that of a transactional handler. If the handler takes an {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable) effect}, the mark is stored again after a rollback. Repeating the call
-	 * changes nothing.
+	 * {@code DataSource}, including that of a transactional handler. If the handler takes
+	 * an {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable)
+	 * effect}, the mark is stored again after a rollback. Repeating the call changes
+	 * nothing.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	void compensated();

@@ -196,7 +196,8 @@ final class Savepoints {
 			}
 			catch (SQLException ex) {
 				rollback();
-				// PostgreSQL answers the commit of an aborted transaction with a silent rollback
+				// PostgreSQL answers the commit of an aborted transaction with a silent
+				// rollback
 				if (!PSQLState.IN_FAILED_SQL_TRANSACTION.getState().equals(ex.getSQLState())) {
 					throw ex;
 				}

@@ -501,7 +501,8 @@ public abstract class StepContext implements JobContext {
 		}
 		if (this.working) {
 			throw new IllegalStateException(
-					("Step '%s' is inside the work of a checkpoint or effect; move it out, because steps cannot be " + "nested")
+					("Step '%s' is inside the work of a checkpoint or effect; move it out, because steps cannot be "
+							+ "nested")
 						.formatted(name));
 		}
 		this.record.load();

@@ -149,8 +149,8 @@ final class StoredFailure implements JobFailure {
 	}
 
 	/**
-	 * Store the mark of {@link #compensated()} again, in case a rollback has taken it back.
-	 * Never throws.
+	 * Store the mark of {@link #compensated()} again, in case a rollback has taken it
+	 * back. Never throws.
 	 */
 	void keepCompensation() {
 		try {

@@ -56,7 +56,7 @@ public final class DeclaredTransaction implements TransactionSynchronization {
 			UnexpectedRollbackException rollback = Rollbacks.afterFailedStatement(this.handler);
 			// retries halve a batch until the job at fault is alone
 			throw (this.jobs > 1) ? rollback
- : new PermanentFailureException(String.valueOf(rollback.getMessage()), rollback);
+					: new PermanentFailureException(String.valueOf(rollback.getMessage()), rollback);
 		}
 	}
 

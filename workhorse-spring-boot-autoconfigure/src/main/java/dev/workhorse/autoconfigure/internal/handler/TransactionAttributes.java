@@ -133,7 +133,8 @@ final class TransactionAttributes {
 		if (!names.isEmpty() && this.warned.compareAndSet(false, true)) {
 			logger.warn("{} {} {}. Its @Transactional commits on a checked exception, so each retry repeats the writes "
 					+ "before it. Set rollbackFor = Exception.class, or transactional = true on the handler. If you "
-					+ "want the commit, set noRollbackFor. Jakarta's annotation calls these rollbackOn and dontRollbackOn", this.handler, verb, String.join(", ", names));
+					+ "want the commit, set noRollbackFor. Jakarta's annotation calls these rollbackOn and dontRollbackOn",
+					this.handler, verb, String.join(", ", names));
 		}
 	}
 

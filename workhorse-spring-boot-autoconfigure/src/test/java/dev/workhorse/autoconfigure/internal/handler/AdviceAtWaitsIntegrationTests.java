@@ -112,8 +112,8 @@ class AdviceAtWaitsIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
 			WorkhorseAutoConfiguration.class })
-	@Import({ Handlers.class, Counting.class, Delegating.class, Decorating.class, Declaring.class, Once.class, Aware.class,
-			Misled.class })
+	@Import({ Handlers.class, Counting.class, Delegating.class, Decorating.class, Declaring.class, Once.class,
+			Aware.class, Misled.class })
 	static class Application {
 
 	}
