@@ -140,6 +140,7 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 			return true;
 		}
 
+		// Liquibase calls this only for an include, and our files have none.
 		@Override
 		public Resource resolve(String other) {
 			throw new UnsupportedOperationException("A changelog of Workhorse cannot include " + other);

@@ -24,7 +24,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the threads of a node take over from the thread that starts it.
+ * Checks which state the threads of a node inherit from the thread that starts it.
  */
 class InheritedThreadStateIntegrationTests {
 

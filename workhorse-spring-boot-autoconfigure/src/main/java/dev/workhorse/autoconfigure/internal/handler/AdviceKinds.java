@@ -53,7 +53,7 @@ final class AdviceKinds {
 	}
 
 	/**
-	 * What the bytecode of an advice's class does with the call that it wraps.
+	 * Reads from its bytecode how an advice treats the call that it wraps.
 	 */
 	private static final class Code extends ClassVisitor {
 

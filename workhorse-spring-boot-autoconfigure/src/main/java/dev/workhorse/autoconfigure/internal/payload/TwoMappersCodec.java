@@ -131,7 +131,7 @@ final class TwoMappersCodec implements PayloadCodec {
 	}
 
 	/**
-	 * What one mapper makes of stored JSON.
+	 * The result of reading stored JSON with one mapper.
 	 *
 	 * @param value what it has read
 	 * @param failure why it has read nothing

@@ -24,7 +24,7 @@ import org.springframework.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the log says about the {@code @Transactional} of a handler.
+ * Checks the warnings about the {@code @Transactional} of a handler.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class TransactionAttributesTests {
