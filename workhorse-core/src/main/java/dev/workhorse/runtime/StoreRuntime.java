@@ -65,7 +65,7 @@ import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.internal.worker.StoreLoops;
 import dev.workhorse.internal.worker.WorkerPool;
 import dev.workhorse.internal.worker.WorkerStore;
-import dev.workhorse.internal.worker.attempt.HandlerTransactions;
+import dev.workhorse.internal.worker.call.HandlerTransactions;
 import dev.workhorse.internal.workflow.AwaitedJobs;
 import dev.workhorse.internal.workflow.JobResults;
 import dev.workhorse.internal.workflow.PostgresSignals;

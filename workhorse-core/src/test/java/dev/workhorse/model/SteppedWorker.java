@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.HeldAttempts;
+import dev.workhorse.internal.worker.recording.HeldAttempts;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;

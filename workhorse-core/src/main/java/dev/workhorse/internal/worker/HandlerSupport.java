@@ -1,7 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import dev.workhorse.internal.durable.DurableExecution;
-import dev.workhorse.internal.worker.attempt.HandlerTransactions;
+import dev.workhorse.internal.worker.call.HandlerTransactions;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.PayloadCodec;
 

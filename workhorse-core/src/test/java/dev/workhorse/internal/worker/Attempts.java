@@ -24,12 +24,12 @@ import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.attempt.HeldAttempts;
-import dev.workhorse.internal.worker.attempt.PostgresAttempts;
-import dev.workhorse.internal.worker.attempt.ProgressWriter;
 import dev.workhorse.internal.worker.dispatch.ClaimRequest;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims;
 import dev.workhorse.internal.worker.dispatch.PostgresClaims.Claim;
+import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.PostgresAttempts;
+import dev.workhorse.internal.worker.recording.ProgressWriter;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 

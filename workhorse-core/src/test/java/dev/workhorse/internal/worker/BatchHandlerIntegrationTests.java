@@ -23,7 +23,7 @@ import dev.workhorse.handler.BatchHandler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobItem;
-import dev.workhorse.internal.worker.attempt.BatchBudget;
+import dev.workhorse.internal.worker.call.BatchBudget;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.runtime.Workhorse;

@@ -17,7 +17,7 @@ import dev.workhorse.conductor.InvokeResult;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.attempt.PostgresAttempts;
+import dev.workhorse.internal.worker.recording.PostgresAttempts;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Race;
 import dev.workhorse.testsupport.Race.Outcomes;

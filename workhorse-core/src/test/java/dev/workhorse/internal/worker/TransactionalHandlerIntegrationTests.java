@@ -18,7 +18,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
-import dev.workhorse.internal.worker.attempt.ProgressWriter;
+import dev.workhorse.internal.worker.recording.ProgressWriter;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;

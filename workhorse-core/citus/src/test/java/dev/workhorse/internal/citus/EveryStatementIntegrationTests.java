@@ -115,7 +115,7 @@ class EveryStatementIntegrationTests {
 		assertThat(call("sql/try-lock.sql")).startsWith("with writes");
 		assertThat(call("operations/query/find-job.sql")).startsWith("select");
 		// it ends the transactions that a move waits for
-		assertThat(call("worker/attempt/end-transactions.sql")).startsWith("select");
+		assertThat(call("worker/recording/end-transactions.sql")).startsWith("select");
 	}
 
 	private String call(String file) {

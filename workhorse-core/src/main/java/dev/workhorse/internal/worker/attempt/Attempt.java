@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.JobField;
@@ -139,7 +140,7 @@ public final class Attempt extends StepContext {
 	/**
 	 * How long the attempt may take, {@code null} for any time.
 	 */
-	@Nullable Duration executionTimeout() {
+	public @Nullable Duration executionTimeout() {
 		Duration own = this.job.options().executionTimeout();
 		return (own != null) ? own : this.definition.executionTimeout();
 	}
@@ -183,18 +184,18 @@ public final class Attempt extends StepContext {
 	/**
 	 * Run an action if the handler's current transaction on the job database rolls back.
 	 */
-	void afterRollback(Runnable action) {
+	public void afterRollback(Runnable action) {
 		this.durable.afterRollback(action);
 	}
 
-	AttemptNotes notes() {
+	public AttemptNotes notes() {
 		return this.notes;
 	}
 
 	/**
 	 * Write a value of the handler as JSON that can be stored.
 	 */
-	String write(String what, @Nullable Object value) {
+	public String write(String what, @Nullable Object value) {
 		return this.durable.write(what, value);
 	}
 
@@ -239,7 +240,7 @@ public final class Attempt extends StepContext {
 		this.onHandlerCall = action;
 	}
 
-	void handlerCalled() {
+	public void handlerCalled() {
 		if (executionTimeout() != null) {
 			this.notes.rememberLogContext();
 		}
@@ -249,9 +250,9 @@ public final class Attempt extends StepContext {
 	/**
 	 * Read the payload if it did not come with the claim.
 	 */
-	void fetchPayload(PostgresAttempts attempts) {
+	public void fetchPayload(Function<Lease, String> stored) {
 		if (this.payload == null) {
-			this.payload = attempts.payload(lease());
+			this.payload = stored.apply(lease());
 		}
 	}
 
@@ -267,14 +268,14 @@ public final class Attempt extends StepContext {
 	/**
 	 * The length of the payload, once it is fetched.
 	 */
-	int payloadLength() {
+	public int payloadLength() {
 		return Objects.requireNonNull(this.payload).length();
 	}
 
 	/**
 	 * The latest progress as JSON text, {@code null} once it is stored.
 	 */
-	AtomicReference<@Nullable String> unstoredProgress() {
+	public AtomicReference<@Nullable String> unstoredProgress() {
 		return this.unstoredProgress;
 	}
 
@@ -282,7 +283,7 @@ public final class Attempt extends StepContext {
 	 * Mark the lease as lost, and do not begin any more.
 	 * @return whether it was not marked before
 	 */
-	boolean loseLease(boolean superseded) {
+	public boolean loseLease(boolean superseded) {
 		this.stage.release();
 		this.superseded |= superseded;
 		return !this.leaseLost.getAndSet(true);
@@ -294,7 +295,7 @@ public final class Attempt extends StepContext {
 	}
 
 	@Override
-	protected boolean isOver() {
+	public boolean isOver() {
 		return isLeaseLost() || this.stage.wasCutShort();
 	}
 
@@ -307,7 +308,7 @@ public final class Attempt extends StepContext {
 	 * Ask the handler to give up.
 	 * @return whether it was not asked before
 	 */
-	boolean cancel() {
+	public boolean cancel() {
 		return !this.cancelled.getAndSet(true);
 	}
 
@@ -321,23 +322,23 @@ public final class Attempt extends StepContext {
 	 * @param follower whether a job of its key or its failure job can
 	 * @param watcher whether a dependent may
 	 */
-	void awaitedBy(boolean follower, boolean watcher) {
+	public void awaitedBy(boolean follower, boolean watcher) {
 		this.followed = follower;
 		this.watched = watcher;
 	}
 
-	boolean isWatched() {
+	public boolean isWatched() {
 		return this.watched;
 	}
 
-	boolean isFollowed() {
+	public boolean isFollowed() {
 		return this.followed;
 	}
 
 	/**
 	 * Let this attempt probe its queue for the breaker. Call it before it begins.
 	 */
-	void markAsProbe() {
+	public void markAsProbe() {
 		this.probe = true;
 	}
 
@@ -345,7 +346,7 @@ public final class Attempt extends StepContext {
 		return this.probe;
 	}
 
-	void markPayloadAsUnreadable() {
+	public void markPayloadAsUnreadable() {
 		this.unreadablePayload = true;
 	}
 
@@ -364,23 +365,23 @@ public final class Attempt extends StepContext {
 		return this.error;
 	}
 
-	AttemptThread thread() {
+	public AttemptThread thread() {
 		return this.thread;
 	}
 
-	void enterBatch(List<Attempt> batch) {
+	public void enterBatch(List<Attempt> batch) {
 		shareMemoryWith(batch.size());
 		this.thread.enter(batch);
 	}
 
-	void leaveThread() {
+	public void leaveThread() {
 		this.thread.leave();
 	}
 
 	/**
 	 * Note that the handler and its transaction have ended.
 	 */
-	void handlerReturned() {
+	public void handlerReturned() {
 		leaveThread();
 		finishEffects(this.stage.isCommitted());
 		this.stage.handlerReturned();
@@ -393,7 +394,7 @@ public final class Attempt extends StepContext {
 	/**
 	 * Whether the deadline is over once a delay from now has passed.
 	 */
-	boolean isOverdueIn(Duration delay) {
+	public boolean isOverdueIn(Duration delay) {
 		Duration untilDeadline = this.job.untilDeadline();
 		return untilDeadline != null && untilDeadline.minus(sinceClaim()).compareTo(delay) <= 0;
 	}

@@ -15,7 +15,7 @@ import org.springframework.dao.DataAccessException;
  * An error as it is kept with an attempt: type, message and stack, each bounded and free
  * of what {@code jsonb} cannot carry.
  */
-final class AttemptError {
+public final class AttemptError {
 
 	private static final int LONGEST_MESSAGE = 2_000;
 
@@ -33,11 +33,11 @@ final class AttemptError {
 	private AttemptError() {
 	}
 
-	static String json(Throwable error) {
+	public static String json(Throwable error) {
 		return json(error.getClass().getName(), message(error), stack(error));
 	}
 
-	static String json(Throwable error, Attempt attempt) {
+	public static String json(Throwable error, Attempt attempt) {
 		ObjectNode json = object(error.getClass().getName(), message(error), stack(error));
 		json.put("cause", rootCause(error));
 		attempt.failedWaits().describe(error, json);
@@ -50,7 +50,7 @@ final class AttemptError {
 		return (chain.size() > 1) ? chain.get(chain.size() - 1).getClass().getName() : null;
 	}
 
-	static String json(String type, @Nullable String message, @Nullable String stack) {
+	public static String json(String type, @Nullable String message, @Nullable String stack) {
 		return object(type, message, stack).toString();
 	}
 
@@ -65,7 +65,7 @@ final class AttemptError {
 	 * The error of an attempt whose result the database refused. The refusal may quote
 	 * the result, so it is kept in another form.
 	 */
-	static String unstorable(DataAccessException ex) {
+	public static String unstorable(DataAccessException ex) {
 		Throwable root = ex.getMostSpecificCause();
 		return json(root.getClass().getName(), "The result of the attempt cannot be stored: " + message(root), null);
 	}
@@ -73,7 +73,7 @@ final class AttemptError {
 	/**
 	 * The type and the message.
 	 */
-	static String summary(Throwable error) {
+	public static String summary(Throwable error) {
 		return error.getClass().getName() + ": " + storable(message(error), LONGEST_CAUSE);
 	}
 

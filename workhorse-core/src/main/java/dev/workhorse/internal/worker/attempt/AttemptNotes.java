@@ -14,7 +14,7 @@ import org.slf4j.MDC;
  * The node and the last log lines of an attempt. They are stored with its error, so a
  * success writes nothing.
  */
-final class AttemptNotes {
+public final class AttemptNotes {
 
 	private static final int MAX_LINES = 100;
 
@@ -43,7 +43,7 @@ final class AttemptNotes {
 		return this.logContext;
 	}
 
-	synchronized void runsOn(String node) {
+	public synchronized void runsOn(String node) {
 		this.node = node;
 	}
 

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable String result, @Nullable String error,
 		Duration delay, @Nullable Duration duration, @Nullable String waitsFor, @Nullable Setback setback) {
 
+	/** The ending of an attempt that was postponed instead of counted. */
+	public static final String POSTPONED = "postponed";
+
 	private AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable String result, @Nullable String error,
 			Duration delay, @Nullable Duration duration, @Nullable String waitsFor) {
 		this(attempt, outcome, result, error, delay, duration, waitsFor, null);
@@ -59,8 +62,8 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * The result as it was recorded. A request to cancel, or a newer job behind it, may
 	 * have decided otherwise, and so may a commit that was not confirmed.
 	 */
-	AttemptResult recordedAs(String label) {
-		if (label.equals(Postponements.POSTPONED)) {
+	public AttemptResult recordedAs(String label) {
+		if (label.equals(POSTPONED)) {
 			return new AttemptResult(this.attempt, AttemptOutcome.RELEASED, null, null,
 					Objects.requireNonNullElse(postponement(), Duration.ZERO), this.duration, null, this.setback);
 		}
@@ -68,7 +71,7 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 				Labeled.of(AttemptOutcome.class, label), null, null, Duration.ZERO, this.duration, null);
 	}
 
-	boolean wasPostponed() {
+	public boolean wasPostponed() {
 		return this.outcome == AttemptOutcome.RELEASED && postponement() != null;
 	}
 
@@ -81,21 +84,21 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 * How long to postpone the job, {@code null} if it is not to be postponed. The
 	 * outcome applies if the database declines.
 	 */
-	@Nullable Duration postponement() {
+	public @Nullable Duration postponement() {
 		return (this.setback != null) ? this.setback.postponement() : null;
 	}
 
 	/**
 	 * Whether the job was released before its handler began.
 	 */
-	boolean isUnbegun() {
+	public boolean isUnbegun() {
 		return this.outcome == AttemptOutcome.RELEASED && !this.attempt.stage().hasBegun();
 	}
 
 	/**
 	 * How many attempts the job has had: one that never ran is not counted.
 	 */
-	int countedAttempts() {
+	public int countedAttempts() {
 		boolean counts = this.duration != null || this.attempt.job().origin().resumed();
 		return this.attempt.attempt() - ((counts) ? 0 : 1);
 	}
@@ -103,7 +106,7 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	/**
 	 * How much text there is to record.
 	 */
-	int length() {
+	public int length() {
 		return length(this.waitsFor) + length(this.result) + length(this.error)
 				+ length(this.attempt.unstoredProgress().get());
 	}

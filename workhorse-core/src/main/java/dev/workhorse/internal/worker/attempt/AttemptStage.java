@@ -35,29 +35,29 @@ public final class AttemptStage {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.ABANDONED);
 	}
 
-	boolean end() {
+	public boolean end() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.ENDED);
 	}
 
-	boolean timeOut() {
+	public boolean timeOut() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.TIMED_OUT);
 	}
 
 	/**
 	 * End the attempt with the commit of its handler's transaction.
 	 */
-	boolean beginCommit() {
+	public boolean beginCommit() {
 		return this.stage.compareAndSet(Stage.RUNNING, Stage.COMMITTING);
 	}
 
 	/**
 	 * Take that back, because the commit failed.
 	 */
-	void reopen() {
+	public void reopen() {
 		this.stage.compareAndSet(Stage.COMMITTING, Stage.RUNNING);
 	}
 
-	void handlerReturned() {
+	public void handlerReturned() {
 		this.returned = true;
 	}
 
@@ -66,7 +66,7 @@ public final class AttemptStage {
 		return current != Stage.CLAIMED && current != Stage.RELEASED;
 	}
 
-	boolean isHandlerRunning() {
+	public boolean isHandlerRunning() {
 		return hasBegun() && !this.returned;
 	}
 
@@ -81,11 +81,11 @@ public final class AttemptStage {
 	/**
 	 * Whether the handler's transaction has recorded how the attempt ended.
 	 */
-	boolean isCommitted() {
+	public boolean isCommitted() {
 		return this.stage.get() == Stage.COMMITTING;
 	}
 
-	boolean hasTimedOut() {
+	public boolean hasTimedOut() {
 		return this.stage.get() == Stage.TIMED_OUT;
 	}
 
@@ -93,7 +93,7 @@ public final class AttemptStage {
 	 * Whether a timeout or a stop of the node has ended the attempt, rather than its
 	 * handler.
 	 */
-	boolean wasCutShort() {
+	public boolean wasCutShort() {
 		return hasTimedOut() || this.stage.get() == Stage.ABANDONED;
 	}
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The thread that runs the handler of an attempt. Other threads can interrupt it only
  * while the handler is on it.
  */
-final class AttemptThread {
+public final class AttemptThread {
 
 	private @Nullable Thread thread;
 
@@ -17,7 +17,7 @@ final class AttemptThread {
 	/** The attempts that share the thread, empty for a handler of single jobs. */
 	private List<Attempt> batch = List.of();
 
-	synchronized void enter(List<Attempt> batch) {
+	public synchronized void enter(List<Attempt> batch) {
 		this.batch = batch;
 		this.thread = Thread.currentThread();
 	}
@@ -30,7 +30,7 @@ final class AttemptThread {
 		Thread.interrupted();
 	}
 
-	synchronized boolean isEntered() {
+	public synchronized boolean isEntered() {
 		return this.thread != null;
 	}
 
@@ -42,7 +42,7 @@ final class AttemptThread {
 	 * Interrupt the handler once, although each heartbeat asks again, and only if no
 	 * other job of its batch still needs it.
 	 */
-	synchronized void interruptForCancellation() {
+	public synchronized void interruptForCancellation() {
 		if (this.thread != null && !this.interrupted
 				&& this.batch.stream().allMatch((other) -> other.isCancelled() || other.stage().hasEnded())) {
 			this.interrupted = true;
@@ -50,7 +50,7 @@ final class AttemptThread {
 		}
 	}
 
-	synchronized void interrupt() {
+	public synchronized void interrupt() {
 		if (this.thread != null) {
 			this.thread.interrupt();
 		}

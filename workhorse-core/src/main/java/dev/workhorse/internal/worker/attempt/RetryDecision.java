@@ -24,7 +24,7 @@ import org.slf4j.event.Level;
 /**
  * Decides whether, and when, another attempt follows a failed one.
  */
-final class RetryDecision {
+public final class RetryDecision {
 
 	private static final Logger logger = LoggerFactory.getLogger(RetryDecision.class);
 
@@ -37,7 +37,7 @@ final class RetryDecision {
 	private RetryDecision() {
 	}
 
-	static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
+	public static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
 		Throwable decisive = decisive(error);
 		attempt.fail((decisive instanceof RetryLaterException) ? decisive : error);
 		String json = AttemptError.json(error, attempt);

@@ -15,6 +15,6 @@ import org.jspecify.annotations.Nullable;
  * {@code null} to count it
  * @param pause how long to pause the queue, {@code null} for no pause
  */
-record Setback(String errorType, boolean isFailure, @Nullable Duration postponement, @Nullable Duration pause) {
+public record Setback(String errorType, boolean isFailure, @Nullable Duration postponement, @Nullable Duration pause) {
 
 }

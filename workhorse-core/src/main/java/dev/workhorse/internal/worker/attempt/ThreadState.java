@@ -21,7 +21,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  * Keeps the thread state of one handler call from reaching the next one. The starter adds
  * the security context and the other holders of Spring that the core does not know.
  */
-final class ThreadState {
+public final class ThreadState {
 
 	private static final Logger logger = LoggerFactory.getLogger(ThreadState.class);
 
@@ -31,14 +31,14 @@ final class ThreadState {
 	/**
 	 * The MDC entries that name a call of a batch handler.
 	 */
-	static Map<String, String> batchLogContext(Attempt attempt) {
+	public static Map<String, String> batchLogContext(Attempt attempt) {
 		return Map.of("workhorse.type", attempt.type(), "workhorse.queue", attempt.queue());
 	}
 
 	/**
 	 * The MDC entries that name an attempt.
 	 */
-	static Map<String, String> logContext(Attempt attempt) {
+	public static Map<String, String> logContext(Attempt attempt) {
 		return Map.of("workhorse.job", attempt.jobId().toString(), "workhorse.type", attempt.type(), "workhorse.queue",
 				attempt.queue(), "workhorse.attempt", Integer.toString(attempt.attempt()));
 	}
@@ -47,7 +47,7 @@ final class ThreadState {
 	 * Add MDC entries until the returned scope is closed, which also removes those that
 	 * were added meanwhile.
 	 */
-	static LogScope logWith(Map<String, String> entries) {
+	public static LogScope logWith(Map<String, String> entries) {
 		Map<String, String> before = MDC.getCopyOfContextMap();
 		entries.forEach(MDC::put);
 		return new LogScope((before != null) ? before : Map.of());
@@ -56,7 +56,7 @@ final class ThreadState {
 	/**
 	 * Run an action on another thread than the handler's, with the handler's MDC.
 	 */
-	static void logAs(Attempt attempt, Runnable action) {
+	public static void logAs(Attempt attempt, Runnable action) {
 		LogScope scope = logWith(attempt.notes().logContext());
 		try {
 			action.run();
@@ -70,7 +70,7 @@ final class ThreadState {
 	 * Call a handler that must end every transaction that it begins. The next jobs of
 	 * this thread would otherwise join that transaction, and succeed without a commit.
 	 */
-	static <T extends @Nullable Object> T call(Callable<T> handler) throws Exception {
+	public static <T extends @Nullable Object> T call(Callable<T> handler) throws Exception {
 		if (TransactionSynchronizationManager.isActualTransactionActive()) {
 			return handler.call();
 		}
@@ -118,9 +118,9 @@ final class ThreadState {
 	 *
 	 * @param before the entries to restore
 	 */
-	record LogScope(Map<String, String> before) {
+	public record LogScope(Map<String, String> before) {
 
-		void close() {
+		public void close() {
 			MDC.setContextMap(this.before);
 		}
 

@@ -20,7 +20,7 @@ import org.springframework.transaction.UnexpectedRollbackException;
  * Decides how an attempt ends whose handler has reached a wait. The wait is stored only
  * if the handler left through it, and the work before it has not been rolled back.
  */
-final class WaitOutcome {
+public final class WaitOutcome {
 
 	private static final Logger logger = LoggerFactory.getLogger(WaitOutcome.class);
 
@@ -31,8 +31,8 @@ final class WaitOutcome {
 	 * Suspend an attempt, or throw why it cannot wait.
 	 * @param thrown what the handler threw, {@code null} if it returned
 	 */
-	static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown, Duration duration)
-			throws Exception {
+	public static AttemptResult of(Attempt attempt, Suspension suspension, @Nullable Throwable thrown,
+			Duration duration) throws Exception {
 		String step = suspension.request().name();
 		boolean rethrown = thrown != null && Causes.include(thrown, suspension);
 		if (attempt.wasRolledBackAtWait()) {
@@ -60,7 +60,7 @@ final class WaitOutcome {
 	 * Fail the job permanently, because every further attempt would repeat the steps
 	 * before the wait and lose them again.
 	 */
-	static PermanentFailureException rolledBack(Suspension suspension, @Nullable Throwable cause) {
+	public static PermanentFailureException rolledBack(Suspension suspension, @Nullable Throwable cause) {
 		return new PermanentFailureException(("The transaction around the wait '%s' was rolled back, with the steps "
 				+ "before it; a retry repeats their work. Do not wait inside a TransactionTemplate or after a "
 				+ "failed SQL statement; use @Transactional, and let SuspendExecution pass unchanged")

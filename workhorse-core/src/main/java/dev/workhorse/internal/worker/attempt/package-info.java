@@ -1,5 +1,5 @@
 /**
- * Running claimed jobs: an attempt, how it ends, and how its result is recorded.
+ * One attempt at a job: its context, its stage, and the result that it ends with.
  */
 @NullMarked
 package dev.workhorse.internal.worker.attempt;

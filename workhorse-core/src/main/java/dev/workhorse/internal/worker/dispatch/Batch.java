@@ -8,7 +8,7 @@ import java.util.UUID;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.BatchBudget;
+import dev.workhorse.internal.worker.call.BatchBudget;
 
 /**
  * Claimed jobs that will share one call of their handler.

@@ -10,9 +10,9 @@ import java.util.Set;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.AttemptRunner;
-import dev.workhorse.internal.worker.attempt.BatchBudget;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.call.BatchBudget;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

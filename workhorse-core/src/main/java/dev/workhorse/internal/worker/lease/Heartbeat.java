@@ -9,9 +9,9 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.HeldAttempts;
-import dev.workhorse.internal.worker.attempt.PostgresAttempts;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
+import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.PostgresAttempts;
 import dev.workhorse.observation.AttemptOutcome;
 
 /**

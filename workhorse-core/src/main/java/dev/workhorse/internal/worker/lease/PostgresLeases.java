@@ -21,7 +21,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.AttemptTransactions;
+import dev.workhorse.internal.worker.recording.AttemptTransactions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,7 +10,7 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.attempt.BatchBudget;
+import dev.workhorse.internal.worker.call.BatchBudget;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,7 +11,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.job.BatchScan;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.BatchBudget;
+import dev.workhorse.internal.worker.call.BatchBudget;
 import dev.workhorse.internal.worker.dispatch.BatchLinger.Claimable;
 import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
 import org.junit.jupiter.api.BeforeEach;

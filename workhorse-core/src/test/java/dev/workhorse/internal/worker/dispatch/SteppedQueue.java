@@ -6,8 +6,8 @@ import java.util.UUID;
 
 import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.attempt.AttemptRunner;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.operations.QueueLimits;
 
 /**

@@ -1,0 +1,62 @@
+package dev.workhorse.internal.worker.call;
+
+import dev.workhorse.internal.json.HeapShare;
+
+/**
+ * Bounds the payloads and the results of one batch. Sizes are known only after the claim,
+ * so it remembers how many jobs fitted last time.
+ */
+public final class BatchBudget {
+
+	private final int bytes;
+
+	private final int resultBytes;
+
+	private volatile int jobs = Integer.MAX_VALUE;
+
+	private volatile int jobsByResults = Integer.MAX_VALUE;
+
+	/**
+	 * Create the budget of a job type in a queue.
+	 * @param slots how many batches may run at once
+	 */
+	public BatchBudget(int slots) {
+		this.resultBytes = HeapShare.CALL / slots;
+		this.bytes = Math.min(HeapShare.STATEMENT, this.resultBytes);
+	}
+
+	public int bytes() {
+		return this.bytes;
+	}
+
+	/**
+	 * How many jobs are expected to fit.
+	 */
+	public int jobs() {
+		return Math.min(this.jobs, this.jobsByResults);
+	}
+
+	int resultBytes() {
+		return this.resultBytes;
+	}
+
+	/**
+	 * Keep later batches to the number of results that fitted into a transaction.
+	 */
+	void resultsOverflowed(int fitted) {
+		this.jobsByResults = Math.min(this.jobsByResults, fitted);
+	}
+
+	/**
+	 * Let batches grow again once their results have become smaller.
+	 */
+	void resultsFitted(int jobs, long bytes) {
+		long fitting = (long) this.resultBytes * jobs / Math.max(1, bytes);
+		this.jobsByResults = (int) Math.min(Integer.MAX_VALUE, Math.max(this.jobsByResults, fitting));
+	}
+
+	void used(int jobs, long bytes) {
+		this.jobs = (int) Math.max(1, (long) this.bytes * jobs / Math.max(1, bytes));
+	}
+
+}

@@ -1,0 +1,189 @@
+package dev.workhorse.internal.worker.call;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.Rollbacks;
+import dev.workhorse.internal.observation.TraceContext;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptError;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.ThreadState;
+import dev.workhorse.internal.worker.recording.AttemptsRollback;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One call of a batch handler. Decides the result of each item from how the call ended.
+ */
+final class BatchCall {
+
+	private static final Logger logger = LoggerFactory.getLogger(BatchCall.class);
+
+	private final List<BatchItem> all;
+
+	/** Those that the handler gets: unreadable ones are removed. */
+	private final List<BatchItem> items;
+
+	private final List<Attempt> attempts;
+
+	private final HandlerDefinition definition;
+
+	private final BatchResults results;
+
+	/** Whether the failure of an item has taken back the work of the others. */
+	private boolean rolledBackByItem;
+
+	BatchCall(List<BatchItem> items, BatchResults results) {
+		this.results = results;
+		this.all = items;
+		this.items = new ArrayList<>(items);
+		this.attempts = items.stream().map(BatchItem::context).toList();
+		this.definition = this.attempts.get(0).definition();
+	}
+
+	List<Attempt> attempts() {
+		return this.attempts;
+	}
+
+	/**
+	 * Call the handler. Nothing that it throws gets past this method.
+	 */
+	void run(WorkhorseInterceptor interceptor, TransactionalRunner transactions,
+			Function<Attempt, @Nullable Object> payloads) {
+		try {
+			List<Map<String, String>> traces = this.attempts.stream()
+				.map((attempt) -> TraceContext.read(attempt.job().origin().traceContext()))
+				.toList();
+			interceptor.aroundBatch(List.copyOf(this.attempts), traces, () -> {
+				// within the interceptors, because a codec may depend on the tenant
+				this.items.forEach((item) -> item.read(payloads));
+				this.items.removeIf(BatchItem::hasFailed);
+				if (this.items.isEmpty()) {
+					return false;
+				}
+				if (this.definition.transactional()) {
+					handleInTransaction(transactions);
+				}
+				else {
+					handle();
+				}
+				return true;
+			});
+		}
+		catch (Throwable ex) {
+			failWith(ex);
+		}
+	}
+
+	private void handle() throws Exception {
+		this.attempts.forEach(Attempt::handlerCalled);
+		try {
+			ThreadState.call(() -> HandlerCall.runBatch(this.attempts, this::hasFailedItem, () -> {
+				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
+				return true;
+			}));
+		}
+		finally {
+			this.items.forEach(BatchItem::close);
+		}
+	}
+
+	private boolean hasFailedItem() {
+		return this.items.stream().anyMatch(BatchItem::hasFailed);
+	}
+
+	private void handleInTransaction(TransactionalRunner transactions) throws Exception {
+		try {
+			transactions.runBatch(this.items.stream().map(BatchItem::context).toList(), () -> {
+				handle();
+				this.attempts.forEach(Attempt::leaveThread);
+				if (hasFailedItem()) {
+					throw new AttemptsRollback(List.of());
+				}
+				return this.items.stream().map((item) -> item.result(duration())).toList();
+			});
+		}
+		catch (AttemptsRollback rollback) {
+			// Counts if the lease is back after the rollback, because the handler itself
+			// ended the job. Otherwise that batch would be repeated forever.
+			for (BatchItem item : this.items) {
+				if (rollback.lost().contains(item.context().lease())) {
+					item.overrule(new LeaseLostException("Committing the batch"));
+				}
+			}
+		}
+	}
+
+	private void failWith(Throwable error) {
+		if (hasFailedItem() && !this.definition.transactional() && Rollbacks.isConsequence(error)) {
+			this.rolledBackByItem = true;
+			logger.info("A failed item has rolled back the transaction of '{}'; the other items run again",
+					this.definition.type());
+			return;
+		}
+		if (hasFailedItem() && this.definition.transactional()) {
+			// An item's failed statement aborts the transaction, so the next one throws.
+			logger.warn("The handler of '{}' threw after an item had failed; the other items run again: {}",
+					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+			return;
+		}
+		List<BatchItem> failing = this.items.stream().filter((item) -> !item.isDecided()).toList();
+		if (failing.isEmpty() && this.definition.transactional()) {
+			failing = this.items;
+		}
+		failing.forEach((item) -> item.overrule(error));
+		if (failing.isEmpty()) {
+			logger.warn("The handler of '{}' threw after every item had a result; the results stand: {}",
+					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+		}
+	}
+
+	/**
+	 * End the attempts that no commit, timeout or stop has ended.
+	 */
+	List<AttemptResult> end() {
+		Duration duration = duration();
+		List<AttemptResult> ended = new ArrayList<>();
+		boolean hasCulprit = this.items.stream()
+			.anyMatch((item) -> item.hasFailed() && !item.foundTransactionAborted());
+		for (BatchItem item : this.all) {
+			if (item.context().stage().end()) {
+				ended.add(
+						(runsAgain(item, hasCulprit)) ? AttemptResult.released(item.context()) : item.result(duration));
+			}
+		}
+		this.results.end();
+		return ended;
+	}
+
+	/**
+	 * Whether an item has lost its work through no fault of its own.
+	 */
+	private boolean runsAgain(BatchItem item, boolean hasCulprit) {
+		if (!this.definition.transactional() && !this.rolledBackByItem) {
+			return false;
+		}
+		if (item.hasFailed()) {
+			return hasCulprit && item.foundTransactionAborted();
+		}
+		// a success in a transaction of the handler's own has either committed or been
+		// taken back
+		return this.definition.transactional() || !item.isDecided();
+	}
+
+	Duration duration() {
+		return this.results.duration();
+	}
+
+}

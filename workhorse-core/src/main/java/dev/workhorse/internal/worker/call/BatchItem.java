@@ -1,0 +1,191 @@
+package dev.workhorse.internal.worker.call;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
+
+import dev.workhorse.handler.JobItem;
+import dev.workhorse.internal.handler.Rollbacks;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.RetryDecision;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * An attempt as a batch handler sees it, and the result that the handler gives it.
+ */
+final class BatchItem implements JobItem<@Nullable Object> {
+
+	private final Attempt attempt;
+
+	private final BatchResults results;
+
+	private volatile @Nullable Object payload;
+
+	private boolean decided;
+
+	private boolean closed;
+
+	/** Whether its success was taken back, because its transaction rolled back. */
+	private boolean rolledBack;
+
+	private @Nullable String result;
+
+	private @Nullable Throwable error;
+
+	BatchItem(Attempt attempt, BatchResults results) {
+		this.attempt = attempt;
+		this.results = results;
+	}
+
+	/**
+	 * Read the payload, or fail.
+	 */
+	void read(Function<Attempt, @Nullable Object> payloads) {
+		try {
+			this.payload = payloads.apply(this.attempt);
+		}
+		catch (RuntimeException | Error ex) {
+			fail(ex);
+		}
+	}
+
+	@Override
+	@SuppressWarnings("NullAway") // it does not see that the type argument is nullable
+	public @Nullable Object payload() {
+		return this.payload;
+	}
+
+	@Override
+	public Attempt context() {
+		return this.attempt;
+	}
+
+	@Override
+	public void succeed(@Nullable Object result) {
+		String overflow = decide(result);
+		if (overflow != null) {
+			this.results.recordNow(this.attempt, overflow);
+		}
+	}
+
+	/**
+	 * Store a success in this item.
+	 * @return the result as JSON text, if it does not fit into memory
+	 */
+	private synchronized @Nullable String decide(@Nullable Object result) {
+		requireOpen();
+		String json;
+		try {
+			json = (result != null) ? this.attempt.write("result", result) : null;
+		}
+		catch (RuntimeException ex) {
+			fail(ex);
+			return null;
+		}
+		boolean transactional = this.attempt.definition().transactional();
+		boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
+		if (json != null && !this.results.keep(json)) {
+			if (transactional || inTransaction) {
+				throw this.results.refuse(json);
+			}
+			this.decided = true;
+			return json;
+		}
+		if (!transactional && inTransaction && TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new TakeBackOnRollback());
+			// this also sees savepoints, and a commit that PostgreSQL turns into a
+			// rollback
+			this.attempt.afterRollback(this::takeBack);
+		}
+		this.result = json;
+		this.decided = true;
+		return null;
+	}
+
+	private synchronized void takeBack() {
+		if (this.error != null) {
+			return;
+		}
+		this.rolledBack = true;
+		this.decided = false;
+		this.result = null;
+	}
+
+	@Override
+	public synchronized void fail(Throwable error) {
+		requireOpen();
+		this.error = Objects.requireNonNull(error, "'error' must not be null");
+		this.decided = true;
+	}
+
+	private void requireOpen() {
+		if (this.decided || this.closed) {
+			throw new IllegalStateException(
+					"Job %s already has a result; call succeed or fail once, before the handler returns"
+						.formatted(this.attempt.jobId()));
+		}
+	}
+
+	/**
+	 * Accept no further result from the handler.
+	 */
+	synchronized void close() {
+		this.closed = true;
+	}
+
+	synchronized boolean isDecided() {
+		return this.decided;
+	}
+
+	synchronized boolean hasFailed() {
+		return this.error != null;
+	}
+
+	/**
+	 * Whether the item failed because an earlier statement had aborted the transaction.
+	 */
+	synchronized boolean foundTransactionAborted() {
+		return this.error != null && Rollbacks.foundTransactionAborted(this.error);
+	}
+
+	/**
+	 * Fail the item, whatever the handler has said.
+	 */
+	synchronized void overrule(Throwable error) {
+		this.error = error;
+	}
+
+	synchronized AttemptResult result(Duration duration) {
+		if (this.rolledBack && !this.decided && this.error == null) {
+			this.error = new UnexpectedRollbackException("The item succeeded in a transaction that was then rolled "
+					+ "back; call fail, or call succeed after the commit");
+		}
+		return (this.error != null) ? RetryDecision.after(this.error, this.attempt, duration)
+				: AttemptResult.succeeded(this.attempt, this.result, duration);
+	}
+
+	@Override
+	public String toString() {
+		return this.attempt.toString();
+	}
+
+	/**
+	 * Ties a success to the handler's own transaction, in which it was given.
+	 */
+	private final class TakeBackOnRollback implements TransactionSynchronization {
+
+		@Override
+		public void afterCompletion(int status) {
+			if (status != STATUS_COMMITTED) {
+				takeBack();
+			}
+		}
+
+	}
+
+}

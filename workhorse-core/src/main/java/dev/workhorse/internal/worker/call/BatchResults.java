@@ -1,0 +1,88 @@
+package dev.workhorse.internal.worker.call;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.recording.ResultRecorder;
+
+/**
+ * Bounds the results that one call of a batch handler keeps in memory.
+ */
+final class BatchResults {
+
+	private static final Duration RECHECK = Duration.ofMillis(5);
+
+	private final BatchBudget budget;
+
+	private final ResultRecorder recorder;
+
+	private final long start = NodeClock.nanos();
+
+	private long keptBytes;
+
+	private int keptResults;
+
+	BatchResults(BatchBudget budget, ResultRecorder recorder) {
+		this.budget = budget;
+		this.recorder = recorder;
+	}
+
+	/**
+	 * Make room for a result until the call ends. The first one always fits.
+	 * @return whether it fits
+	 */
+	synchronized boolean keep(String result) {
+		if (this.keptResults > 0 && this.keptBytes + result.length() > this.budget.resultBytes()) {
+			return false;
+		}
+		this.keptBytes += result.length();
+		this.keptResults++;
+		return true;
+	}
+
+	/**
+	 * Record a success before the call ends, and slow the handler down to the pace of the
+	 * database.
+	 */
+	void recordNow(Attempt attempt, String result) {
+		if (attempt.stage().end()) {
+			this.recorder.record(AttemptResult.succeeded(attempt, result, duration()));
+		}
+		while (this.recorder.isFull() && !Thread.currentThread().isInterrupted()) {
+			LockSupport.parkNanos(RECHECK.toNanos());
+		}
+	}
+
+	/**
+	 * Refuse a result that neither fits nor can be recorded before its transaction
+	 * commits, and keep later batches small enough.
+	 */
+	synchronized InvalidRequestException refuse(String result) {
+		this.budget.resultsOverflowed(this.keptResults);
+		return new InvalidRequestException("result",
+				"within the %,d bytes that one transaction of a batch can return on this heap (lower 'batch', or return less)"
+					.formatted(this.budget.resultBytes()),
+				"%,d bytes after %,d".formatted(result.length(), this.keptBytes));
+	}
+
+	/**
+	 * Tell the budget how large the results of this call were.
+	 */
+	synchronized void end() {
+		if (this.keptResults > 0) {
+			this.budget.resultsFitted(this.keptResults, this.keptBytes);
+		}
+	}
+
+	/**
+	 * How long the call has taken so far.
+	 */
+	Duration duration() {
+		return Duration.ofNanos(NodeClock.nanos() - this.start);
+	}
+
+}

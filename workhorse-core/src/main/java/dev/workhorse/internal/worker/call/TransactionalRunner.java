@@ -1,0 +1,174 @@
+package dev.workhorse.internal.worker.call;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import dev.workhorse.internal.durable.Suspension;
+import dev.workhorse.internal.handler.Rollbacks;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.WaitOutcome;
+import dev.workhorse.internal.worker.recording.AttemptsRollback;
+import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.PostgresAttempts;
+
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+/**
+ * Runs a handler in a transaction that also records its success, or that it is suspended:
+ * both are committed, or neither. Every other result is recorded afterwards, when nothing
+ * is left of the handler's writes.
+ */
+public final class TransactionalRunner {
+
+	private final PlatformTransactionManager transactionManager;
+
+	private final CallerTransaction jobStore;
+
+	private final PostgresAttempts attempts;
+
+	private final HeldAttempts held;
+
+	/**
+	 * Create it.
+	 * @param attempts records within the transactions of the handlers
+	 */
+	public TransactionalRunner(HandlerTransactions transactions, PostgresAttempts attempts, HeldAttempts held) {
+		this.transactionManager = transactions.manager();
+		this.jobStore = transactions.jobStore();
+		this.attempts = attempts;
+		this.held = held;
+	}
+
+	/**
+	 * Run a handler and commit its result.
+	 * @return the result, which is recorded unless the job is to be released
+	 */
+	AttemptResult run(Attempt attempt, Callable<AttemptResult> handler) throws Exception {
+		TransactionStatus status = this.transactionManager.getTransaction(definition(attempt));
+		try {
+			AttemptResult result = handle(List.of(attempt), status, () -> {
+				this.attempts.transactions().begin(attempt.lease());
+				return handler.call();
+			});
+			// whoever ends the attempt first decides
+			if (!attempt.stage().beginCommit()) {
+				throw new IllegalStateException("The attempt had ended before its handler returned");
+			}
+			AttemptResult recorded = this.attempts.recordWithin(List.of(result)).get(0);
+			this.transactionManager.commit(status);
+			this.held.recorded(recorded);
+			return recorded;
+		}
+		catch (Throwable ex) {
+			rollBack(status, ex);
+			// may be committed all the same, which the recorder finds out
+			attempt.stage().reopen();
+			if (ex instanceof AttemptsRollback rollback) {
+				return releaseUnlessLost(attempt, rollback);
+			}
+			throw ex;
+		}
+	}
+
+	private static AttemptResult releaseUnlessLost(Attempt attempt, AttemptsRollback rollback) {
+		if (!rollback.lost().isEmpty()) {
+			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
+					+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
+		}
+		return AttemptResult.released(attempt);
+	}
+
+	/**
+	 * Run a batch handler and commit the results of all its items, or none.
+	 */
+	void runBatch(List<Attempt> batch, Callable<List<AttemptResult>> handler) throws Exception {
+		TransactionStatus status = this.transactionManager.getTransaction(definition(batch.get(0)));
+		try {
+			List<AttemptResult> results = handle(batch, status, () -> {
+				this.attempts.transactions().beginBatch(batch.stream().map(Attempt::lease).toList());
+				return handler.call();
+			});
+			for (Attempt attempt : batch) {
+				if (!attempt.stage().beginCommit()) {
+					throw new AttemptsRollback(List.of());
+				}
+			}
+			List<AttemptResult> recorded = this.attempts.recordWithin(results);
+			this.transactionManager.commit(status);
+			recorded.forEach(this.held::recorded);
+		}
+		catch (Throwable ex) {
+			rollBack(status, ex);
+			batch.forEach((each) -> each.stage().reopen());
+			throw ex;
+		}
+	}
+
+	private void rollBack(TransactionStatus status, Throwable cause) {
+		try {
+			if (!status.isCompleted()) {
+				this.transactionManager.rollback(status);
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			cause.addSuppressed(ex);
+		}
+	}
+
+	private <T> T handle(List<Attempt> running, TransactionStatus status, Callable<T> handler) throws Exception {
+		if (!this.jobStore.isActive()) {
+			throw new IllegalStateException("The transaction manager for transactional handlers does not "
+					+ "expose its connection for the job store's DataSource; configure one that does");
+		}
+		T result;
+		try {
+			result = handler.call();
+		}
+		finally {
+			// from here on an interrupt would only hurt the connection
+			running.forEach(Attempt::leaveThread);
+		}
+		if (status.isRollbackOnly()) {
+			Suspension suspension = running.get(0).suspension();
+			if (suspension != null) {
+				throw WaitOutcome.rolledBack(suspension, null);
+			}
+			throw new UnexpectedRollbackException("The handler returned, but its transaction is marked as "
+					+ "rollback-only, for example by a @Transactional method that threw an exception");
+		}
+		if (this.jobStore.isAborted()) {
+			throw Rollbacks.afterFailedStatement("The handler");
+		}
+		flush(status);
+		running.forEach(Attempt::commitLateEffects);
+		return result;
+	}
+
+	// A JDBC transaction has nothing to flush, and would ask the entity managers of other
+	// databases to do so.
+	private void flush(TransactionStatus status) {
+		if (!(this.transactionManager instanceof DataSourceTransactionManager)) {
+			status.flush();
+		}
+	}
+
+	private TransactionDefinition definition(Attempt attempt) {
+		DefaultTransactionDefinition transaction = new DefaultTransactionDefinition();
+		transaction.setName("workhorse." + attempt.type());
+		transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		// a stricter one could not lock a row that a heartbeat has changed meanwhile; set
+		// only if needed, as JPA may refuse to
+		if (!this.jobStore.connections().isReadCommitted()) {
+			transaction.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+		}
+		return transaction;
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.sql.ResultSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Marks the transactions of attempts, and ends those that a frozen node or a blocked
+ * handler keeps open. Their locks would hold up the next attempt.
+ */
+public final class AttemptTransactions {
+
+	private static final Logger logger = LoggerFactory.getLogger(AttemptTransactions.class);
+
+	private static final SqlStatement BEGIN_HANDLER_TRANSACTION = SqlStatement.load(AttemptTransactions.class,
+			"begin-handler-transaction.sql");
+
+	private static final SqlStatement BEGIN_BATCH_TRANSACTION = SqlStatement.load(AttemptTransactions.class,
+			"begin-batch-transaction.sql");
+
+	private static final SqlStatement END_TRANSACTIONS = SqlStatement.load(AttemptTransactions.class,
+			"end-transactions.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private volatile boolean warned;
+
+	public AttemptTransactions(SchemaJdbc jdbc) {
+		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Mark the current transaction as the one that will record the attempt's result.
+	 * @throws LeaseLostException if the attempt has lost its lease
+	 */
+	public void begin(Lease lease) {
+		if (!this.jdbc.queryOne(BEGIN_HANDLER_TRANSACTION, lease.values(),
+				(row, index) -> row.getBoolean("has_lease"))) {
+			throw new LeaseLostException("Starting the handler");
+		}
+	}
+
+	/**
+	 * Mark the transaction of a batch. Its leases are checked before it commits.
+	 */
+	public void beginBatch(List<Lease> leases) {
+		this.jdbc.extract(BEGIN_BATCH_TRANSACTION, Lease.values(leases), ResultSet::next);
+	}
+
+	/**
+	 * End the database sessions in which these attempts have an open transaction.
+	 */
+	public void end(Collection<Lease> leases) {
+		if (leases.isEmpty()) {
+			return;
+		}
+		List<Boolean> ended = this.jdbc.query(END_TRANSACTIONS, Lease.values(leases),
+				(row, index) -> row.getBoolean("ended"));
+		if (ended.contains(true)) {
+			logger.info("Rolled back {} open transactions of attempts that timed out or lost their lease",
+					Collections.frequency(ended, true));
+		}
+		if (ended.contains(false) && !this.warned) {
+			this.warned = true;
+			logger.warn("Could not end the open transaction of an attempt that timed out or lost its lease, so its "
+					+ "locks may block the next attempt; use one database user on all nodes, or grant pg_signal_backend");
+		}
+	}
+
+}

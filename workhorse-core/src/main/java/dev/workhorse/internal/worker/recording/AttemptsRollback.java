@@ -1,0 +1,24 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.util.List;
+
+import dev.workhorse.internal.durable.Lease;
+
+/**
+ * Rolls back the transaction of a handler, because an item of its batch has failed, a
+ * lease is lost, or another session waits for it. Attempts that are not at fault are
+ * released.
+ */
+public final class AttemptsRollback extends RuntimeException {
+
+	private final List<Lease> lost;
+
+	public AttemptsRollback(List<Lease> lost) {
+		this.lost = lost;
+	}
+
+	public List<Lease> lost() {
+		return this.lost;
+	}
+
+}

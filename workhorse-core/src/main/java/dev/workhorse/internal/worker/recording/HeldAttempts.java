@@ -1,0 +1,226 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.observation.AttemptOutcome;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The attempts that this node has claimed and whose results are not recorded yet. When
+ * one is over, it tells listeners and whoever was waiting for that.
+ */
+public final class HeldAttempts implements WakeUps.Listener {
+
+	private static final Logger logger = LoggerFactory.getLogger(HeldAttempts.class);
+
+	private final Duration remembered;
+
+	private final WakeUps wakeUps;
+
+	private final Listeners listeners;
+
+	private final Map<Lease, Attempt> attempts = new ConcurrentHashMap<>();
+
+	private final LingeringHandlers lingering = new LingeringHandlers();
+
+	/**
+	 * The latest requests about running jobs. The answer of a claim may still be on the
+	 * way.
+	 */
+	private final Map<UUID, Request> requests = new ConcurrentHashMap<>();
+
+	/**
+	 * Hold no attempts yet.
+	 * @param remembered how long requests are remembered; heartbeats find the rest
+	 */
+	public HeldAttempts(Duration remembered, WakeUps wakeUps, Listeners listeners) {
+		this.remembered = remembered;
+		this.wakeUps = wakeUps;
+		this.listeners = listeners;
+	}
+
+	public List<Attempt> all() {
+		return List.copyOf(this.attempts.values());
+	}
+
+	public LingeringHandlers lingering() {
+		return this.lingering;
+	}
+
+	/**
+	 * The attempts whose handlers may be running on this node.
+	 */
+	public List<Lease> known() {
+		// in the order in which an attempt passes through them
+		List<Lease> leases = new ArrayList<>(this.attempts.keySet());
+		leases.addAll(this.lingering.leases());
+		return leases;
+	}
+
+	public void add(Collection<Attempt> claimed) {
+		claimed.forEach((attempt) -> this.attempts.put(attempt.lease(), attempt));
+		// after that, so that a request finds the attempt or is found here
+		for (Attempt attempt : claimed) {
+			Request missed = this.requests.get(attempt.jobId());
+			if (missed != null) {
+				missed.action().accept(attempt);
+			}
+		}
+	}
+
+	/**
+	 * Pass a committed request on to the attempt of a job, if this node holds it.
+	 */
+	public void request(UUID jobId, Consumer<Attempt> action) {
+		this.requests.put(jobId, new Request(action, NodeClock.nanos()));
+		this.attempts.values().stream().filter((attempt) -> attempt.jobId().equals(jobId)).forEach(action);
+	}
+
+	public void forgetOldRequests() {
+		long now = NodeClock.nanos();
+		this.requests.values().removeIf((old) -> now - old.time() > this.remembered.toNanos());
+	}
+
+	/**
+	 * The result of an attempt is recorded and committed.
+	 */
+	public void recorded(AttemptResult result) {
+		Attempt attempt = result.attempt();
+		if (attempt.stage().wasCutShort()) {
+			this.lingering.add(attempt);
+		}
+		this.attempts.remove(attempt.lease());
+		wake(attempt, result);
+		int number = (result.outcome() == AttemptOutcome.FAILED) ? result.countedAttempts() : attempt.attempt();
+		AttemptEnded ended = new AttemptEnded(attempt.jobId(), attempt.queue(), attempt.type(), number,
+				result.outcome(), Objects.requireNonNullElse(result.duration(), Duration.ZERO));
+		this.listeners.tell((listener) -> listener.onAttemptEnd(ended));
+		if (result.wasPostponed()) {
+			this.listeners.tell((listener) -> listener.onPostponement(ended));
+		}
+	}
+
+	private void wake(Attempt attempt, AttemptResult result) {
+		AttemptOutcome outcome = result.outcome();
+		boolean runsAgain = outcome == AttemptOutcome.RETRIED || outcome == AttemptOutcome.RELEASED;
+		if (runsAgain) {
+			// perhaps on another node
+			this.wakeUps.accepted(attempt.queue(), result.delay().toMillis());
+		}
+		if (outcome == AttemptOutcome.FAILED && attempt.isFollowed()) {
+			// for its failure job: with a job of its key behind it, it would be
+			// superseded
+			this.wakeUps.accepted(attempt.queue(), 0);
+		}
+		ClaimedJob.Limited limited = attempt.job().limited();
+		if (limited != null && limited.holdsBackOthers()) {
+			freed(attempt);
+		}
+		if (outcome == AttemptOutcome.SUSPENDED) {
+			this.wakeUps.scheduled(result.delay());
+		}
+		if (outcome == AttemptOutcome.SUPERSEDED) {
+			logger.info("Not retrying, because a newer job is waiting to run: {}", attempt);
+		}
+		boolean endsChild = attempt.job().origin().parentId() != null && !runsAgain
+				&& outcome != AttemptOutcome.SUSPENDED;
+		if (attempt.isWatched()) {
+			this.wakeUps.tell((listener) -> listener.onWatchedEnd(attempt.jobId()));
+		}
+		if (attempt.isFollowed() || outcome == AttemptOutcome.CANCELLED || endsChild) {
+			this.wakeUps.scheduled(Duration.ZERO);
+		}
+	}
+
+	/**
+	 * Announce that an attempt no longer holds back other jobs.
+	 */
+	void freed(Attempt attempt) {
+		String key = attempt.job().limitedKey();
+		if (key != null) {
+			this.wakeUps.tell((listener) -> listener.onFreed(attempt.queue(), key));
+		}
+		else {
+			this.wakeUps.accepted(attempt.queue(), 0);
+		}
+	}
+
+	@Override
+	public void onCancelRequested(UUID jobId, boolean interrupt) {
+		request(jobId, (attempt) -> cancel(attempt, interrupt));
+	}
+
+	@Override
+	public void onErased(UUID jobId) {
+		request(jobId, this::erased);
+	}
+
+	@Override
+	public void onSuperseded(UUID jobId) {
+		request(jobId, (attempt) -> lost(attempt, true));
+	}
+
+	/**
+	 * Somebody wants an attempt to end: it does if it has not begun, else its handler
+	 * decides.
+	 */
+	public void cancel(Attempt attempt, boolean interrupt) {
+		if (attempt.cancel()) {
+			logger.info("Cancellation requested: {}", attempt);
+			attempt.release();
+		}
+		if (interrupt) {
+			attempt.thread().interruptForCancellation();
+		}
+	}
+
+	/**
+	 * An attempt has lost its lease and can write nothing more.
+	 * @param superseded whether a newer execution has taken its place
+	 */
+	public void lost(Attempt attempt, boolean superseded) {
+		boolean news = attempt.loseLease(superseded);
+		this.lingering.add(attempt);
+		this.attempts.remove(attempt.lease());
+		if (news) {
+			logger.info("{}, further writes are refused: {}", (superseded) ? "Superseded" : "Lease lost", attempt);
+			if (!superseded) {
+				this.listeners
+					.tell((listener) -> listener.onLeaseLost(attempt.jobId(), attempt.queue(), attempt.type()));
+			}
+		}
+	}
+
+	/**
+	 * The job of an attempt was erased, which has ended the attempt.
+	 */
+	public void erased(Attempt attempt) {
+		attempt.cancel();
+		if (attempt.loseLease(false)) {
+			logger.info("Erased, further writes are refused: {}", attempt);
+		}
+		lost(attempt, false);
+	}
+
+	private record Request(Consumer<Attempt> action, long time) {
+
+	}
+
+}

@@ -1,0 +1,265 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.workhorse.handler.HandlerRetention;
+import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.DisplayText;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.observation.AttemptOutcome;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.support.SqlArrayValue;
+
+/**
+ * The statements for running attempts and their results. A batch of results without steps
+ * is one statement.
+ */
+public final class PostgresAttempts {
+
+	private static final SqlStatement RECORD_RESULTS = SqlStatement.load(PostgresAttempts.class, "record-results.sql");
+
+	private static final SqlStatement RECORD_SUCCESSES = SqlStatement.load(PostgresAttempts.class,
+			"record-successes.sql");
+
+	private static final SqlStatement SUSPEND_ATTEMPTS = SqlStatement.load(PostgresAttempts.class,
+			"suspend-attempts.sql");
+
+	private static final SqlStatement WAKE_PARENTS = SqlStatement.load(PostgresAttempts.class, "wake-parents.sql");
+
+	private static final SqlStatement FIND_ENDINGS = SqlStatement.load(PostgresAttempts.class, "find-endings.sql");
+
+	private static final SqlStatement READ_PAYLOAD = SqlStatement.load(PostgresAttempts.class, "read-payload.sql");
+
+	private static final SqlStatement NOTE_LINGERING = SqlStatement.load(PostgresAttempts.class, "note-lingering.sql");
+
+	private static final SqlStatement REMOVE_LINGERING = SqlStatement.load(PostgresAttempts.class,
+			"remove-lingering.sql");
+
+	/** How long a job can be postponed before its postponements count as attempts. */
+	public static final Duration DEFAULT_MAX_POSTPONEMENT = Duration.ofDays(7);
+
+	/** The ending of an attempt whose lease was taken back before it was recorded. */
+	static final String LOST = "lost";
+
+	/** The ending of an attempt whose job was erased. */
+	public static final String ERASED = "erased";
+
+	private final SchemaJdbc jdbc;
+
+	private final ProgressWriter progress;
+
+	private final AttemptTransactions transactions;
+
+	private final Postponements postponements;
+
+	public PostgresAttempts(SchemaJdbc jdbc, ProgressWriter progress, Duration maxPostponement) {
+		this.postponements = new Postponements(jdbc, maxPostponement);
+		this.jdbc = jdbc;
+		this.progress = progress;
+		this.transactions = new AttemptTransactions(jdbc);
+	}
+
+	public AttemptTransactions transactions() {
+		return this.transactions;
+	}
+
+	/**
+	 * Read a payload that was too long to come with its claim.
+	 * @throws LeaseLostException if the attempt has lost its lease
+	 */
+	public String payload(Lease lease) {
+		return this.jdbc.query(READ_PAYLOAD, lease.values(), (row, index) -> row.getString("payload"))
+			.stream()
+			.findFirst()
+			.orElseThrow(() -> new LeaseLostException("Reading the payload"));
+	}
+
+	/**
+	 * Find out how attempts ended whose rows could not be written.
+	 * @return nothing for an attempt that still has its lease, whose row another
+	 * transaction has locked
+	 */
+	public Map<Lease, String> endings(Collection<Attempt> attempts) {
+		Map<Lease, String> endings = new HashMap<>();
+		if (!attempts.isEmpty()) {
+			MapSqlParameterSource values = Lease.values(attempts.stream().map(Attempt::lease).toList())
+				.addValue("attempts",
+						SqlArrays.bigint(attempts.stream().map((attempt) -> (long) attempt.attempt()).toList()));
+			this.jdbc.forEachRow(FIND_ENDINGS, values, (row) -> endings.put(Lease.of(row, 0), row.getString("ending")));
+		}
+		return endings;
+	}
+
+	/**
+	 * Record a batch.
+	 * @return how the attempts ended whose results were recorded; the rows of the others
+	 * are locked, or their leases lost
+	 */
+	public Map<Lease, String> record(List<AttemptResult> batch) {
+		if (batch.stream().allMatch(PostgresAttempts::isPlain)) {
+			return end(batch);
+		}
+		return this.jdbc.inTransaction(() -> {
+			List<AttemptResult> begun = batch.stream().filter((result) -> !result.isUnbegun()).toList();
+			Map<Lease, String> endings = recordSteps(noteLingering(begun));
+			endings.putAll(new UnbegunJobs(this.jdbc)
+				.release(leases(batch.stream().filter(AttemptResult::isUnbegun).toList())));
+			return endings;
+		});
+	}
+
+	/**
+	 * Whether one statement records all of a result.
+	 */
+	private static boolean isPlain(AttemptResult result) {
+		Attempt attempt = result.attempt();
+		return result.outcome() != AttemptOutcome.SUSPENDED && result.postponement() == null && !result.isUnbegun()
+				&& !attempt.stage().wasCutShort() && attempt.job().origin().parentId() == null
+				&& attempt.unstoredProgress().get() == null;
+	}
+
+	/**
+	 * Note the handlers that outlast their attempts.
+	 * @return the results that can be recorded without losing count of a handler
+	 */
+	private List<AttemptResult> noteLingering(List<AttemptResult> batch) {
+		List<AttemptResult> lingering = batch.stream()
+			.filter((result) -> result.attempt().stage().wasCutShort() && result.attempt().stage().isHandlerRunning())
+			.toList();
+		if (lingering.isEmpty()) {
+			return batch;
+		}
+		MapSqlParameterSource values = Lease.values(leases(lingering))
+			.addValue("causes",
+					text(lingering, (result) -> (result.attempt().stage().hasTimedOut()) ? "timed-out" : "stopped"));
+		Set<Lease> skipped = new HashSet<>(leases(lingering));
+		this.jdbc.query(NOTE_LINGERING, values, Lease::of).forEach(skipped::remove);
+		return batch.stream().filter((result) -> !skipped.contains(result.attempt().lease())).toList();
+	}
+
+	/**
+	 * Stop counting handlers that have returned.
+	 * @return those that counted until now
+	 */
+	List<Lease> removeLingering(List<Attempt> returned) {
+		return (returned.isEmpty()) ? List.of() : this.jdbc.query(REMOVE_LINGERING,
+				Lease.values(returned.stream().map(Attempt::lease).toList()), Lease::of);
+	}
+
+	private static List<Lease> leases(List<AttemptResult> batch) {
+		return batch.stream().map((result) -> result.attempt().lease()).toList();
+	}
+
+	/**
+	 * Record results within the transaction of their handler.
+	 * @throws AttemptsRollback if an attempt has lost its lease, or the transaction must
+	 * give way
+	 */
+	public List<AttemptResult> recordWithin(List<AttemptResult> batch) throws InterruptedException {
+		// A single run is nearly always free, and one statement takes all of it or
+		// nothing.
+		Map<Lease, String> endings = (batch.size() == 1 && isPlain(batch.get(0))) ? end(batch) : new HashMap<>();
+		if (endings.isEmpty()) {
+			new RunLocks(this.jdbc).lock(leases(batch));
+			endings.putAll(recordSteps(batch));
+		}
+		return batch.stream()
+			.map((result) -> result.recordedAs(Objects.requireNonNull(endings.get(result.attempt().lease()))))
+			.toList();
+	}
+
+	private Map<Lease, String> recordSteps(List<AttemptResult> batch) {
+		this.progress.store(this.jdbc, batch.stream().map(AttemptResult::attempt).toList());
+		Map<Lease, String> recorded = suspend(
+				batch.stream().filter((result) -> result.outcome() == AttemptOutcome.SUSPENDED).toList());
+		// an attempt that is to be cancelled is not suspended but ends
+		List<AttemptResult> left = new ArrayList<>(batch);
+		left.removeIf((result) -> recorded.containsKey(result.attempt().lease()));
+		recorded.putAll(end(this.postponements.postpone(left, recorded)));
+		List<UUID> parents = batch.stream()
+			.map((result) -> result.attempt().job().origin().parentId())
+			.filter(Objects::nonNull)
+			.toList();
+		if (!parents.isEmpty()) {
+			this.jdbc.update(WAKE_PARENTS, new MapSqlParameterSource("parent_ids", SqlArrays.uuid(parents)));
+		}
+		return recorded;
+	}
+
+	private Map<Lease, String> suspend(List<AttemptResult> batch) {
+		return query(SUSPEND_ATTEMPTS, batch, values(batch).addValue("waits", text(batch, AttemptResult::waitsFor)));
+	}
+
+	private Map<Lease, String> end(List<AttemptResult> batch) {
+		if (batch.stream().allMatch((result) -> result.outcome() == AttemptOutcome.SUCCEEDED)) {
+			return query(RECORD_SUCCESSES, batch,
+					Lease.values(leases(batch))
+						.addValue("results", text(batch, AttemptResult::result))
+						.addValue("retentions_ms", millis(batch, (result) -> retention(result).succeeded())));
+		}
+		MapSqlParameterSource values = values(batch)
+			.addValue("retentions_ms",
+					millis(batch,
+							(result) -> (result.outcome() == AttemptOutcome.SUCCEEDED) ? retention(result).succeeded()
+									: retention(result).failed()))
+			.addValue("cancelled_retentions_ms", millis(batch, (result) -> retention(result).cancelled()));
+		return query(RECORD_RESULTS, batch, values);
+	}
+
+	private static HandlerRetention retention(AttemptResult result) {
+		return result.attempt().definition().retention();
+	}
+
+	private Map<Lease, String> query(SqlStatement statement, List<AttemptResult> batch, MapSqlParameterSource values) {
+		Map<Lease, String> endings = new HashMap<>();
+		if (batch.isEmpty()) {
+			return endings;
+		}
+		Map<Lease, Attempt> attempts = new HashMap<>();
+		batch.forEach((result) -> attempts.put(result.attempt().lease(), result.attempt()));
+		this.jdbc.forEachRow(statement, values, (row) -> {
+			Lease lease = Lease.of(row, 0);
+			endings.put(lease, row.getString("ending"));
+			Objects.requireNonNull(attempts.get(lease))
+				.awaitedBy(row.getBoolean("followed"), row.getBoolean("watched"));
+		});
+		return endings;
+	}
+
+	private static MapSqlParameterSource values(List<AttemptResult> batch) {
+		return Lease.values(leases(batch))
+			.addValue("attempts",
+					SqlArrays.bigint(batch.stream().map((result) -> (long) result.countedAttempts()).toList()))
+			.addValue("ends", text(batch, (result) -> result.outcome().label()))
+			.addValue("results", text(batch, AttemptResult::result))
+			.addValue("errors", DisplayText.array(batch.stream().map(AttemptResult::error).toList()))
+			.addValue("delays_ms", millis(batch, AttemptResult::delay));
+	}
+
+	private static SqlArrayValue text(List<AttemptResult> batch, Function<AttemptResult, @Nullable String> value) {
+		return SqlArrays.text(batch.stream().map(value).toList());
+	}
+
+	private static SqlArrayValue millis(List<AttemptResult> batch, Function<AttemptResult, @Nullable Duration> value) {
+		return SqlArrays
+			.bigint(batch.stream().map(value).map((time) -> (time != null) ? time.toMillis() : null).toList());
+	}
+
+}

@@ -1,0 +1,90 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.DisplayText;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.observation.AttemptOutcome;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Postpones jobs instead of counting their attempts.
+ */
+final class Postponements {
+
+	private static final Logger logger = LoggerFactory.getLogger(Postponements.class);
+
+	private static final SqlStatement POSTPONE_ATTEMPTS = SqlStatement.load(Postponements.class,
+			"postpone-attempts.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private final Duration max;
+
+	Postponements(SchemaJdbc jdbc, Duration max) {
+		this.jdbc = jdbc;
+		this.max = max;
+	}
+
+	/**
+	 * Postpone the jobs of a batch that ask for it, within the current transaction.
+	 * @param endings receives the attempts that were postponed
+	 * @return the results that are still to be recorded, except those whose runs are
+	 * locked or have just changed, or whose leases are lost
+	 */
+	List<AttemptResult> postpone(List<AttemptResult> batch, Map<Lease, String> endings) {
+		List<AttemptResult> left = new ArrayList<>();
+		Map<Lease, AttemptResult> asking = new LinkedHashMap<>();
+		for (AttemptResult result : batch) {
+			if (result.postponement() != null) {
+				asking.put(result.attempt().lease(), result);
+			}
+			else {
+				left.add(result);
+			}
+		}
+		if (asking.isEmpty()) {
+			return left;
+		}
+		this.jdbc.forEachRow(POSTPONE_ATTEMPTS, values(asking), (row) -> {
+			AttemptResult result = Objects.requireNonNull(asking.get(Lease.of(row, 0)));
+			if (row.getBoolean("postponed")) {
+				endings.put(result.attempt().lease(), AttemptResult.POSTPONED);
+				result.attempt().awaitedBy(row.getBoolean("watched"), false);
+			}
+			else {
+				left.add(result);
+			}
+			if (row.getBoolean("exhausted")) {
+				logger.warn("Counting the attempt, because the job has been postponed for {}; {}: {}", this.max,
+						(result.outcome() == AttemptOutcome.FAILED) ? "failed permanently" : "another one follows",
+						result.attempt());
+			}
+		});
+		return left;
+	}
+
+	private MapSqlParameterSource values(Map<Lease, AttemptResult> asking) {
+		List<Long> delays = asking.values()
+			.stream()
+			.map((result) -> Objects.requireNonNull(result.postponement()).toMillis())
+			.toList();
+		return Lease.values(asking.keySet())
+			.addValue("delays_ms", SqlArrays.bigint(delays))
+			.addValue("errors", DisplayText.array(asking.values().stream().map(AttemptResult::error).toList()))
+			.addValue("max_ms", this.max.toMillis());
+	}
+
+}

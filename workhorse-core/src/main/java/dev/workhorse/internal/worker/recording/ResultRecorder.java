@@ -1,0 +1,238 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.worker.attempt.AttemptError;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.observation.AttemptOutcome;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataIntegrityViolationException;
+
+/**
+ * Records results in batches: while one is on its way the next gathers, so that an idle
+ * node records at once and a busy one hundreds at a time. Nothing is dropped while the
+ * database is away.
+ */
+public final class ResultRecorder extends Loop {
+
+	private static final int MOST = 500;
+
+	/** Jobs whose results are not recorded run again if the node dies. */
+	private static final int MOST_UNRECORDED = 4 * MOST;
+
+	/** How soon a row that another transaction has locked is tried again. */
+	private static final Duration LOCKED_ROW_DELAY = Duration.ofMillis(50);
+
+	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
+
+	private static final String LIMIT_EXCEEDED = "54";
+
+	private final PostgresAttempts attempts;
+
+	private final HeldAttempts held;
+
+	private final Listeners listeners;
+
+	private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
+
+	/** Keeps a batch from being taken while the results of one call are added. */
+	private final Object together = new Object();
+
+	private final AtomicInteger unrecorded = new AtomicInteger();
+
+	private final AtomicLong unrecordedBytes = new AtomicLong();
+
+	public ResultRecorder(PostgresAttempts attempts, HeldAttempts held, Listeners listeners) {
+		super("result-recorder");
+		this.attempts = attempts;
+		this.held = held;
+		this.listeners = listeners;
+		held.lingering().onChange(this::wake);
+	}
+
+	public void record(AttemptResult result) {
+		this.unrecorded.incrementAndGet();
+		Pending pending = new Pending(result, (long) Character.BYTES * result.length());
+		this.unrecordedBytes.addAndGet(pending.bytes());
+		this.waiting.add(pending);
+		wake();
+	}
+
+	/**
+	 * Record the results of one call of a batch handler. Its postponed jobs get one due
+	 * time, so that they run as one batch again.
+	 */
+	public void recordTogether(List<AttemptResult> results) {
+		synchronized (this.together) {
+			results.forEach(this::record);
+		}
+	}
+
+	/**
+	 * Whether so many results wait that no more jobs are to be claimed.
+	 */
+	public boolean isSaturated() {
+		return this.unrecorded.get() >= MOST_UNRECORDED || isFull();
+	}
+
+	public boolean isFull() {
+		return this.unrecordedBytes.get() >= HeapShare.UNRECORDED_RESULTS;
+	}
+
+	/**
+	 * Record the results that are left, and stop.
+	 */
+	@Override
+	public void stop(long deadline) {
+		super.stop(deadline);
+		int left = this.unrecorded.get();
+		if (left > 0) {
+			this.logger.warn("Could not store the results of {} attempts; their jobs will run again when their leases "
+					+ "expire", left);
+		}
+	}
+
+	@Override
+	protected Duration round() {
+		Map<Lease, Pending> left;
+		synchronized (this.together) {
+			left = takeBatch();
+		}
+		int taken = left.size();
+		try {
+			record(left.values().stream().map(Pending::result).toList(), left);
+			explain(left);
+			this.held.lingering().report(this.attempts).forEach(this.held::freed);
+		}
+		finally {
+			// to be tried again: the database is away, or has locked rows
+			this.waiting.addAll(left.values());
+		}
+		if (this.waiting.isEmpty()) {
+			return UNTIL_WOKEN;
+		}
+		return (left.size() < taken) ? Duration.ZERO : LOCKED_ROW_DELAY;
+	}
+
+	@Override
+	protected void last() {
+		Duration next = Duration.ZERO;
+		while (!this.waiting.isEmpty() && next.isZero()) {
+			next = round();
+		}
+	}
+
+	private Map<Lease, Pending> takeBatch() {
+		Map<Lease, Pending> batch = new LinkedHashMap<>();
+		long bytes = 0;
+		while (!this.waiting.isEmpty()) {
+			Pending next = this.waiting.element();
+			bytes += next.bytes();
+			int max = (next.result().postponement() != null) ? MOST_UNRECORDED : MOST;
+			if (batch.size() >= max || (bytes > HeapShare.STATEMENT && !batch.isEmpty())) {
+				break;
+			}
+			batch.put(next.result().attempt().lease(), this.waiting.remove());
+		}
+		return batch;
+	}
+
+	/**
+	 * Record a part of a batch. A result that the database refuses must not hold back the
+	 * others.
+	 */
+	private void record(List<AttemptResult> part, Map<Lease, Pending> left) {
+		try {
+			Map<Lease, String> endings = this.attempts.record(part);
+			if (!endings.isEmpty()) {
+				this.listeners.tell((listener) -> listener.onResultsRecorded(endings.size()));
+			}
+			endings.forEach((lease, ending) -> this.held.recorded(take(lease, left).recordedAs(ending)));
+		}
+		catch (DataAccessException ex) {
+			if (!isRefusal(ex)) {
+				throw ex;
+			}
+			if (part.size() == 1) {
+				fail(take(part.get(0).attempt().lease(), left), ex);
+			}
+			else {
+				part.forEach((result) -> record(List.of(result), left));
+			}
+		}
+	}
+
+	private AttemptResult take(Lease lease, Map<Lease, Pending> left) {
+		Pending taken = Objects.requireNonNull(left.remove(lease));
+		this.unrecorded.decrementAndGet();
+		this.unrecordedBytes.addAndGet(-taken.bytes());
+		return taken.result();
+	}
+
+	/**
+	 * Find out why results were passed over: leases were lost, or a statement has
+	 * recorded them whose answer was lost. Leaves those whose rows are locked.
+	 */
+	private void explain(Map<Lease, Pending> left) {
+		Map<Lease, String> endings = this.attempts
+			.endings(left.values().stream().map(Pending::result).map(AttemptResult::attempt).toList());
+		endings.forEach((lease, ending) -> {
+			AttemptResult result = take(lease, left);
+			boolean superseded = ending.equals(AttemptOutcome.SUPERSEDED.label());
+			if (ending.equals(PostgresAttempts.ERASED)) {
+				this.held.erased(result.attempt());
+			}
+			else if (superseded || ending.equals(PostgresAttempts.LOST)) {
+				this.held.lost(result.attempt(), superseded);
+			}
+			else {
+				this.logger.info("The result was recorded, but its confirmation was lost: {}", result.attempt());
+				this.held.recorded(result.recordedAs(ending));
+			}
+		});
+	}
+
+	/**
+	 * Let an attempt fail whose result the database refuses.
+	 */
+	private void fail(AttemptResult refused, DataAccessException ex) {
+		this.logger.warn("The result of {} cannot be stored", refused.attempt(), ex);
+		String error = AttemptError.unstorable(ex);
+		if (error.equals(refused.error())) {
+			this.held.lost(refused.attempt(), false);
+		}
+		else {
+			record(AttemptResult.failed(refused.attempt(), error, refused.duration()));
+		}
+	}
+
+	private static boolean isRefusal(DataAccessException ex) {
+		// Spring takes a limit that a value exceeds for a lack of resources
+		return ex instanceof DataIntegrityViolationException || (ex.getRootCause() instanceof SQLException cause
+				&& cause.getSQLState() != null && cause.getSQLState().startsWith(LIMIT_EXCEEDED));
+	}
+
+	/**
+	 * A result that waits to be recorded.
+	 *
+	 * @param result the result
+	 * @param bytes its size when it arrived; the progress of its attempt may change later
+	 */
+	private record Pending(AttemptResult result, long bytes) {
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+
+/**
+ * Locks the runs of attempts in their handler's transaction, all or none. It pauses
+ * between tries instead of waiting in the database: whoever has a run may be waiting for
+ * a row of the handler, and PostgreSQL would end that deadlock by failing either side.
+ */
+final class RunLocks {
+
+	private static final SqlStatement TRY_LOCK_RUNS = SqlStatement.load(RunLocks.class, "try-lock-runs.sql");
+
+	/** Not an SQL file, since Citus would run that in another session. */
+	private static final String BLOCKS_OTHERS = """
+			select exists (select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))
+			""";
+
+	/** How long to try before giving way to a session that waits for the handler. */
+	private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+	private static final long MAX_PAUSE_MILLIS = 100;
+
+	private final SchemaJdbc jdbc;
+
+	RunLocks(SchemaJdbc jdbc) {
+		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Lock the runs until the transaction ends.
+	 * @throws AttemptsRollback if an attempt has lost its lease, or the transaction must
+	 * give way
+	 */
+	void lock(List<Lease> leases) throws InterruptedException {
+		long start = System.nanoTime();
+		this.jdbc.template().execute("savepoint workhorse_runs");
+		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+			List<Missed> missed = tryLock(leases);
+			if (missed.isEmpty()) {
+				return;
+			}
+			// first, or a caller that waits for a run of this try would count as blocked
+			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
+			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
+			if (!lost.isEmpty() || (System.nanoTime() - start > PATIENCE.toNanos() && blocksOthers())) {
+				throw new AttemptsRollback(lost);
+			}
+			TimeUnit.MILLISECONDS.sleep(pause);
+		}
+	}
+
+	private List<Missed> tryLock(List<Lease> leases) {
+		return this.jdbc.query(TRY_LOCK_RUNS, Lease.values(leases),
+				(row, index) -> new Missed(Lease.of(row, index), row.getBoolean("lost")));
+	}
+
+	private boolean blocksOthers() {
+		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(BLOCKS_OTHERS, Boolean.class));
+	}
+
+	private record Missed(Lease lease, boolean lost) {
+	}
+
+}

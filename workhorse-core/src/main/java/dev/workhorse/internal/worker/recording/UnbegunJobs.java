@@ -1,0 +1,64 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.removal.JobRemoval;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.observation.AttemptOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Releases claimed jobs whose handlers have not begun. They are waiting jobs again, so a
+ * cancellation or a purge that came meanwhile takes its usual effect.
+ */
+final class UnbegunJobs {
+
+	private static final SqlStatement RELEASE_UNBEGUN = SqlStatement.load(UnbegunJobs.class, "release-unbegun.sql");
+
+	private final SchemaJdbc jdbc;
+
+	UnbegunJobs(SchemaJdbc jdbc) {
+		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Release jobs within the current transaction.
+	 * @return how the attempts ended; the rows of the others are locked, or their leases
+	 * lost
+	 */
+	Map<Lease, String> release(List<Lease> leases) {
+		Map<Lease, String> endings = new HashMap<>();
+		if (!leases.isEmpty()) {
+			for (Released job : this.jdbc.query(RELEASE_UNBEGUN, Lease.values(leases), Released::read)) {
+				endings.put(job.lease(), applyRequests(job).label());
+			}
+		}
+		return endings;
+	}
+
+	private AttemptOutcome applyRequests(Released job) {
+		if (job.cancelRequest() != null) {
+			new JobRemoval(this.jdbc, job.cancelRequest()).cancel(job.lease().jobId());
+			return AttemptOutcome.CANCELLED;
+		}
+		if (job.purgeRequest() != null) {
+			new JobRemoval(this.jdbc, job.purgeRequest()).purge(job.lease().jobId());
+		}
+		return AttemptOutcome.RELEASED;
+	}
+
+	private record Released(Lease lease, @Nullable String cancelRequest, @Nullable String purgeRequest) {
+
+		static Released read(ResultSet row, int index) throws SQLException {
+			return new Released(Lease.of(row, index), row.getString("cancel_request"), row.getString("purge_request"));
+		}
+
+	}
+
+}

@@ -1,0 +1,163 @@
+package dev.workhorse.internal.worker.call;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests what the calls of handlers tell the breaker and the pause of their queue.
+ */
+class CallReportsIntegrationTests extends AbstractPartsTests {
+
+	@Test
+	void callCountsOnceAndAsASuccessIfAnyItemSucceeded() {
+		handle(batchOf(5, (items) -> items.stream().limit(2).forEach((item) -> item.fail(new IOException()))));
+		runBatch(2);
+		runBatch(3);
+		runBatch(2);
+		assertThat(opens()).isFalse();
+		runBatch(2);
+		assertThat(opens()).isTrue();
+	}
+
+	@Test
+	void commitOfATransactionalHandlerEndsTheRowOfFailures() {
+		handle(work((payload, job) -> payload).inTransaction());
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		this.runner.run(attempt());
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		assertThat(opens()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void timeoutCountsOnceAndTheLateReturnCountsForNothing(boolean batch) {
+		handle(((batch) ? batchOf(5, (items) -> {
+			items.get(0).succeed(null);
+			fireTimer();
+		}) : work((payload, job) -> {
+			fireTimer();
+			return payload;
+		})).executionTimeout(Duration.ofMillis(1)));
+		Runnable call = (batch) ? () -> runBatch(2) : () -> this.runner.run(attempt());
+		call.run();
+		assertThat(this.held.all()).isNotEmpty().allMatch((attempt) -> attempt.stage().hasTimedOut());
+		assertThat(opens()).isFalse();
+		this.timer.getQueue().clear();
+		call.run();
+		assertThat(opens()).isTrue();
+	}
+
+	@Test
+	void longestPauseThatABatchRequestsCounts() {
+		handle(batchOf(5, (items) -> {
+			items.get(0).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(5)));
+			items.get(1).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(9)));
+			items.get(2).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(7)));
+		}));
+		runBatch(3);
+		assertThat(select("select until from workhorse.queue_control").value()).isEqualTo(at(9));
+	}
+
+	@Test
+	void successOfAJobThatIsNoProbeLeavesTheBreakerOpen() {
+		Attempt attempt = attempt();
+		pause("probe_at = ?", at(9));
+		this.runner.run(attempt);
+		assertThat(probeAt()).isEqualTo(at(9));
+	}
+
+	@Test
+	void probeOfABatchHandlerThatCannotStartShowsNothing() {
+		handle(batchOf(5, (items) -> {
+		}));
+		job("crashes = ?", ClaimedJob.MAX_CRASHES);
+		Attempt probe = this.runner.acceptProbe(claimAll().get(0));
+		pause("probe_at = ?, probed = ?, probe_fence = ?", at(9), List.of(probe.jobId()), probe.lease().fence());
+		this.runner.batches().run(List.of(probe), new BatchBudget(1));
+		assertThat(probeAt()).isEqualTo(NOW);
+	}
+
+	@Test
+	void resultIsRecordedAlthoughItsPauseCouldNotBeStored() {
+		handle(work((payload, job) -> {
+			throw RetryLaterException.pausingQueue("503", MINUTE);
+		}));
+		Attempt attempt = attempt();
+		this.database.jdbc().execute("alter table workhorse.queue_control add constraint refuses check (false)");
+		try {
+			this.runner.run(attempt);
+		}
+		finally {
+			this.database.jdbc().execute("alter table workhorse.queue_control drop constraint refuses");
+		}
+		this.recorder.runOnce();
+		assertThat(run(attempt.jobId(), "state, run_at")).containsExactly("scheduled", at(60));
+	}
+
+	@Test
+	void postponementsDoNotOpenTheBreaker() {
+		handle(batchOf(5,
+				(items) -> items.forEach((item) -> item.fail(RetryLaterException.withoutAttempt("429", MINUTE)))));
+		IntStream.range(0, THRESHOLD).forEach((i) -> runBatch(1));
+		assertThat(opens()).isFalse();
+	}
+
+	@Test
+	void commitOfATransactionalBatchEndsTheRowOfFailures() {
+		handle(batchOf(5, (items) -> {
+		}).inTransaction());
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		runBatch(2);
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		assertThat(opens()).isFalse();
+	}
+
+	@Test
+	void unreadablePayloadsDoNotOpenTheBreaker() {
+		for (int i = 0; i < THRESHOLD; i++) {
+			UUID job = job();
+			setJob(job, "payload = '{}'");
+			this.runner.run(attempt(job));
+		}
+		assertThat(opens()).isFalse();
+	}
+
+	@Test
+	void probeThatFailsLeavesTheNextOneAsPlanned() {
+		handle(work((payload, job) -> {
+			throw new IOException();
+		}));
+		Attempt probe = probe();
+		pause("probe_at = ?, probed = ?, probe_fence = ?", at(9), List.of(probe.jobId()), probe.lease().fence());
+		this.runner.run(probe);
+		assertThat(probeAt()).isEqualTo(at(9));
+	}
+
+	private Object probeAt() {
+		return select("select probe_at from workhorse.queue_control").value();
+	}
+
+	private void runBatch(int size) {
+		jobs(size, "priority = 0");
+		this.runner.batches().run(holdAll(), new BatchBudget(1));
+	}
+
+	private boolean opens() {
+		this.pauses.storeOpening("q");
+		return this.database.count("queue_control") > 0;
+	}
+
+}

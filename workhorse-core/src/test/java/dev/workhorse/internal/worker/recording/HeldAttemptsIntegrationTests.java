@@ -1,0 +1,178 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.AttemptThread;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * Whom {@link HeldAttempts} wakes when an attempt is over, and how requests reach an
+ * attempt.
+ */
+class HeldAttemptsIntegrationTests extends AbstractPartsTests {
+
+	@ParameterizedTest
+	@CsvSource({ "succeeded, ", "failed, ", "retried, ready q", "released, ready q", "suspended, scheduled PT0S",
+			"cancelled, scheduled PT0S" })
+	void endWakesWhoeverHasWorkNow(String ending, String news) {
+		record(attempt(), ending);
+		assertThat(this.told).isEqualTo((news != null) ? List.of(news) : List.of());
+	}
+
+	@Test
+	void retryIsAnnouncedWithItsDelay() {
+		this.held.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO));
+		assertThat(this.told).containsExactly("scheduled PT1M");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "failed, true", "superseded, false" })
+	void followerWakesThePromoterAndAFailureJobItsQueue(String ending, boolean ready) {
+		Attempt attempt = attempt();
+		attempt.awaitedBy(true, false);
+		record(attempt, ending);
+		assertThat(this.told).isEqualTo((ready) ? List.of("ready q", "scheduled PT0S") : List.of("scheduled PT0S"));
+	}
+
+	@Test
+	void endOfAWatchedJobIsTold() {
+		Attempt attempt = attempt(job("watched = true"));
+		this.runner.run(attempt);
+		this.recorder.runOnce();
+		assertThat(this.told).containsExactly("watched end");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "succeeded, scheduled PT0S", "retried, ready q", "suspended, scheduled PT0S" })
+	void onlyTheEndOfAChildWakesThePromoterForItsParent(String ending, String news) {
+		UUID child = job();
+		setJob(child, "parent_id = ?", newId());
+		record(attempt(child), ending);
+		assertThat(this.told).containsExactly(news);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "a, true, freed a", ", true, ready q", ", false, " })
+	void endOfALimitedJobWakesItsQueueIfItHeldOthersBack(String key, boolean holdsBack, String news) {
+		job();
+		ClaimedJob job = claimAll().get(0).limitedBy(new ClaimedJob.Limited(key, holdsBack, NOW));
+		record(this.runner.accept("q", List.of(job)).get(0), "succeeded");
+		assertThat(this.told).isEqualTo((news != null) ? List.of(news) : List.of());
+	}
+
+	@Test
+	void requestReachesOnlyItsJobEvenBeforeTheClaimIsAnswered() {
+		Attempt other = attempt();
+		UUID job = job();
+		this.held.onCancelRequested(job, false);
+		this.held.forgetOldRequests();
+		Attempt asked = attempt(job);
+		assertThat(List.of(asked, other)).extracting(Attempt::isCancelled).containsExactly(true, false);
+		assertThat(this.runner.run(asked)).isFalse();
+	}
+
+	@Test
+	void lostLeaseIsToldOnceAndNotForASupersededOrErasedJob() {
+		Attempt lost = attempt();
+		Attempt superseded = attempt();
+		this.held.lost(lost, false);
+		this.held.lost(lost, false);
+		this.held.lost(superseded, true);
+		this.held.lost(superseded, false);
+		this.held.erased(attempt());
+		assertThat(this.told).containsExactly("lease lost");
+		assertThat(superseded.isSuperseded()).isTrue();
+		assertThat(this.runner.run(lost)).isFalse();
+	}
+
+	@Test
+	void handlerStaysKnownAndCountedUntilItReturns() {
+		Attempt attempt = attempt();
+		attempt.stage().begin();
+		attempt.abandon();
+		this.recorder.runOnce();
+		assertThat(this.held.all()).isEmpty();
+		assertThat(this.held.known()).containsExactly(attempt.lease());
+		assertThat(select("select cause from workhorse.lingering_handler").column()).containsExactly("stopped");
+		this.told.clear();
+		attempt.stage().handlerReturned();
+		this.recorder.runOnce();
+		assertThat(this.held.known()).isEmpty();
+		assertThat(this.database.count("lingering_handler")).isZero();
+		assertThat(this.told).containsExactly("ready q");
+	}
+
+	@Test
+	void handlerThatNeverCountedFreesNothing() {
+		this.held.lost(attempt(), true);
+		this.recorder.runOnce();
+		assertThat(this.told).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void cancellationInterruptsOnlyIfAskedAndOnlyOnce(boolean interrupt) {
+		Attempt attempt = attempt();
+		attempt.stage().begin();
+		this.held.cancel(attempt, interrupt);
+		assertThat(Thread.interrupted()).as("before the handler is on its thread").isFalse();
+		attempt.thread().enter(List.of());
+		this.held.cancel(attempt, interrupt);
+		assertThat(Thread.interrupted()).isEqualTo(interrupt);
+		this.held.cancel(attempt, interrupt);
+		assertThat(Thread.interrupted()).isFalse();
+	}
+
+	@Test
+	void batchIsInterruptedOnceNoJobNeedsItsHandler() {
+		List<Attempt> batch = List.of(attempt(), attempt());
+		batch.forEach((attempt) -> attempt.stage().begin());
+		batch.forEach((attempt) -> attempt.enterBatch(batch));
+		this.held.cancel(batch.get(0), true);
+		assertThat(Thread.interrupted()).isFalse();
+		batch.get(1).stage().end();
+		this.held.cancel(batch.get(0), true);
+		assertThat(Thread.interrupted()).isTrue();
+	}
+
+	@Test
+	void threadThatTheHandlerHasLeftIsNotInterrupted() {
+		Attempt attempt = attempt();
+		AttemptThread thread = attempt.thread();
+		thread.enter(List.of());
+		thread.interrupt();
+		attempt.leaveThread();
+		thread.interrupt();
+		assertThat(Thread.interrupted()).isFalse();
+	}
+
+	@Test
+	void requestsReachAnAttemptThatIsHeld() {
+		Attempt superseded = attempt();
+		Attempt erased = attempt();
+		superseded.stage().begin();
+		this.held.onSuperseded(superseded.jobId());
+		this.held.onErased(erased.jobId());
+		assertThat(this.held.all()).isEmpty();
+		assertThat(this.held.known()).contains(superseded.lease());
+		assertThat(List.of(superseded, erased)).extracting(Attempt::isSuperseded, Attempt::isCancelled, Attempt::isOver)
+			.containsExactly(tuple(true, false, true), tuple(false, true, true));
+	}
+
+	private void record(Attempt attempt, String ending) {
+		this.held.recorded(AttemptResult.released(attempt).recordedAs(ending));
+	}
+
+}
