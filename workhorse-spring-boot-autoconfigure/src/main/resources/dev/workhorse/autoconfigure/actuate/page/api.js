@@ -18,28 +18,30 @@ export async function get(path, filter = {}, headers = {}) {
   return content(response);
 }
 
-export async function post(path, body) {
+/** @param {string} [inStore] Names the job store while the page shows all of them. */
+export async function post(path, body, inStore) {
   const csrf = await get('page/csrf');
-  const first = await send(path, body, csrf);
+  const url = address(path, { store: inStore });
+  const first = await send(url, body, csrf);
   const cookie = document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]*)/);
   if ((first.status === 401 || first.status === 403) && csrf && cookie) {
     // Some applications accept the token of the cookie only.
-    return content(await send(path, body, { header: csrf.header, token: decodeURIComponent(cookie[1]) }));
+    return content(await send(url, body, { header: csrf.header, token: decodeURIComponent(cookie[1]) }));
   }
   return content(first);
 }
 
-function send(path, body, csrf) {
+function send(url, body, csrf) {
   const headers = { Accept: 'application/json', 'Content-Type': 'application/json' };
   if (csrf) {
     headers[csrf.header] = csrf.token;
   }
-  return fetch(address(path), { method: 'POST', headers, body: JSON.stringify(body) });
+  return fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
 }
 
 function address(path, filter = {}) {
   const url = new URL(path.split('/').map(encodeURIComponent).join('/'), endpoint);
-  for (const [name, value] of Object.entries({ ...filter, store })) {
+  for (const [name, value] of Object.entries({ ...filter, store: store ?? filter.store })) {
     if (value) {
       url.searchParams.set(name, value);
     }

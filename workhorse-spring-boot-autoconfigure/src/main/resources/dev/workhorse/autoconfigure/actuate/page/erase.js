@@ -9,7 +9,7 @@ import { findAmong } from './search.js';
 /** @typedef {import('./search.js').Criteria} Criteria */
 /**
  * @typedef {{ total: number, lookalikes: number, examples: string[], recurringJobs: string[], recurringJobsCapped: boolean,
- *   payloadsSearched: boolean }} ErasureCount
+ *   payloadsSearched: boolean, store?: string }} ErasureCount An erasure in all stores has one count for each, which names it.
  */
 /** @typedef {{ late: number, left: ErasureCount }} Aftermath The occurrences that came after the count, and a new count. */
 
@@ -23,10 +23,10 @@ const REMOVE = 'remove/';
 export const mayErase = ({ q, tag, ids }) => Boolean(q || tag || ids);
 
 /** @param {{ count: ErasureCount, q?: string }} props */
-function Examples({ count: { examples, total }, q }) {
+function Examples({ count: { examples, total, store }, q }) {
   const [jobs, setJobs] = useState([]);
   useEffect(() => {
-    findAmong(examples, q).then(setJobs, () => { /* The count is right without them. */ });
+    findAmong(examples, q, store).then(setJobs, () => { /* The count is right without them. */ });
   }, []);
   return jobs.length > 0 && html`
     <p class="hint">${total > jobs.length ? 'Some of the selected jobs' : 'Selected'}:</p>
@@ -77,12 +77,13 @@ export function ErasureDetails({ count, criteria: { q } }) {
  * Removes the recurring jobs that a form selects, and returns its other fields.
  * @param {Record<string, string>} fields
  * @param {string[]} removed Receives their names, and has those of an earlier try.
+ * @param {string} [store]
  */
-export async function removeSelectedSchedules(fields, removed) {
+export async function removeSelectedSchedules(fields, removed, store) {
   const audit = Object.fromEntries(Object.entries(fields).filter(([field]) => !field.startsWith(REMOVE)));
   const selected = Object.keys(fields).filter((field) => field.startsWith(REMOVE)).map((field) => field.slice(REMOVE.length));
   for (const name of selected.filter((each) => !removed.includes(each))) {
-    const { outcome } = await post(`recurring-jobs/${name}`, { action: 'remove', ...audit }).catch((error) => {
+    const { outcome } = await post(`recurring-jobs/${name}`, { action: 'remove', ...audit }, store).catch((error) => {
       throw error.status ? refusal(`Could not remove ${name}. ${error.message}`) : error;
     });
     if (outcome !== 'removed') {
@@ -98,11 +99,12 @@ const refusal = (message) => Object.assign(new Error(`${message} Nothing was era
 
 /**
  * @param {Criteria} criteria
+ * @param {string} [store]
  * @returns {Promise<ErasureCount>}
  */
-async function recount(criteria) {
-  const count = await post('bulk-actions', { ...criteria, action: 'erase' });
-  await post(`bulk-actions/${count.id}`, { action: 'discard' });
+async function recount(criteria, store) {
+  const count = await post('bulk-actions', { ...criteria, action: 'erase' }, store);
+  await post(`bulk-actions/${count.id}`, { action: 'discard' }, store);
   return count;
 }
 
@@ -111,19 +113,20 @@ async function recount(criteria) {
  * @param {Criteria} criteria
  * @param {Record<string, string>} audit
  * @param {string[]} removed
+ * @param {string} [store]
  * @returns {Promise<Aftermath>}
  */
-export async function finishErasure(criteria, audit, removed) {
-  const left = await recount(criteria);
+export async function finishErasure(criteria, audit, removed, store) {
+  const left = await recount(criteria, store);
   let late = 0;
   for (const recurringJob of left.total > 0 ? removed : []) {
-    let count = await post('bulk-actions', { ...criteria, recurringJob, action: 'erase' });
+    let count = await post('bulk-actions', { ...criteria, recurringJob, action: 'erase' }, store);
     while (!count.done) {
-      count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
+      count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit }, store);
     }
     late += count.applied;
   }
-  return { late, left: late > 0 ? await recount(criteria) : left };
+  return { late, left: late > 0 ? await recount(criteria, store) : left };
 }
 
 /** @param {{ removed: string[], aftermath?: Aftermath }} props */

@@ -51,9 +51,10 @@ export async function findById(text) {
  * Reads a few jobs, and where they have the text.
  * @param {string[]} ids
  * @param {string} [text]
+ * @param {string} [store]
  * @returns {Promise<import('./job-rows.js').Hit[]>}
  */
-export const findAmong = async (ids, text) => (await get('search', { ids: ids.join(',') }, asHeader(text))).items;
+export const findAmong = async (ids, text, store) => (await get('search', { ids: ids.join(','), store }, asHeader(text))).items;
 
 /**
  * @param {Criteria} criteria

@@ -53,7 +53,10 @@ public final class BulkRoutes {
 	}
 
 	private Extended prepareErasure(RouteRequest request) {
-		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request));
+		return describeErasure(this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request)), request);
+	}
+
+	static Extended describeErasure(BulkProgress count, RouteRequest request) {
 		return new Extended(BulkCount.of(count)).with("recurringJobs", count.recurringJobs().items())
 			.with("recurringJobsCapped", count.recurringJobs().capped())
 			.with("lookalikes", count.lookalikes())
