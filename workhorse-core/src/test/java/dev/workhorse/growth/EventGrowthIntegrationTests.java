@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.handler.EventMatch;
-import dev.workhorse.internal.worker.dispatch.EventDispatcher;
+import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.jspecify.annotations.Nullable;

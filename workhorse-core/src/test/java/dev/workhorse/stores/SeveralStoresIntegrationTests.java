@@ -26,7 +26,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
-import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.WorkerNode;

@@ -18,7 +18,7 @@ class WorkhorseRuntimeHintsTests {
 	void statementsAndChangelogAreKept() {
 		new WorkhorseRuntimeHints().registerHints(this.hints, getClass().getClassLoader());
 		for (String resource : List.of("dev/workhorse/db/changelog.sql", "dev/workhorse/db/upgrade-2/files.txt",
-				"dev/workhorse/db/upgrade-2/99-version.sql", "dev/workhorse/internal/worker/dispatch/claim-jobs.sql")) {
+				"dev/workhorse/db/upgrade-2/99-version.sql", "dev/workhorse/internal/worker/claim/claim-jobs.sql")) {
 			assertThat(getClass().getClassLoader().getResource(resource)).isNotNull();
 			assertThat(RuntimeHintsPredicates.resource().forResource(resource)).accepts(this.hints);
 		}

@@ -27,7 +27,7 @@ class KindsScriptTests {
 	@ParameterizedTest
 	@CsvSource({ "LICENSE, ''", "pom.xml, browser compatibility cost lint process schema", ".ci/run, scripts",
 			CORE + "db/functions/time/clock.sql, compatibility cost process schema",
-			CORE + "internal/worker/dispatch/claim-jobs.sql, compatibility cost process",
+			CORE + "internal/worker/claim/claim-jobs.sql, compatibility cost process",
 			CORE + "internal/operations/query/list-jobs.sql, browser compatibility cost",
 			STARTER + "autoconfigure/actuate/page/holds.js, browser compatibility scripts",
 			TESTS + "ThrottleIntegrationTests.java, lint", TESTS + "TwoJvmRaceIntegrationTests.java, lint process",

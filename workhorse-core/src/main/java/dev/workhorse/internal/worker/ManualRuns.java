@@ -11,9 +11,9 @@ import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
-import dev.workhorse.internal.worker.dispatch.BatchClaims;
-import dev.workhorse.internal.worker.dispatch.PostgresClaims;
-import dev.workhorse.internal.worker.dispatch.QueueSettings;
+import dev.workhorse.internal.worker.claim.BatchClaims;
+import dev.workhorse.internal.worker.claim.PostgresClaims;
+import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import org.jspecify.annotations.Nullable;
 

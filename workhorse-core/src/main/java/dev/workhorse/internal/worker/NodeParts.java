@@ -6,10 +6,10 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.call.AttemptRunner;
-import dev.workhorse.internal.worker.dispatch.OldSnapshot;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
  * The parts of a started node through which tests step its loops for one job store.

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadFactory;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
-import dev.workhorse.internal.worker.dispatch.QueueSettings;
 
 /**
  * How a node runs jobs.

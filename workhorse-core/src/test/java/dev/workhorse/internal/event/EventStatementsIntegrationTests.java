@@ -140,7 +140,7 @@ class EventStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	private Rows dispatch() {
-		return statement("worker/dispatch/dispatch-events").with("max_events", 1).with("max_subscribers", 2).run();
+		return statement("worker/poll/dispatch-events").with("max_events", 1).with("max_subscribers", 2).run();
 	}
 
 }

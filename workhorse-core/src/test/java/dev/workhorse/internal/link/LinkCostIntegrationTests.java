@@ -12,7 +12,7 @@ import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;

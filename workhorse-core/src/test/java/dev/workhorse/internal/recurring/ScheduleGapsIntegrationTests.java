@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.worker.dispatch.QueueSettings;
+import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurrence;

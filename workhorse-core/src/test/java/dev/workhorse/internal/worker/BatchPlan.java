@@ -9,8 +9,8 @@ import java.util.UUID;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.worker.dispatch.ClaimCursor;
-import dev.workhorse.internal.worker.dispatch.PostgresClaims;
+import dev.workhorse.internal.worker.claim.ClaimCursor;
+import dev.workhorse.internal.worker.claim.PostgresClaims;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.recording.PostgresAttempts;
 

@@ -18,7 +18,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
-import dev.workhorse.internal.worker.dispatch.JobPromoter;
+import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;

@@ -18,7 +18,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.dispatch.ClaimRequest;
+import dev.workhorse.internal.worker.claim.ClaimRequest;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;

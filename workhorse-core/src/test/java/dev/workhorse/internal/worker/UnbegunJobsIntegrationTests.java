@@ -13,7 +13,7 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Idempotency;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.dispatch.ClaimRequest;
+import dev.workhorse.internal.worker.claim.ClaimRequest;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;

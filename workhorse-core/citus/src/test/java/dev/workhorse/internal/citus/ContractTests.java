@@ -12,7 +12,7 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.DedupeContractIntegrationTests", "dev.workhorse.LatestContractIntegrationTests",
 		"dev.workhorse.FollowUpContractIntegrationTests", "dev.workhorse.DebounceIntegrationTests",
 		"dev.workhorse.ThrottleIntegrationTests", "dev.workhorse.SlotsIntegrationTests",
-		"dev.workhorse.internal.worker.dispatch.StoredOrderIntegrationTests",
+		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests" })
 class ContractTests {
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.claim.Batch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,6 +14,11 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.claim.Batch;
+import dev.workhorse.internal.worker.claim.JobClaimer;
+import dev.workhorse.internal.worker.claim.LimitsInForce;
+import dev.workhorse.internal.worker.claim.QueueSettings;
+import dev.workhorse.internal.worker.claim.SlotClaim;
 import dev.workhorse.internal.worker.pause.Breaker;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.operations.QueueLimits;
@@ -103,7 +108,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return this.limits.areKnown() && isRunning() && !isFailing();
 	}
 
-	void onPromoted(Instant since) {
+	public void onPromoted(Instant since) {
 		claimer().onPromoted(since);
 	}
 
@@ -125,7 +130,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 * Whether it may wait while a job is ready. After a claim that left some it claims
 	 * again by itself.
 	 */
-	boolean needsWakeUp() {
+	public boolean needsWakeUp() {
 		return !this.moreToClaim;
 	}
 
@@ -185,7 +190,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return this.limits.claimer();
 	}
 
-	void override(QueueLimits override) {
+	public void override(QueueLimits override) {
 		if (this.limits.override(override)) {
 			wake();
 		}

@@ -1,5 +1,5 @@
 /**
- * Finding work: making due jobs ready, and claiming as many as the handlers can take.
+ * Keeps the handler threads of each queue busy: decides when to claim, and how many jobs.
  */
 @NullMarked
 package dev.workhorse.internal.worker.dispatch;

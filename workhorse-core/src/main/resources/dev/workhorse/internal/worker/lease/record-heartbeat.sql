@@ -30,5 +30,5 @@ returning array(
   select asked.queue
   from unnest(worker.queues) as asked (queue)
   where not
-    \ir ../dispatch/claim/queue-is-open.part.sql
+    \ir ../claim/queue-is-open.part.sql
 ) as paused

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.claim.JobClaimer;
+import dev.workhorse.internal.worker.claim.QueueSettings;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -15,11 +18,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Dispatchers whose rounds and handlers run on the test's thread, when it says so.
  */
-abstract class AbstractDispatcherTests extends AbstractPartsTests {
+public abstract class AbstractDispatcherTests extends AbstractPartsTests {
 
 	private final Map<Loop, Runnable> rounds = new HashMap<>();
 
-	OldSnapshot snapshot;
+	public OldSnapshot snapshot;
 
 	@BeforeEach
 	void forgetEarlierLoops() {
@@ -28,7 +31,7 @@ abstract class AbstractDispatcherTests extends AbstractPartsTests {
 	}
 
 	/** Slots without threads, so that claimed jobs stay in the executor's queue. */
-	QueueSlots slots(int size) {
+	public QueueSlots slots(int size) {
 		return new QueueSlots(size, (task) -> null, this.timer);
 	}
 
@@ -39,17 +42,17 @@ abstract class AbstractDispatcherTests extends AbstractPartsTests {
 				slots, this.pauses));
 	}
 
-	QueueDispatcher dispatcher(QueueSettings settings, QueueSlots slots) {
+	public QueueDispatcher dispatcher(QueueSettings settings, QueueSlots slots) {
 		QueueDispatcher dispatcher = started(settings, slots);
 		dispatcher.override(QueueLimits.none());
 		return dispatcher;
 	}
 
-	QueueDispatcher dispatcher(int concurrency, QueueSlots slots) {
+	public QueueDispatcher dispatcher(int concurrency, QueueSlots slots) {
 		return dispatcher(QueueSettings.DEFAULTS.withConcurrency(concurrency), slots);
 	}
 
-	<T extends Loop> T start(T loop) {
+	public <T extends Loop> T start(T loop) {
 		loop.runOn((round, delay) -> {
 			this.rounds.put(loop, round);
 			return new CompletableFuture<Void>();
@@ -59,7 +62,7 @@ abstract class AbstractDispatcherTests extends AbstractPartsTests {
 	}
 
 	/** Run the next round, whether or not it is due. */
-	void step(Loop loop) {
+	public void step(Loop loop) {
 		this.rounds.get(loop).run();
 		assertThat(loop.isFailing()).as("failing").isFalse();
 	}
@@ -67,7 +70,7 @@ abstract class AbstractDispatcherTests extends AbstractPartsTests {
 	/**
 	 * Whether the loop has been woken, or has asked for its next round within a second.
 	 */
-	static boolean isDue(Loop loop) {
+	public static boolean isDue(Loop loop) {
 		return loop.overdue().plusSeconds(1).compareTo(Duration.ZERO) >= 0;
 	}
 

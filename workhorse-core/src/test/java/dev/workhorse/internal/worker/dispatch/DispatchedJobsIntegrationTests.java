@@ -11,6 +11,7 @@ import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.call.BatchBudget;
+import dev.workhorse.internal.worker.claim.Batch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

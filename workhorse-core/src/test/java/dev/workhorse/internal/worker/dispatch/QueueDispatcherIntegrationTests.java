@@ -9,8 +9,10 @@ import java.util.stream.IntStream;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.dispatch.QueueSettings.Limits;
-import dev.workhorse.internal.worker.dispatch.QueueSettings.Rate;
+import dev.workhorse.internal.worker.claim.KeyRounds;
+import dev.workhorse.internal.worker.claim.QueueSettings;
+import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
+import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -246,8 +248,8 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	void newsReachesTheRoundsOfALimitedQueue() {
 		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
 		dispatcher.onReady("q");
-		assertThat(dispatcher.claimer().limited().takeOutdated()).isTrue();
-		jobs(PostgresClaims.MAX_SKIPPED_KEYS, "concurrency_key = job_id, type = 'unknown'");
+		assertThat(KeyRounds.takeOutdated(dispatcher.claimer())).isTrue();
+		jobs(KeyRounds.KEYS_PER_CLAIM, "concurrency_key = job_id, type = 'unknown'");
 		job("concurrency_key = 'z'");
 		dispatcher.onFreed("q", "z");
 		step(dispatcher);

@@ -8,6 +8,10 @@ import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.claim.Batch;
+import dev.workhorse.internal.worker.claim.BatchClaims;
+import dev.workhorse.internal.worker.claim.JobClaimer;
+import dev.workhorse.internal.worker.claim.KeyRounds;
 import dev.workhorse.operations.QueueLimits;
 
 /**
@@ -64,16 +68,15 @@ public final class SteppedQueue {
 
 	/** Whether the last claim left some keys for the next one, which follows at once. */
 	public boolean isWithinRound() {
-		LimitedClaims limited = claimer().limited();
-		return limited != null && limited.resumes();
+		return KeyRounds.isWithinRound(claimer());
 	}
 
 	/** Whether some work tells this limited queue of a ready job. */
 	public boolean isToldOfAJobBy(Runnable work) {
-		LimitedClaims limited = Objects.requireNonNull(claimer().limited());
-		limited.takeOutdated();
+		JobClaimer claimer = claimer();
+		KeyRounds.takeOutdated(claimer);
 		work.run();
-		return limited.takeOutdated();
+		return KeyRounds.takeOutdated(claimer);
 	}
 
 	private JobClaimer claimer() {

@@ -15,7 +15,7 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.dispatch.QueueSettings;
+import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

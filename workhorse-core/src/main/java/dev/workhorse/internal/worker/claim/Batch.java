@@ -1,0 +1,93 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.call.BatchBudget;
+
+/**
+ * Claimed jobs that will share one call of their handler.
+ */
+public final class Batch {
+
+	private final HandlerDefinition handler;
+
+	private final BatchBudget budget;
+
+	private final Map<UUID, Attempt> attempts = new LinkedHashMap<>();
+
+	private int limit;
+
+	public Batch(Attempt first, BatchBudget budget) {
+		this.handler = first.definition();
+		this.budget = budget;
+		this.attempts.put(first.jobId(), first);
+		this.limit = Math.min(budget.jobs(), maxSize(first));
+	}
+
+	private static int maxSize(Attempt attempt) {
+		return maxSize(attempt.definition(), attempt.attempt(), attempt.maxAttempts(), attempt.job().crashes());
+	}
+
+	/**
+	 * The largest batch that an attempt may join. It shrinks with each retry, so that a
+	 * job that fails every call does not use up the attempts of the others.
+	 */
+	static int maxSize(HandlerDefinition handler, int attempt, int maxAttempts, int crashes) {
+		if (crashes > 0 || (attempt > 1 && attempt >= maxAttempts)) {
+			return 1;
+		}
+		int halvings = Math.min(attempt - 1, Integer.SIZE - 1);
+		return Math.max(1, Objects.requireNonNull(handler.batching()).size() >> halvings);
+	}
+
+	/**
+	 * Add an attempt if it fits.
+	 */
+	public boolean offer(Attempt attempt) {
+		int newLimit = Math.min(this.limit, maxSize(attempt));
+		if (!attempt.type().equals(this.handler.type()) || this.attempts.size() >= newLimit) {
+			return false;
+		}
+		this.limit = newLimit;
+		this.attempts.put(attempt.jobId(), attempt);
+		return true;
+	}
+
+	/**
+	 * Remove an earlier attempt at the same job, which lost its lease while the batch was
+	 * being filled.
+	 */
+	void dropEarlier(Attempt newer) {
+		Attempt earlier = this.attempts.remove(newer.jobId());
+		if (earlier != null) {
+			earlier.release();
+		}
+	}
+
+	int room() {
+		return this.limit - this.attempts.size();
+	}
+
+	HandlerDefinition handler() {
+		return this.handler;
+	}
+
+	public BatchBudget budget() {
+		return this.budget;
+	}
+
+	public List<Attempt> attempts() {
+		return List.copyOf(this.attempts.values());
+	}
+
+	boolean isEmpty() {
+		return this.attempts.isEmpty();
+	}
+
+}

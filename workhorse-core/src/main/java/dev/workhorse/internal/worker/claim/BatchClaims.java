@@ -1,0 +1,137 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.call.BatchBudget;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Forms the batches of one queue. An ordinary claim takes the first job of a batch, so
+ * job types keep their order. Further claims for that type alone fill it, within the same
+ * limits. Used by one thread at a time.
+ */
+public final class BatchClaims {
+
+	private static final Logger logger = LoggerFactory.getLogger(BatchClaims.class);
+
+	private final String queue;
+
+	private final QueueSettings settings;
+
+	private final PostgresClaims claims;
+
+	private final Set<String> types;
+
+	private final Map<String, BatchBudget> budgets = new HashMap<>();
+
+	private final Map<String, LimitedClaims> limited = new HashMap<>();
+
+	public BatchClaims(String queue, QueueSettings settings, PostgresClaims claims, Set<String> types) {
+		this.queue = queue;
+		this.settings = settings;
+		this.claims = claims;
+		this.types = types;
+	}
+
+	/**
+	 * Run a batch on this thread.
+	 * @param alone whether to add no other jobs
+	 * @return an attempt that failed, or else the first one
+	 */
+	public Attempt runManually(Attempt first, boolean alone, AttemptRunner runner) {
+		Batch batch = (alone) ? newBatch(first) : form(List.of(first), 1, runner).get(0);
+		runner.batches().run(batch.attempts(), batch.budget());
+		return batch.attempts()
+			.stream()
+			.filter((attempt) -> attempt.error() != null && !(attempt.error() instanceof RetryLaterException))
+			.findFirst()
+			.orElse(first);
+	}
+
+	/**
+	 * Group claimed jobs into at most one batch for each slot, and fill the batches.
+	 */
+	public List<Batch> form(List<Attempt> claimed, int slots, AttemptRunner runner) {
+		List<Batch> batches = new ArrayList<>();
+		claimed.forEach((attempt) -> place(attempt, batches, slots));
+		try {
+			for (Batch batch : List.copyOf(batches)) {
+				int wanted = wanted(batch);
+				while (wanted > 0) {
+					List<ClaimedJob> jobs = claim(batch, wanted);
+					if (jobs.isEmpty()) {
+						break;
+					}
+					runner.accept(this.queue, jobs).forEach((attempt) -> place(attempt, batches, slots));
+					wanted = Math.min(wanted - jobs.size(), batch.room());
+				}
+			}
+		}
+		catch (DataAccessException ex) {
+			logger.warn("Could not fill a batch in queue '{}'; running it as it is: {}", this.queue,
+					DatabaseFailure.cause(ex));
+		}
+		return batches;
+	}
+
+	private void place(Attempt attempt, List<Batch> batches, int slots) {
+		batches.forEach((batch) -> batch.dropEarlier(attempt));
+		batches.removeIf(Batch::isEmpty);
+		for (Batch batch : batches) {
+			if (batch.offer(attempt)) {
+				return;
+			}
+		}
+		if (batches.size() < slots) {
+			batches.add(newBatch(attempt));
+		}
+		else {
+			attempt.release();
+		}
+	}
+
+	public Batch newBatch(Attempt first) {
+		return new Batch(first, this.budgets.computeIfAbsent(first.type(),
+				(type) -> new BatchBudget(Math.max(1, this.settings.concurrency()))));
+	}
+
+	private int wanted(Batch batch) {
+		if (batch.room() == 0) {
+			return 0;
+		}
+		BatchCandidates candidates = BatchCandidates.find(this.claims.jdbc(), this.queue, this.types, batch.handler());
+		// Keys take turns, so the order of the candidates says nothing about the claim.
+		return (this.settings.ofKey().exist()) ? Math.min(batch.room(), candidates.maxSizes().size())
+				: candidates.fitting(batch);
+	}
+
+	private List<ClaimedJob> claim(Batch batch, int wanted) {
+		String type = batch.handler().type();
+		int size = Objects.requireNonNull(batch.handler().batching()).size();
+		PostgresClaims withinBudget = this.claims.withLongestPayload(batch.budget().bytes() / size);
+		if (!this.settings.hasLimits()) {
+			return withinBudget.claim(request(type, wanted)).jobs();
+		}
+		LimitedClaims ofType = this.limited.computeIfAbsent(type,
+				(key) -> new LimitedClaims(withinBudget, this.settings));
+		return ofType.claim(request(type, ofType.maxJobs(wanted))).jobs();
+	}
+
+	private ClaimRequest request(String type, int maxJobs) {
+		return new ClaimRequest(this.queue, List.of(type), null, maxJobs, ClaimRequest.FROM_START);
+	}
+
+}

@@ -1,0 +1,92 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import dev.workhorse.handler.Batching;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.sql.SchemaJdbc;
+
+/**
+ * Keeps a job type out of the claims of a queue until a full batch is ready, or its
+ * oldest job has lingered long enough. Used by the dispatcher's thread only.
+ */
+final class BatchLinger {
+
+	/** Behind a long backlog jobs wait anyway, and looking for them is costly. */
+	private static final Duration REST_DURING_BACKLOG = Duration.ofMillis(250);
+
+	private final SchemaJdbc jdbc;
+
+	private final String queue;
+
+	private final Claimable everything;
+
+	private final List<HandlerDefinition> lingering;
+
+	private long restsUntil = NodeClock.nanos();
+
+	BatchLinger(SchemaJdbc jdbc, String queue, Map<String, HandlerDefinition> handlers) {
+		this.jdbc = jdbc;
+		this.queue = queue;
+		this.everything = new Claimable(handlers.keySet(), Integer.MAX_VALUE, SlotClaim.UNTIL_WOKEN);
+		this.lingering = handlers.values()
+			.stream()
+			.filter((handler) -> handler.batching() != null && !handler.batching().linger().isZero())
+			.toList();
+	}
+
+	Claimable check() {
+		if (this.lingering.isEmpty() || NodeClock.nanos() - this.restsUntil < 0) {
+			return this.everything;
+		}
+		Set<String> types = new HashSet<>(this.everything.types());
+		int maxJobs = Integer.MAX_VALUE;
+		Duration untilNext = SlotClaim.UNTIL_WOKEN;
+		for (HandlerDefinition handler : this.lingering) {
+			BatchCandidates ready = BatchCandidates.find(this.jdbc, this.queue, this.everything.types(), handler);
+			if (ready.cutShort()) {
+				this.restsUntil = NodeClock.nanos() + REST_DURING_BACKLOG.toNanos();
+				return this.everything;
+			}
+			Batching batching = Objects.requireNonNull(handler.batching());
+			Duration left = batching.linger().minus(ready.longestWait());
+			if (ready.maxSizes().size() == batching.size() || left.compareTo(Duration.ZERO) <= 0) {
+				// a larger claim would also take the start of the next batch
+				maxJobs = Math.min(maxJobs, batching.size());
+			}
+			else {
+				types.remove(handler.type());
+				if (!ready.maxSizes().isEmpty() && left.compareTo(untilNext) < 0) {
+					untilNext = left;
+				}
+			}
+		}
+		return new Claimable(types, maxJobs, untilNext);
+	}
+
+	/**
+	 * The jobs that the next claim may take.
+	 *
+	 * @param types the job types
+	 * @param maxJobs how many jobs to claim at most
+	 * @param untilNext how long until another type may be claimed
+	 */
+	record Claimable(Set<String> types, int maxJobs, Duration untilNext) {
+
+		/**
+		 * Shorten the wait after a claim, so that the jobs it left out are not forgotten.
+		 */
+		SlotClaim adjust(SlotClaim claim) {
+			Duration wait = (claim.jobs().size() == this.maxJobs) ? Duration.ZERO : this.untilNext;
+			return (wait.compareTo(claim.untilNext()) < 0) ? new SlotClaim(claim.jobs(), wait) : claim;
+		}
+
+	}
+
+}

@@ -1,0 +1,33 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs that a node asks a queue for.
+ *
+ * @param queue the queue
+ * @param types the job types that the node handles
+ * @param ahead the types it may claim ahead of free slots, {@code null} for a claim for
+ * free slots, which takes any job
+ * @param maxJobs how many jobs to claim at most
+ * @param after the positions after which to begin, in order; each holds up to the
+ * priority of the next one
+ * @param probed for the probe of a paused queue, the jobs to leave out; otherwise
+ * {@code null}
+ */
+public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
+		List<ClaimCursor> after, @Nullable List<UUID> probed) {
+
+	/** The cursors of a claim that reads the whole queue. */
+	public static final List<ClaimCursor> FROM_START = List.of(ClaimCursor.START);
+
+	public ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
+			List<ClaimCursor> after) {
+		this(queue, types, ahead, maxJobs, after, null);
+	}
+
+}

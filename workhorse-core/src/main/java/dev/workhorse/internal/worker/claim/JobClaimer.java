@@ -1,0 +1,219 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
+import dev.workhorse.internal.worker.pause.Breaker;
+import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Claims the jobs of one queue: for free slots, which is a start and counts as an
+ * attempt, and ahead of them. A job that was claimed ahead goes back uncounted when the
+ * node dies, once, so some jobs are only claimed for free slots. Keeps the limits of the
+ * queue, which hold for all nodes together. Claims are made by the dispatcher's thread
+ * only.
+ */
+public final class JobClaimer {
+
+	/** Smaller claims begin at the start, so that they are in strict order. */
+	private static final int LARGE_CLAIM = 100;
+
+	/**
+	 * How long large claims continue from the cursors, which skips the index entries that
+	 * await vacuum. A sweep then finds the jobs that have appeared behind them.
+	 */
+	private static final Duration LARGE_CLAIMS_SWEEP = Duration.ofMillis(200);
+
+	private final String queue;
+
+	private final QueueSettings settings;
+
+	private final PostgresClaims claims;
+
+	private final @Nullable LimitedClaims limited;
+
+	private final boolean countsStarts;
+
+	private final LateStarts lateStarts;
+
+	private final Set<String> types;
+
+	private final Set<String> repeatable;
+
+	private final BatchClaims batches;
+
+	private final BatchLinger linger;
+
+	private final OldSnapshot snapshot;
+
+	private final Lookback lookback;
+
+	private final QueueCursors cursors = new QueueCursors();
+
+	private boolean mayGoAhead;
+
+	public JobClaimer(String queue, QueueSettings settings, PostgresClaims claims,
+			Map<String, HandlerDefinition> handlers, OldSnapshot snapshot) {
+		this.snapshot = snapshot;
+		this.lookback = new Lookback(snapshot);
+		this.queue = queue;
+		this.settings = settings;
+		this.claims = claims;
+		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
+		this.countsStarts = settings.hasRate();
+		this.lateStarts = new LateStarts(claims, settings);
+		this.types = handlers.keySet();
+		this.batches = new BatchClaims(queue, settings, claims, this.types);
+		this.linger = new BatchLinger(claims.jdbc(), queue, handlers);
+		this.repeatable = handlers.values()
+			.stream()
+			.filter((handler) -> handler.batching() == null)
+			.filter((handler) -> !Integer.valueOf(1).equals(handler.maxAttempts()))
+			.map(HandlerDefinition::type)
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * A job is ready.
+	 */
+	public void onReady() {
+		if (this.limited != null) {
+			this.limited.onReady();
+		}
+	}
+
+	/**
+	 * Jobs have become ready that may be due since the given time.
+	 */
+	public void onPromoted(Instant since) {
+		this.lookback.moveBack(since);
+	}
+
+	/**
+	 * Shorten the dispatcher's wait under an old snapshot, where claims replace polls.
+	 */
+	public Duration limit(Duration wait) {
+		return (this.snapshot.exists() && wait.compareTo(Lookback.LONG_INTERVAL) > 0) ? Lookback.LONG_INTERVAL : wait;
+	}
+
+	/**
+	 * A job of a limited queue has ended on this node.
+	 * @param key its concurrency key
+	 */
+	public void onFreed(String key) {
+		if (this.limited != null) {
+			this.limited.onFreed(key);
+		}
+	}
+
+	/**
+	 * Whether the queue has a rate. Each claimed job counts as a start then, and none is
+	 * claimed ahead.
+	 */
+	public boolean countsStarts() {
+		return this.countsStarts;
+	}
+
+	public boolean hasHandlers() {
+		return !this.types.isEmpty();
+	}
+
+	/**
+	 * Whether only a lack of free slots can keep this node from claiming jobs of these
+	 * types.
+	 */
+	public boolean claimsFreely(List<String> types) {
+		return this.limited == null && this.types.containsAll(types);
+	}
+
+	@Nullable LimitedClaims limited() {
+		return this.limited;
+	}
+
+	public BatchClaims batches() {
+		return this.batches;
+	}
+
+	public LateStarts lateStarts() {
+		return this.lateStarts;
+	}
+
+	/**
+	 * Claim jobs for free slots.
+	 */
+	public SlotClaim forFreeSlots(int free) {
+		BatchLinger.Claimable claimable = this.linger.check();
+		if (claimable.types().isEmpty()) {
+			return claimable.adjust(SlotClaim.NOTHING);
+		}
+		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, cursors(Duration.ZERO));
+		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
+				: new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
+		List<ClaimedJob> jobs = claimed.jobs();
+		jobs.forEach((job) -> this.claims.unlimitedKeys().check(job, this.settings));
+		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
+		return claimable.adjust(claimed);
+	}
+
+	/**
+	 * Claim the probe of the open breaker.
+	 */
+	public Optional<ClaimedJob> probe(Breaker breaker) {
+		return Probes.claim(this.claims.jdbc(), this.queue, breaker, (probed) -> {
+			ClaimRequest request = new ClaimRequest(this.queue, this.types, null, 1, ClaimRequest.FROM_START, probed);
+			return ((this.limited != null) ? this.limited.probe(request) : this.claims.claim(request).jobs()).stream()
+				.findFirst();
+		});
+	}
+
+	private Claim claimAndAdvance(ClaimRequest request) {
+		Claim claim = this.claims.claim(request);
+		boolean full = claim.jobs().size() == request.maxJobs();
+		// a claim ahead that is not full may have left out jobs that need a free slot
+		if (request.types().size() == this.types.size() && (full || request.ahead() == null)) {
+			this.cursors.advance(claim, full);
+		}
+		return claim;
+	}
+
+	private List<ClaimCursor> cursors(Duration minSweepInterval) {
+		return this.cursors.begin(this.lookback.begin(minSweepInterval));
+	}
+
+	/**
+	 * Whether the queue may have jobs that can be claimed ahead.
+	 */
+	public boolean mayGoAhead() {
+		return this.mayGoAhead;
+	}
+
+	/**
+	 * Claim jobs ahead of free slots. If there are fewer, the rest, if any, has to wait
+	 * for a free slot.
+	 */
+	public List<ClaimedJob> ahead(int capacity) {
+		int maxJobs = (this.limited != null) ? this.limited.maxJobs(capacity) : capacity;
+		ClaimRequest request = new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs,
+				cursors((maxJobs >= LARGE_CLAIM) ? LARGE_CLAIMS_SWEEP : Duration.ZERO));
+		List<ClaimedJob> jobs = (this.limited != null) ? this.limited.claim(request).jobs()
+				: claimAndAdvance(request).jobs();
+		this.mayGoAhead = jobs.size() == maxJobs;
+		return jobs;
+	}
+
+	private boolean isRepeatable(ClaimedJob job) {
+		return job.crashes() == 0 && job.options().maxAttempts() > 1 && this.repeatable.contains(job.type());
+	}
+
+}

@@ -1,0 +1,68 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+
+/**
+ * Keeps a rate for handlers that begin long after their claim, as on a node that has just
+ * started or is overloaded. Their starts then count from the later time.
+ */
+public final class LateStarts {
+
+	/** Shorter delays are too common to be worth a statement. */
+	private static final Duration MIN_TOLERANCE = Duration.ofMillis(20);
+
+	/** Each key takes a lock, and PostgreSQL's lock table is small. */
+	private static final int MAX_AT_ONCE = 100;
+
+	private final PostgresClaims claims;
+
+	private final Duration tolerance;
+
+	private final BlockingQueue<ClaimedJob.Limited> late = new LinkedBlockingQueue<>();
+
+	LateStarts(PostgresClaims claims, QueueSettings settings) {
+		this.claims = claims;
+		this.tolerance = Stream.of(settings.ofQueue().rate(), settings.ofKey().rate())
+			.filter(Objects::nonNull)
+			.map(Rate::margin)
+			.min(Duration::compareTo)
+			.filter((margin) -> margin.compareTo(MIN_TOLERANCE) > 0)
+			.orElse(MIN_TOLERANCE);
+	}
+
+	/**
+	 * Note that a handler is called, on its thread.
+	 * @return whether it is late
+	 */
+	public boolean onHandlerCall(ClaimedJob.Limited job, Duration sinceClaim) {
+		return sinceClaim.compareTo(this.tolerance) > 0 && this.late.add(job);
+	}
+
+	/**
+	 * Store the late starts. Called before each claim.
+	 */
+	public void store(String queue) {
+		List<ClaimedJob.Limited> batch = new ArrayList<>();
+		while (this.late.drainTo(batch, MAX_AT_ONCE) > 0) {
+			List<String> keys = batch.stream()
+				.map(ClaimedJob.Limited::key)
+				.filter(Objects::nonNull)
+				.distinct()
+				.toList();
+			this.claims.postponeStarts(queue, keys,
+					Collections.min(batch.stream().map(ClaimedJob.Limited::claimedAt).toList()));
+			batch.clear();
+		}
+	}
+
+}

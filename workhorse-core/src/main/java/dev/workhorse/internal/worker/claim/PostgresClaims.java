@@ -1,0 +1,276 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
+import dev.workhorse.internal.worker.pause.Breaker;
+import dev.workhorse.internal.worker.scan.Lookback;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.support.SqlArrayValue;
+
+/**
+ * The statements with which a node claims jobs.
+ */
+public final class PostgresClaims {
+
+	private static final SqlStatement CLAIM_JOBS = SqlStatement.load(PostgresClaims.class, "claim-jobs.sql");
+
+	private static final SqlStatement CLAIM_WITHIN_LIMITS = SqlStatement.load(PostgresClaims.class,
+			"claim-within-limits.sql");
+
+	private static final SqlStatement FIND_NEXT_JOB = SqlStatement.load(PostgresClaims.class, "find-next-job.sql");
+
+	private static final SqlStatement HOLD_KEY = SqlStatement.load(PostgresClaims.class, "hold-key.sql");
+
+	private static final SqlStatement ADOPT_RATES = SqlStatement.load(PostgresClaims.class, "adopt-rates.sql");
+
+	private static final SqlStatement POSTPONE_STARTS = SqlStatement.load(PostgresClaims.class, "postpone-starts.sql");
+
+	/** How many full keys a claim looks at before it leaves the rest to the next one. */
+	static final int MAX_SKIPPED_KEYS = 24;
+
+	private final SchemaJdbc jdbc;
+
+	private final UUID worker;
+
+	private final Duration lease;
+
+	private final int longestPayload;
+
+	private final UnlimitedKeys unlimitedKeys = new UnlimitedKeys();
+
+	/**
+	 * Create the statement of a node.
+	 * @param longestPayload how many bytes of a payload come with its claim
+	 */
+	public PostgresClaims(SchemaJdbc jdbc, UUID worker, Duration lease, int longestPayload) {
+		this.jdbc = jdbc;
+		this.worker = worker;
+		this.lease = lease;
+		this.longestPayload = longestPayload;
+	}
+
+	SchemaJdbc jdbc() {
+		return this.jdbc;
+	}
+
+	UnlimitedKeys unlimitedKeys() {
+		return this.unlimitedKeys;
+	}
+
+	PostgresClaims withLongestPayload(int bytes) {
+		return new PostgresClaims(this.jdbc, this.worker, this.lease, bytes);
+	}
+
+	public Claim claim(ClaimRequest request) {
+		List<ClaimCursor> after = request.after();
+		List<Long> ranks = after.stream().map((cursor) -> (long) cursor.rank()).toList();
+		List<Long> endRanks = new ArrayList<>(ranks.subList(1, ranks.size()));
+		endRanks.add((long) Short.MAX_VALUE);
+		MapSqlParameterSource values = values(request).addValue("after_ranks", SqlArrays.bigint(ranks))
+			.addValue("after_run_ats",
+					SqlArrays.text(after.stream().map(ClaimCursor::runAt).map(Lookback::text).toList()))
+			.addValue("after_ids", SqlArrays.uuid(after.stream().map(ClaimCursor::jobId).toList()))
+			.addValue("end_ranks", SqlArrays.bigint(endRanks));
+		return this.jdbc.extract(CLAIM_JOBS, values, (rows) -> Claim.read(rows, request));
+	}
+
+	/**
+	 * Claim the next job of all queues, whatever their rates, or a given one.
+	 */
+	public Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
+			@Nullable UUID jobId) {
+		return claimNext(types, queues, new MapSqlParameterSource("queue", "").addValue("job_id", jobId, Types.OTHER),
+				null);
+	}
+
+	/**
+	 * Claim the next job of a paused queue as its probe, whatever its rates.
+	 */
+	public Optional<ClaimedJob> claimNextProbe(Collection<String> types, Map<String, QueueSettings> queues,
+			String queue, Breaker breaker) {
+		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue).addValue("job_id", null, Types.OTHER);
+		return Probes.claim(this.jdbc, queue, breaker, (probed) -> claimNext(types, queues, values, probed));
+	}
+
+	private Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
+			MapSqlParameterSource values, @Nullable List<UUID> probed) {
+		List<String> ordered = queues.entrySet()
+			.stream()
+			.filter((queue) -> queue.getValue().ordered())
+			.map(Map.Entry::getKey)
+			.toList();
+		values.addValue("types", SqlArrays.text(types))
+			.addValue("ordered_queues", SqlArrays.text(ordered))
+			.addValue("probed", uuidsOrNull(probed), Types.ARRAY);
+		Optional<ClaimedJob> claimed = this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
+			// exactly that one: begin just before it
+			UUID id = row.getObject("job_id", UUID.class);
+			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
+			return new ClaimRequest(row.getString("queue"), types, null, 1,
+					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)), probed);
+		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
+		claimed.ifPresent(
+				(job) -> this.unlimitedKeys.check(job, queues.getOrDefault(job.queue(), QueueSettings.DEFAULTS)));
+		claimed.filter((job) -> ordered.contains(job.queue()))
+			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
+		return claimed;
+	}
+
+	/**
+	 * Claim from a queue that has limits.
+	 * @param turn where to go on if they hold for each concurrency key
+	 * @param freedKeys keys that may be free again, tried once it has skipped many full
+	 * ones
+	 */
+	LimitedClaim claimWithinLimits(ClaimRequest request, QueueSettings settings, Turn turn,
+			Collection<String> freedKeys) {
+		Limits ofQueue = (request.ahead() != null) ? settings.ofQueue().ahead() : settings.ofQueue();
+		MapSqlParameterSource values = settings.ofKey()
+			.addTo(ofQueue.addTo(values(request), ""), "_per_key")
+			.addValue("in_turns", settings.ofKey().exist())
+			.addValue("ordered", settings.ordered())
+			.addValue("first_key", turn.firstKey())
+			.addValue("rank", turn.rank())
+			.addValue("round", turn.round())
+			.addValue("key", turn.key())
+			.addValue("freed_keys", SqlArrays.text(freedKeys))
+			.addValue("max_skipped_keys", turn.equals(Turn.NONE) ? 0 : MAX_SKIPPED_KEYS)
+			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
+		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
+				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
+	}
+
+	OpenKeys openKeys(QueueSettings.Rate rate) {
+		return new OpenKeys(this.jdbc, rate);
+	}
+
+	void postponeStarts(String queue, Collection<String> keys, Instant since) {
+		this.jdbc.extract(POSTPONE_STARTS,
+				new MapSqlParameterSource("queue", queue).addValue("keys", SqlArrays.text(keys))
+					.addValue("since", since.toString()),
+				ResultSet::next);
+	}
+
+	/**
+	 * Count what nodes of schema version 1 have used up of a queue's rates.
+	 */
+	void adoptRates(String queue, QueueSettings settings) {
+		MapSqlParameterSource values = settings.ofQueue().addTo(new MapSqlParameterSource("queue", queue), "");
+		this.jdbc.extract(ADOPT_RATES, settings.ofKey().addTo(values, "_per_key"), ResultSet::next);
+	}
+
+	/**
+	 * The parameters that all claims have in common.
+	 */
+	private MapSqlParameterSource values(ClaimRequest request) {
+		Collection<String> ahead = request.ahead();
+		return new MapSqlParameterSource("queue", request.queue()).addValue("types", SqlArrays.text(request.types()))
+			.addValue("ahead_types", (ahead != null) ? SqlArrays.text(ahead) : null, Types.ARRAY)
+			.addValue("probed", uuidsOrNull(request.probed()), Types.ARRAY)
+			.addValue("max_jobs", request.maxJobs())
+			.addValue("worker", this.worker)
+			.addValue("lease_ms", this.lease.toMillis())
+			.addValue("longest_payload", this.longestPayload);
+	}
+
+	private static @Nullable SqlArrayValue uuidsOrNull(@Nullable List<UUID> ids) {
+		return (ids != null) ? SqlArrays.uuid(ids) : null;
+	}
+
+	/**
+	 * The answer to a claim.
+	 *
+	 * @param jobs the jobs, in their order
+	 * @param ranks their priorities, negated
+	 * @param last where the next claim can continue
+	 */
+	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last) {
+
+		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
+			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
+			Set<Integer> ranks = new HashSet<>();
+			ClaimCursor last = request.after().get(0);
+			while (rows.next()) {
+				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
+				ranks.add(rows.getInt("rank"));
+				if (rows.getObject("last_run_at") != null) {
+					last = ClaimCursor.of(rows, "last_run_at");
+				}
+			}
+			return new Claim(List.copyOf(byPosition.values()), ranks, last);
+		}
+
+	}
+
+	/**
+	 * The answer to a claim from a queue that has limits.
+	 *
+	 * @param jobs the jobs
+	 * @param capacity how many jobs the limits allowed
+	 * @param stop where the turns stopped
+	 * @param stoppedEarly whether it has not looked at all keys: it has skipped many full
+	 * ones, or others have taken jobs that it had found
+	 * @param skippedBusyKey whether it has skipped a key that others have locked, or jobs
+	 * that have just become ready
+	 * @param untilRateAllows how long until the used-up rate of the queue or of a skipped
+	 * key allows another start, {@code null} if none is used up
+	 */
+	record LimitedClaim(List<ClaimedJob> jobs, int capacity, Turn stop, boolean stoppedEarly, boolean skippedBusyKey,
+			@Nullable Duration untilRateAllows) {
+
+		private static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, Turn start)
+				throws SQLException {
+			if (!rows.next()) {
+				// the queue is paused
+				return new LimitedClaim(List.of(), 0, start, false, false, null);
+			}
+			String key = rows.getString("at_key");
+			Turn stop = (key != null) ? new Turn(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
+					: start;
+			long rateFree = rows.getLong("rate_free_ms");
+			Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
+			int capacity = rows.getInt("capacity");
+			boolean early = rows.getBoolean("early");
+			boolean busy = rows.getBoolean("busy");
+			return new LimitedClaim(readJobs(rows, queue, settings), capacity, stop, early, busy, untilRateAllows);
+		}
+
+		private static List<ClaimedJob> readJobs(ResultSet rows, String queue, QueueSettings settings)
+				throws SQLException {
+			List<ClaimedJob> jobs = new ArrayList<>();
+			if (rows.getObject("job_id") != null) {
+				Instant claimedAt = SqlValues.instant(rows, "started_at");
+				do {
+					String key = rows.getString("limited_key");
+					boolean holdsBack = key != null || settings.ofQueue().running() != null;
+					jobs.add(ClaimedJob.of(rows, queue).limitedBy(new ClaimedJob.Limited(key, holdsBack, claimedAt)));
+				}
+				while (rows.next());
+			}
+			return jobs;
+		}
+
+	}
+
+}

@@ -1,0 +1,58 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
+import dev.workhorse.internal.worker.scan.Lookback;
+
+/**
+ * Where the claims of one queue begin between two sweeps: at a cursor for each priority
+ * that this node has claimed. Other priorities are read from their start, so a job of a
+ * new priority is found at once. Used by the dispatcher's thread only.
+ */
+final class QueueCursors {
+
+	/** By rank. The default priority is always among them. */
+	private final NavigableMap<Integer, ClaimCursor> cursors = new TreeMap<>();
+
+	QueueCursors() {
+		add(0);
+	}
+
+	/**
+	 * Begin a claim.
+	 * @param since the time from which it must read at the latest
+	 * @return its cursors
+	 */
+	List<ClaimCursor> begin(Instant since) {
+		this.cursors
+			.replaceAll((rank, cursor) -> (cursor.runAt().isBefore(since)) ? cursor : ClaimCursor.before(rank, since));
+		List<ClaimCursor> after = new ArrayList<>(ClaimRequest.FROM_START);
+		this.cursors.values().stream().filter((cursor) -> !cursor.runAt().equals(Lookback.START)).forEach(after::add);
+		return after;
+	}
+
+	/**
+	 * Move past the jobs that a claim has read. The claim must have left out no job that
+	 * this node handles.
+	 * @param full whether it stopped because it had enough jobs
+	 */
+	void advance(Claim claim, boolean full) {
+		claim.ranks().forEach(this::add);
+		ClaimCursor last = claim.last();
+		NavigableMap<Integer, ClaimCursor> emptied = (full) ? this.cursors.headMap(last.rank(), false) : this.cursors;
+		emptied.replaceAll((rank, cursor) -> ClaimCursor.before(rank, Instant.MAX));
+		if (full) {
+			this.cursors.put(last.rank(), last);
+		}
+	}
+
+	private void add(int rank) {
+		this.cursors.putIfAbsent(rank, ClaimCursor.before(rank, Lookback.START));
+	}
+
+}

@@ -1,0 +1,201 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.sql.Types;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.json.LimitsJson;
+import dev.workhorse.operations.QueueLimits;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * How a node works on a queue. The limits hold for all nodes together; where nodes have
+ * different ones, no more jobs run than the highest of them allows.
+ *
+ * @param concurrency how many jobs this node runs at once; 0 if it does not work on the
+ * queue
+ * @param ofQueue the limits of the whole queue
+ * @param ofKey the limits of each concurrency key
+ * @param ordered whether the jobs of one concurrency key run one at a time, in the order
+ * in which they were accepted
+ * @param pauseAfterFailures how many failures in a row on this node open the breaker, 0
+ * for never
+ */
+public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boolean ordered, int pauseAfterFailures) {
+
+	/** The settings of a queue unless configured otherwise. */
+	public static final QueueSettings DEFAULTS = new QueueSettings(10, Limits.NONE, Limits.NONE, false, 0);
+
+	private static final int HIGHEST = 10_000;
+
+	private static final int HIGHEST_RATE = 1_000_000;
+
+	public QueueSettings {
+		range("concurrency", concurrency, 0, HIGHEST);
+		range("pauseAfterFailures", pauseAfterFailures, 0, HIGHEST);
+		check(ofQueue, "totalConcurrency", "");
+		check(ofKey, "concurrencyPerKey", "PerKey");
+		if (ordered) {
+			ofKey = new Limits(1, ofKey.rate());
+		}
+	}
+
+	private static void check(Limits limits, String running, String suffix) {
+		if (limits.running() != null) {
+			range(running, limits.running(), 1, HIGHEST);
+		}
+		if (limits.rate() != null) {
+			range("rateLimit" + suffix, limits.rate().starts(), 1, HIGHEST_RATE);
+			Bounds.window("ratePeriod" + suffix, limits.rate().period());
+		}
+	}
+
+	private static void range(String field, int value, int min, int max) {
+		if (value < min || value > max) {
+			throw new InvalidRequestException(field, "%d to %,d".formatted(min, max), Integer.toString(value));
+		}
+	}
+
+	QueueSettings overriddenBy(QueueLimits override) {
+		return new QueueSettings(Objects.requireNonNullElse(override.concurrency(), this.concurrency),
+				this.ofQueue.overriddenBy(override.totalConcurrency(), override.rate()),
+				this.ofKey.overriddenBy(override.concurrencyPerKey(), override.ratePerKey()), this.ordered,
+				this.pauseAfterFailures);
+	}
+
+	/**
+	 * Describe these settings for operators.
+	 * @return the stored form
+	 */
+	public ObjectNode toJson() {
+		QueueLimits limits = QueueLimits.none().withConcurrency(this.concurrency);
+		if (this.ofQueue.running() != null) {
+			limits = limits.withTotalConcurrency(this.ofQueue.running());
+		}
+		if (this.ofKey.running() != null) {
+			limits = limits.withConcurrencyPerKey(this.ofKey.running());
+		}
+		if (this.ofQueue.rate() != null) {
+			limits = limits.withRate(this.ofQueue.rate().starts(), this.ofQueue.rate().period());
+		}
+		if (this.ofKey.rate() != null) {
+			limits = limits.withRatePerKey(this.ofKey.rate().starts(), this.ofKey.rate().period());
+		}
+		return LimitsJson.write(limits).put("ordered", this.ordered);
+	}
+
+	boolean hasLimits() {
+		return this.ofQueue.exist() || this.ofKey.exist();
+	}
+
+	boolean hasRate() {
+		return this.ofQueue.rate() != null || this.ofKey.rate() != null;
+	}
+
+	public QueueSettings withQueueLimits(Limits limits) {
+		return new QueueSettings(this.concurrency, limits, this.ofKey, this.ordered, this.pauseAfterFailures);
+	}
+
+	public QueueSettings withKeyLimits(Limits limits) {
+		return new QueueSettings(this.concurrency, this.ofQueue, limits, this.ordered, this.pauseAfterFailures);
+	}
+
+	public QueueSettings withConcurrency(int concurrency) {
+		return new QueueSettings(concurrency, this.ofQueue, this.ofKey, this.ordered, this.pauseAfterFailures);
+	}
+
+	public QueueSettings inOrder() {
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, true, this.pauseAfterFailures);
+	}
+
+	public QueueSettings pausingAfter(int failures) {
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, this.ordered, failures);
+	}
+
+	@Override
+	public String toString() {
+		return this.concurrency + this.ofQueue.describe("on all nodes") + this.ofKey.describe("per key")
+				+ ((this.ordered) ? " in order" : "") + ((this.pauseAfterFailures > 0)
+						? ", pausing after %d failures".formatted(this.pauseAfterFailures) : "");
+	}
+
+	/**
+	 * How many jobs may run, and start.
+	 *
+	 * @param running how many jobs run at once, {@code null} for no limit
+	 * @param rate how many jobs start within a time, {@code null} for no limit
+	 */
+	public record Limits(@Nullable Integer running, @Nullable Rate rate) {
+
+		/** No limits. */
+		public static final Limits NONE = new Limits(null, null);
+
+		private Limits overriddenBy(@Nullable Integer running, QueueLimits.@Nullable Rate rate) {
+			return new Limits((running != null) ? running : this.running,
+					(rate != null) ? new Rate(rate.starts(), rate.period()) : this.rate);
+		}
+
+		boolean exist() {
+			return this.running != null || this.rate != null;
+		}
+
+		/**
+		 * The limits for claims ahead. Half of the capacity stays free, so that other
+		 * nodes can start jobs at once.
+		 */
+		Limits ahead() {
+			return new Limits((this.running != null) ? this.running / 2 : null, this.rate);
+		}
+
+		MapSqlParameterSource addTo(MapSqlParameterSource values, String suffix) {
+			return values.addValue("running" + suffix, this.running, Types.INTEGER)
+				.addValue("starts" + suffix, (this.rate != null) ? this.rate.starts() : null, Types.INTEGER)
+				.addValue("period_ms" + suffix, (this.rate != null) ? this.rate.span().toMillis() : null, Types.BIGINT);
+		}
+
+		private String describe(String where) {
+			return ((this.running != null) ? ", %d %s".formatted(this.running, where) : "") + ((this.rate != null)
+					? ", %d %s in %s".formatted(this.rate.starts(), where, this.rate.period()) : "");
+		}
+
+	}
+
+	/**
+	 * A limit on the starts within any span of a period. They may all come at once.
+	 *
+	 * @param starts how many jobs start within a period
+	 * @param period the period
+	 */
+	public record Rate(int starts, Duration period) {
+
+		private static final Duration MAX_MARGIN = Duration.ofMillis(500);
+
+		/**
+		 * How long a start counts. The margin covers the varying time from a claim to the
+		 * call of its handler, which would otherwise move two bursts into one period.
+		 */
+		Duration span() {
+			return this.period.plus(margin());
+		}
+
+		Duration margin() {
+			return Collections.min(List.of(this.period.dividedBy(20), MAX_MARGIN));
+		}
+
+		/**
+		 * The average time between two starts.
+		 */
+		Duration interval() {
+			return this.period.dividedBy(this.starts);
+		}
+
+	}
+
+}

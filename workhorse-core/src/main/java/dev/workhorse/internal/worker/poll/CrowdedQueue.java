@@ -1,0 +1,72 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.Collection;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.worker.claim.ClaimCursor;
+import dev.workhorse.internal.worker.scan.Lookback;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Polls a queue that is full of jobs which this node does not handle. An index by type
+ * would slow down every job. Instead, each poll reads the jobs that became due since the
+ * last one, and the next slice of the others for jobs that appeared with an old due time.
+ */
+final class CrowdedQueue {
+
+	private static final SqlStatement FIND_HANDLED_JOB = SqlStatement.load(CrowdedQueue.class, "find-handled-job.sql");
+
+	private static final int SLICE = 2_000;
+
+	/** Allows for the time between a job's due time and its commit or promotion. */
+	private static final Duration OVERLAP = Duration.ofSeconds(10);
+
+	private final SchemaJdbc jdbc;
+
+	private final String queue;
+
+	private OffsetDateTime since = OffsetDateTime.MIN;
+
+	private boolean afterKeyless;
+
+	private ClaimCursor after = ClaimCursor.START;
+
+	CrowdedQueue(SchemaJdbc jdbc, String queue) {
+		this.jdbc = jdbc;
+		this.queue = queue;
+	}
+
+	boolean hasJobOf(Collection<String> types) {
+		return this.jdbc.extract(FIND_HANDLED_JOB,
+				new MapSqlParameterSource("queue", this.queue).addValue("types", SqlArrays.text(types))
+					.addValue("since", this.since)
+					.addValue("after_keyless", this.afterKeyless)
+					.addValue("after_rank", this.after.rank())
+					.addValue("after_run_at", Lookback.text(this.after.runAt()))
+					.addValue("after_id", this.after.jobId())
+					.addValue("max_jobs", SLICE),
+				this::advance);
+	}
+
+	private boolean advance(ResultSet row) throws SQLException {
+		if (!row.next()) {
+			return false;
+		}
+		if (row.getBoolean("handled")) {
+			// The cursors stay, so that a job is found again until it is claimed.
+			return true;
+		}
+		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);
+		this.afterKeyless = row.getBoolean("keyless");
+		this.after = (row.getObject("job_id") != null) ? ClaimCursor.of(row, "run_at") : ClaimCursor.START;
+		return false;
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.time.Duration;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.wakeup.WakeUps;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Makes jobs of events. Every node with a worker does it, whatever its own queues and
+ * handlers, and waits for nobody. It does not poll: wake-ups and the promoter, which sees
+ * pending events, wake it.
+ */
+public final class EventDispatcher extends Loop implements WakeUps.Listener {
+
+	private static final SqlStatement DISPATCH_EVENTS = SqlStatement.load(EventDispatcher.class, "dispatch-events.sql");
+
+	/** With the subscribers, a bound for the payloads that one statement copies. */
+	private static final int MAX_EVENTS = 20;
+
+	private static final int MAX_SUBSCRIBERS = 20;
+
+	private static final Duration UNTIL_WOKEN = Duration.ofHours(1);
+
+	private final SchemaJdbc jdbc;
+
+	private final WakeUps wakeUps;
+
+	public EventDispatcher(SchemaJdbc jdbc, WakeUps wakeUps) {
+		super("event-dispatcher");
+		this.jdbc = jdbc;
+		this.wakeUps = wakeUps;
+	}
+
+	@Override
+	public void onEvent() {
+		wake();
+	}
+
+	@Override
+	protected Duration round() {
+		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS).addValue("max_subscribers",
+				MAX_SUBSCRIBERS);
+		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
+			SqlValues.texts(row, "queues").forEach((queue) -> this.wakeUps.accepted(queue, 0));
+			if (row.getBoolean("awaited")) {
+				this.wakeUps.scheduled(Duration.ZERO);
+			}
+			return (row.getBoolean("unfinished") || row.getInt("events") == MAX_EVENTS) ? Duration.ZERO : UNTIL_WOKEN;
+		});
+	}
+
+}

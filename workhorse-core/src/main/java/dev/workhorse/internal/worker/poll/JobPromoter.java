@@ -1,0 +1,138 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.UUID;
+
+import dev.workhorse.internal.durable.CancelChildren;
+import dev.workhorse.internal.link.LinkChecker;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.recurring.RecoveredOccurrences;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.wakeup.Idleness;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.lease.LeaseRecoverer;
+import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes jobs ready when they are due or have nothing left to wait for, and polls for what
+ * wake-ups have missed: ready jobs, events, expired leases. Every node does it; whoever
+ * comes first wins, and nobody waits for anybody.
+ */
+public final class JobPromoter extends Loop implements WakeUps.Listener {
+
+	private final SchemaJdbc jdbc;
+
+	private final PollSchedule polls;
+
+	private final PostgresPromotions promotions;
+
+	private final StoreDispatchers dispatchers;
+
+	private final LeaseRecoverer recoverer;
+
+	private final LinkChecker links;
+
+	public JobPromoter(SchemaJdbc jdbc, Duration pollInterval, Collection<String> types, StoreDispatchers dispatchers,
+			LeaseRecoverer recoverer, LinkChecker links, OldSnapshot snapshot) {
+		super("job-promoter");
+		this.jdbc = jdbc;
+		this.polls = new PollSchedule(pollInterval);
+		this.promotions = new PostgresPromotions(jdbc, types, dispatchers, recoverer.lease(), snapshot);
+		this.dispatchers = dispatchers;
+		this.recoverer = recoverer;
+		this.links = links;
+	}
+
+	/**
+	 * Poll less often while the store is idle. Call it before the start.
+	 */
+	public void slowDownWhileIdle(Idleness idleness, int factor) {
+		this.polls.slowDownWhileIdle(idleness, factor);
+		idleness.onActive(() -> wake(this.polls.interval()));
+	}
+
+	@Override
+	public void onRecall() {
+		// limits may have been overridden
+		wake();
+	}
+
+	@Override
+	public void onScheduled(Duration delay) {
+		wake(delay);
+	}
+
+	@Override
+	public void onSuperseded(UUID jobId) {
+		// its children may have to be cancelled
+		wake();
+	}
+
+	/**
+	 * Let the next round poll, even if the interval has not passed.
+	 */
+	public void makePollDue() {
+		this.polls.makeDue();
+	}
+
+	/**
+	 * How long ago a poll last succeeded, {@code null} if none has.
+	 */
+	public @Nullable Duration sincePoll() {
+		return this.polls.sincePoll();
+	}
+
+	@Override
+	protected Duration round() {
+		long start = NodeClock.nanos();
+		Promotion promotion = this.promotions.promote(this.polls.isDue(start));
+		Duration nextPauseCheck = this.dispatchers.checkPauses(promotion.pausesToCheck());
+		if (nextPauseCheck != null) {
+			wake(nextPauseCheck);
+		}
+		wakeQueues(promotion);
+		Duration nextLinkCheck = this.links.checkIfDue(promotion.nextLinkCheck(),
+				Lookback.text(promotion.progress().since()));
+		followUp(promotion);
+		if (promotion.progress().polled()) {
+			// recovered jobs keep their position
+			this.recoverer.recover(promotion.leasesExpired())
+				.forEach((queue) -> this.dispatchers.wake(queue, Lookback.START));
+			this.polls.onPolled(start);
+		}
+		if (promotion.foundWork()) {
+			this.polls.onWorkFound();
+		}
+		return sooner(promotion.nextDue(), sooner(nextLinkCheck, this.polls.untilPoll(promotion.nextOccurrence())));
+	}
+
+	private void wakeQueues(Promotion promotion) {
+		this.dispatchers.overrideLimits(promotion.overrides());
+		promotion.queues().forEach((queue) -> this.dispatchers.wake(queue, promotion.progress().promotedSince()));
+		promotion.crowdedQueues().stream().filter(this.promotions::hasHandledJob).forEach(this.dispatchers::wake);
+	}
+
+	private void followUp(Promotion promotion) {
+		if (promotion.childrenToCancel()) {
+			CancelChildren.ofEndedParents(this.jdbc);
+		}
+		if (promotion.occurrencesRecovered()) {
+			RecoveredOccurrences.release(this.jdbc).forEach(this.dispatchers::wake);
+		}
+		if (promotion.eventsPending()) {
+			this.dispatchers.events().onEvent();
+		}
+		if (promotion.nextOccurrence() != null) {
+			this.dispatchers.recurring().expect(promotion.nextOccurrence());
+		}
+	}
+
+	private static Duration sooner(@Nullable Duration optional, Duration other) {
+		return (optional != null && optional.compareTo(other) < 0) ? optional : other;
+	}
+
+}

@@ -1,0 +1,103 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.poll.Promotion.Progress;
+import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * The statements with which a node promotes jobs and polls, and the position from which
+ * they read. Used by the promoter's thread only.
+ */
+final class PostgresPromotions {
+
+	private static final SqlStatement PROMOTE_JOBS = SqlStatement.load(PostgresPromotions.class, "promote-jobs.sql");
+
+	private static final int MAX_JOBS = 1_000;
+
+	private final SchemaJdbc jdbc;
+
+	private final Collection<String> types;
+
+	private final StoreDispatchers dispatchers;
+
+	private final Duration lease;
+
+	private final OldSnapshot snapshot;
+
+	private final Lookback lookback;
+
+	private final Map<String, CrowdedQueue> crowdedQueues = new HashMap<>();
+
+	private boolean leasesWereExpired;
+
+	PostgresPromotions(SchemaJdbc jdbc, Collection<String> types, StoreDispatchers dispatchers, Duration lease,
+			OldSnapshot snapshot) {
+		this.jdbc = jdbc;
+		this.types = types;
+		this.dispatchers = dispatchers;
+		this.lease = lease;
+		this.snapshot = snapshot;
+		this.lookback = new Lookback(snapshot);
+	}
+
+	Promotion promote(boolean pollIsDue) {
+		Promotion promotion = this.lookback.scan((since) -> promote(pollIsDue, since));
+		keepUp(promotion.progress());
+		if (promotion.progress().polled()) {
+			this.leasesWereExpired = promotion.leasesExpired();
+		}
+		return promotion;
+	}
+
+	private Promotion promote(boolean pollIsDue, Instant since) {
+		// under an old snapshot, a sweep is too rare to leave anything out
+		boolean polls = pollIsDue || (this.snapshot.exists() && since.equals(Lookback.START));
+		List<String> idle = (polls && !this.snapshot.exists()) ? this.dispatchers.idleQueues() : List.of();
+		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", MAX_JOBS).addValue("polls", polls)
+			.addValue("since", Lookback.text(since))
+			.addValue("min_dead_attempts", OldSnapshot.MIN_DEAD_ATTEMPTS)
+			.addValue("leases_were_expired", this.leasesWereExpired)
+			.addValue("lease_ms", this.lease.toMillis())
+			.addValue("queues", SqlArrays.text(idle))
+			.addValue("types", SqlArrays.text(this.types))
+			.addValue("declared", SqlArrays.text(this.dispatchers.recurring().declared()))
+			.addValue("unknown_zones", SqlArrays.text(this.dispatchers.recurring().unknownZones()));
+		return this.jdbc.queryOne(PROMOTE_JOBS, values, (row, index) -> Promotion.of(row, since, polls));
+	}
+
+	private void keepUp(Progress progress) {
+		this.snapshot.onClock(progress.at());
+		if (progress.workLeftSince() != null) {
+			this.lookback.moveBack(progress.workLeftSince());
+		}
+		if (progress.deadAttempts() != null) {
+			this.snapshot.onCount(progress.deadAttempts());
+			if (this.snapshot.exists()) {
+				// from now on they poll with their own claims
+				this.dispatchers.queues().values().forEach(QueueDispatcher::wake);
+			}
+		}
+	}
+
+	/**
+	 * Whether a queue that begins with many jobs of other types has one for this node.
+	 */
+	boolean hasHandledJob(String crowdedQueue) {
+		return this.crowdedQueues.computeIfAbsent(crowdedQueue, (queue) -> new CrowdedQueue(this.jdbc, queue))
+			.hasJobOf(this.types);
+	}
+
+}

@@ -1,0 +1,80 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.internal.json.LimitsJson;
+import dev.workhorse.internal.sql.SqlValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer of {@code promote-jobs.sql}.
+ *
+ * @param queues the queues that have ready jobs: new ones or, if it polls, any that this
+ * node can run
+ * @param crowdedQueues the polled queues that begin with many jobs of other types
+ * @param nextDue how long until the next job is due, {@code null} if none is scheduled
+ * @param nextOccurrence how long until the next recurring job is due, {@code null} if
+ * there is none
+ * @param nextLinkCheck how long until a waiter is to be checked, {@code null} if none is
+ * @param childrenToCancel whether children of ended jobs are to be cancelled
+ * @param occurrencesRecovered whether retried or redriven occurrences are live
+ * @param eventsPending whether events wait to be dispatched
+ * @param leasesExpired whether a lease is over, if it polls
+ * @param pausesToCheck whether a queue has a pause that ends by itself
+ * @param overrides the overridden limits, by queue
+ * @param progress the facts that later scans need
+ */
+record Promotion(List<String> queues, List<String> crowdedQueues, @Nullable Duration nextDue,
+		@Nullable Duration nextOccurrence, @Nullable Duration nextLinkCheck, boolean childrenToCancel,
+		boolean occurrencesRecovered, boolean eventsPending, boolean leasesExpired, boolean pausesToCheck,
+		JsonNode overrides, Progress progress) {
+
+	boolean foundWork() {
+		return !this.queues.isEmpty() || !this.crowdedQueues.isEmpty() || this.childrenToCancel
+				|| this.occurrencesRecovered || this.eventsPending || this.leasesExpired;
+	}
+
+	static Promotion of(ResultSet row, Instant since, boolean polled) throws SQLException {
+		return new Promotion(SqlValues.texts(row, "queues"), SqlValues.texts(row, "crowded_queues"),
+				(row.getBoolean("more")) ? Duration.ZERO : millis(row, "next_due_ms"),
+				millis(row, "next_occurrence_ms"), millis(row, "next_link_check_ms"),
+				row.getBoolean("children_to_cancel"), row.getBoolean("occurrences_recovered"),
+				row.getBoolean("events_pending"), row.getBoolean("leases_expired"), row.getBoolean("pauses_to_check"),
+				LimitsJson.parse(row.getString("overrides")), Progress.of(row, since, polled));
+	}
+
+	private static @Nullable Duration millis(ResultSet row, String column) throws SQLException {
+		long millis = row.getLong(column);
+		return (row.wasNull()) ? null : Duration.ofMillis(millis);
+	}
+
+	/**
+	 * The facts of a promotion that later scans need.
+	 *
+	 * @param since the time from which it has read
+	 * @param at the database's time
+	 * @param polled whether it was a poll
+	 * @param promotedSince the earliest due time of the jobs that it made ready
+	 * @param workLeftSince from when on it may have left jobs, requests or links,
+	 * {@code null} if it left none
+	 * @param deadAttempts how many an old snapshot keeps, {@code null} if not counted
+	 */
+	record Progress(Instant since, Instant at, boolean polled, Instant promotedSince, @Nullable Instant workLeftSince,
+			@Nullable Long deadAttempts) {
+
+		private static Progress of(ResultSet row, Instant since, boolean polled) throws SQLException {
+			Instant at = SqlValues.instant(row, "at");
+			return new Progress(since, at, polled,
+					Objects.requireNonNullElse(SqlValues.instantOrNull(row, "promoted_since"), at),
+					SqlValues.instantOrNull(row, "work_left_since"), row.getObject("dead_attempts", Long.class));
+		}
+
+	}
+
+}

@@ -1,0 +1,73 @@
+package dev.workhorse.internal.worker.poll;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.internal.json.LimitsJson;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.pause.QueuePauses;
+import dev.workhorse.internal.worker.scan.Lookback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dispatchers of one job store, which the promoter wakes.
+ *
+ * @param queues the dispatchers of this node's queues, by queue
+ * @param events the dispatcher of events
+ * @param recurring the dispatcher of recurring jobs
+ * @param pauses the pauses of the queues
+ * @param wakeUps reaches the dispatchers of other nodes
+ */
+public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatcher events,
+		RecurringDispatcher recurring, QueuePauses pauses, WakeUps wakeUps) {
+
+	/**
+	 * Wake the dispatcher of a queue, on other nodes if this one has none.
+	 */
+	void wake(String queue) {
+		QueueDispatcher own = this.queues.get(queue);
+		if (own != null) {
+			own.onReady(queue);
+		}
+		else {
+			this.wakeUps.accepted(queue, 0);
+		}
+	}
+
+	/**
+	 * Wake the dispatcher of a queue for jobs that may be due since the given time.
+	 */
+	void wake(String queue, Instant since) {
+		QueueDispatcher own = this.queues.get(queue);
+		if (own != null) {
+			own.onPromoted(since);
+		}
+		wake(queue);
+	}
+
+	/**
+	 * End the pauses whose time has come, and wake the queues that may claim again.
+	 * @return how long until the next check, {@code null} if none is needed
+	 */
+	@Nullable Duration checkPauses(boolean anyStored) {
+		return this.pauses.check(anyStored, (queue) -> wake(queue, Lookback.START));
+	}
+
+	List<String> idleQueues() {
+		return this.queues.entrySet()
+			.stream()
+			.filter((queue) -> queue.getValue().needsWakeUp())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	void overrideLimits(JsonNode byQueue) {
+		this.queues.forEach((queue, dispatcher) -> dispatcher.override(LimitsJson.read(byQueue.path(queue))));
+	}
+
+}

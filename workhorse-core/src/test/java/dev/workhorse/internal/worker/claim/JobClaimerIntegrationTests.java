@@ -1,0 +1,240 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
+import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
+import dev.workhorse.operations.QueueLimits;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * When a {@link JobClaimer} moves its cursors, and when it claims ahead.
+ */
+class JobClaimerIntegrationTests extends AbstractPartsTests {
+
+	private static final QueueSettings RATE = QueueSettings.DEFAULTS
+		.withQueueLimits(new Limits(null, new Rate(100, Duration.ofSeconds(10))));
+
+	private OldSnapshot snapshot;
+
+	@BeforeEach
+	void noOldSnapshot() {
+		this.snapshot = new OldSnapshot();
+		this.snapshot.onClock(NOW);
+	}
+
+	@Test
+	void claimAheadThatIsNotFullLeavesTheCursorsBeforeJobsThatNeedASlot() {
+		JobClaimer claimer = underAnOldSnapshot();
+		UUID crashed = job("crashes = 1, run_at = ?", at(-900));
+		UUID other = job("run_at = ?", at(-800));
+		assertThat(ids(claimer.ahead(5))).containsExactly(other);
+		assertThat(ids(claimer.forFreeSlots(1).jobs())).containsExactly(crashed);
+	}
+
+	@Test
+	void claimThatLeavesOutALingeringTypeLeavesTheCursors() {
+		handle(HandlerDefinition.ofBatch("mail", Integer.class, 5, (items) -> {
+		}).linger(MINUTE));
+		JobClaimer claimer = underAnOldSnapshot();
+		UUID lingering = job("type = 'mail', run_at = ?", at(-50));
+		assertThat(claimer.forFreeSlots(5).jobs()).isEmpty();
+		this.database.clock().advance(Duration.ofSeconds(10));
+		assertThat(ids(claimer.forFreeSlots(5).jobs())).containsExactly(lingering);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 1", "false, 5", "true, 1" })
+	void otherClaimsMoveTheCursorsUntilAPromotionMovesThemBack(boolean ahead, int maxJobs) {
+		JobClaimer claimer = underAnOldSnapshot();
+		job("run_at = ?", at(-800));
+		assertThat((ahead) ? claimer.ahead(maxJobs) : claimer.forFreeSlots(maxJobs).jobs()).hasSize(1);
+		UUID behind = job("run_at = ?", at(-900));
+		assertThat(claimer.forFreeSlots(1).jobs()).isEmpty();
+		claimer.onPromoted(at(-900));
+		assertThat(ids(claimer.forFreeSlots(1).jobs())).containsExactly(behind);
+	}
+
+	@Test
+	void smallClaimsAheadAreInStrictOrder() {
+		JobClaimer claimer = claimer(QueueSettings.DEFAULTS);
+		for (int i = 0; i < 3; i++) {
+			jobs(99, "run_at = '%s'".formatted(at(-900 - i)));
+			assertThat(claimer.ahead(99)).hasSize(99);
+		}
+	}
+
+	@Test
+	void claimsReplacePollsUnderAnOldSnapshot() {
+		assertThat(claimer(QueueSettings.DEFAULTS).limit(MINUTE)).isEqualTo(MINUTE);
+		assertThat(underAnOldSnapshot().limit(MINUTE)).isEqualTo(Lookback.LONG_INTERVAL);
+		assertThat(underAnOldSnapshot().limit(Duration.ZERO)).isZero();
+	}
+
+	@Test
+	void goesAheadOnlyWhileClaimsAreFull() {
+		JobClaimer claimer = claimer(QueueSettings.DEFAULTS);
+		jobs(3, "priority = 0");
+		claimer.forFreeSlots(1);
+		assertThat(claimer.mayGoAhead()).isTrue();
+		claimer.ahead(1);
+		assertThat(claimer.mayGoAhead()).isTrue();
+		claimer.ahead(2);
+		assertThat(claimer.mayGoAhead()).isFalse();
+		job();
+		claimer.forFreeSlots(2);
+		assertThat(claimer.mayGoAhead()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rate", "crash", "single attempt", "handler with a single attempt", "batch" })
+	void doesNotGoAheadAfterAJobThatNeedsASlot(String reason) {
+		UUID job = job();
+		switch (reason) {
+			case "crash" -> setRun(job, "crashes = 1");
+			case "single attempt" -> setJob(job, "options = '{\"maxAttempts\": \"1\"}'");
+			case "handler with a single attempt" -> handle(work((payload, context) -> payload).maxAttempts(1));
+			case "batch" -> handle(batchOf(5, (items) -> {
+			}));
+		}
+		JobClaimer claimer = claimer((reason.equals("rate")) ? RATE : QueueSettings.DEFAULTS);
+		assertThat(claimer.forFreeSlots(1).jobs()).hasSize(1);
+		assertThat(claimer.mayGoAhead()).isFalse();
+	}
+
+	@Test
+	void claimAheadLeavesHalfOfTheTotalConcurrencyToOtherNodes() {
+		jobs(8, "priority = 0");
+		assertThat(claimer(QueueSettings.DEFAULTS.withQueueLimits(new Limits(8, null))).ahead(8)).hasSize(4);
+	}
+
+	@Test
+	void claimLocksAtMostAHundredKeys() {
+		jobs(202, "concurrency_key = job_id");
+		JobClaimer claimer = claimer(QueueSettings.DEFAULTS.inOrder());
+		assertThat(claimer.forFreeSlots(101).jobs()).hasSize(100);
+		assertThat(claimer.ahead(101)).hasSize(100);
+	}
+
+	@Test
+	void claimsFreelyOnlyItsOwnTypesAndWithoutLimits() {
+		assertThat(claimer(QueueSettings.DEFAULTS).claimsFreely(List.of("work"))).isTrue();
+		assertThat(claimer(QueueSettings.DEFAULTS).claimsFreely(List.of("work", "unknown"))).isFalse();
+		assertThat(claimer(RATE).claimsFreely(List.of("work"))).isFalse();
+	}
+
+	@Test
+	void probesBeginAgainOnceEveryJobHasHadItsTurn() {
+		UUID job = job();
+		pause("until = ?, probe_at = ?, probed = ?", NOW, NOW, List.of(newId(), job));
+		assertThat(claimer(QueueSettings.DEFAULTS).probe(this.pauses.breaker("q"))).isPresent();
+		assertThat(select("select probed from workhorse.queue_control").value()).isEqualTo(List.of(job));
+	}
+
+	@Test
+	void startIsLateBeyondTheSmallestMarginButAtLeastTwentyMilliseconds() {
+		ClaimedJob.Limited job = new ClaimedJob.Limited(null, false, NOW);
+		LateStarts twoRates = claimer(RATE.withKeyLimits(new Limits(null, new Rate(1, Duration.ofSeconds(2)))))
+			.lateStarts();
+		LateStarts shortRate = claimer(RATE.withKeyLimits(new Limits(null, new Rate(1, Duration.ofMillis(100)))))
+			.lateStarts();
+		assertThat(Stream.of(100, 101).map((millis) -> twoRates.onHandlerCall(job, Duration.ofMillis(millis))))
+			.containsExactly(false, true);
+		assertThat(Stream.of(20, 21).map((millis) -> shortRate.onHandlerCall(job, Duration.ofMillis(millis))))
+			.containsExactly(false, true);
+		assertThat(new Rate(1, MINUTE).span()).isEqualTo(MINUTE.plusMillis(500));
+	}
+
+	@Test
+	void lateStartsAreStoredFromTheEarliestClaimOnBeforeLimitsChange() {
+		LimitsInForce limits = new LimitsInForce("q", RATE, this::claimer);
+		execute("""
+				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+				values ('q', 'a', ?, 0, 1, ?)""", at(-5), at(5));
+		limits.claimer().lateStarts().onHandlerCall(new ClaimedJob.Limited(null, false, at(-1)), MINUTE);
+		limits.claimer().lateStarts().onHandlerCall(new ClaimedJob.Limited("a", true, at(-5)), MINUTE);
+		assertThat(limits.override(QueueLimits.none().withConcurrency(1))).isTrue();
+		assertThat(limits.override(QueueLimits.none().withConcurrency(1))).isFalse();
+		assertThat(limits.slots()).as("until the next claim").isEqualTo(10);
+		assertThat(List.of(limits.apply(), limits.apply())).containsExactly(true, false);
+		assertThat(select("select at from workhorse.start_log").value()).isEqualTo(NOW);
+	}
+
+	@Test
+	void cursorIsKeptForEachPriorityThatWasClaimed() {
+		JobClaimer claimer = underAnOldSnapshot();
+		job("priority = 2, run_at = ?", at(-800));
+		job("priority = 1, run_at = ?", at(-800));
+		claimer.forFreeSlots(2);
+		job("priority = 2, run_at = ?", at(-900));
+		job("priority = 1, run_at = ?", at(-900));
+		UUID next = job("priority = 1, run_at = ?", at(-700));
+		UUID newPriority = job("priority = 3, run_at = ?", at(-900));
+		assertThat(ids(claimer.forFreeSlots(5).jobs())).containsExactly(newPriority, next);
+	}
+
+	@Test
+	void probeIsOneJobThatHasNotProbed() {
+		UUID probed = job();
+		UUID next = job();
+		pause("until = ?, probe_at = ?, probed = ?", NOW, NOW, List.of(probed));
+		claimer(QueueSettings.DEFAULTS).probe(this.pauses.breaker("q"));
+		assertThat(select("select job_id from workhorse.job_run where state = 'running'").column())
+			.containsExactly(next);
+	}
+
+	@Test
+	void probeKeepsTheLimitsOfItsQueue() {
+		running();
+		job();
+		pause("until = ?, probe_at = ?", NOW, NOW);
+		assertThat(claimer(QueueSettings.DEFAULTS.withQueueLimits(new Limits(1, null))).probe(this.pauses.breaker("q")))
+			.isEmpty();
+	}
+
+	@Test
+	void claimForFreeSlotsMayUseAllOfTheTotalConcurrency() {
+		jobs(102, "priority = 0");
+		assertThat(claimer(QueueSettings.DEFAULTS.withQueueLimits(new Limits(101, null))).forFreeSlots(102).jobs())
+			.hasSize(101)
+			.allMatch((job) -> job.limited().holdsBackOthers());
+	}
+
+	@Test
+	void manyLateStartsAreStoredAHundredKeysAtATime() {
+		LateStarts lateStarts = claimer(RATE).lateStarts();
+		IntStream.range(0, 100)
+			.forEach((key) -> lateStarts.onHandlerCall(new ClaimedJob.Limited("key-" + key, true, at(-9)), MINUTE));
+		lateStarts.onHandlerCall(new ClaimedJob.Limited("last", true, at(-1)), MINUTE);
+		execute("""
+				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+				values ('q', 'last', ?, 0, 1, ?), ('q', 'last', ?, 1, 1, ?)""", at(-5), NOW, at(-1), NOW);
+		lateStarts.store("q");
+		assertThat(select("select at from workhorse.start_log order by earlier").column()).containsExactly(at(-5), NOW);
+	}
+
+	private JobClaimer underAnOldSnapshot() {
+		this.snapshot.onCount(100_000_000);
+		return claimer(QueueSettings.DEFAULTS);
+	}
+
+	private JobClaimer claimer(QueueSettings settings) {
+		return new JobClaimer("q", settings, this.claims, this.handlers, this.snapshot);
+	}
+
+}

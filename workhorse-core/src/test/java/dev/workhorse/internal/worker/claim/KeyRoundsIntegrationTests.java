@@ -1,0 +1,291 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.FrozenClock;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
+import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How {@link LimitedClaims} goes from key to key, and how long it waits between claims.
+ */
+class KeyRoundsIntegrationTests extends AbstractPartsTests {
+
+	private static final QueueSettings ONE_PER_KEY = QueueSettings.DEFAULTS.withKeyLimits(new Limits(1, null));
+
+	private static final QueueSettings ONE_A_MINUTE = QueueSettings.DEFAULTS
+		.withKeyLimits(new Limits(null, new Rate(1, MINUTE)));
+
+	private static final Duration PAUSE = Duration.ofMillis(5);
+
+	private static final Duration LONG = Duration.ofSeconds(1);
+
+	private LimitedClaims limited;
+
+	@BeforeEach
+	void onePerKey() {
+		this.limited = new LimitedClaims(this.claims, ONE_PER_KEY);
+	}
+
+	@Test
+	void nextClaimContinuesAfterManyFullKeysAndThenRests() {
+		fullKeys();
+		UUID last = job("concurrency_key = 'z'");
+		assertThat(claim(5)).isEqualTo(new SlotClaim(List.of(), PAUSE));
+		SlotClaim second = claim(5);
+		assertThat(ids(second.jobs())).containsExactly(last);
+		assertThat(second.untilNext()).isGreaterThan(LONG);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void newsDuringARoundCallsForAnotherRound(boolean freed) {
+		fullKeys();
+		claim(5);
+		if (freed) {
+			this.limited.onFreed("passed");
+		}
+		else {
+			this.limited.onReady();
+		}
+		assertThat(claim(5).untilNext()).isEqualTo(PAUSE);
+		claim(5);
+		assertThat(claim(5).untilNext()).isGreaterThan(LONG);
+	}
+
+	@Test
+	void keysTakeTurnsFromClaimToClaim() {
+		Stream.of("a", "a", "b").forEach((key) -> job("concurrency_key = ?", key));
+		this.limited = new LimitedClaims(this.claims, QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
+		assertThat(claim(1).untilNext()).isZero();
+		assertThat(claim(1).jobs()).extracting(ClaimedJob::limitedKey).containsExactly("b");
+	}
+
+	@Test
+	void busyKeyIsTriedAgainSoon() {
+		job("concurrency_key = 'a'");
+		assertThat(whileLocked("select workhorse.try_lock_key('q', 'a')", () -> claim(5)))
+			.isEqualTo(new SlotClaim(List.of(), PAUSE));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void freedKeyStaysAheadOfItsTurnIfItWasBusyOrTheClaimFull(boolean busy) {
+		fullKeys();
+		fullKeys();
+		UUID freed = job("concurrency_key = 'z'");
+		this.limited.onFreed("z");
+		if (busy) {
+			whileLocked("select workhorse.try_lock_key('q', 'z')", () -> claim(1));
+		}
+		else {
+			job("concurrency_key = '!'");
+			claim(1);
+		}
+		assertThat(ids(claim(1).jobs())).containsExactly(freed);
+	}
+
+	@Test
+	void queueWhoseRateIsUsedUpWaitsForItButNotTooBriefly() {
+		this.limited = new LimitedClaims(this.claims,
+				QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))));
+		job();
+		assertThat(claim(5).jobs().get(0).limited().holdsBackOthers()).isFalse();
+		assertThat(claim(5).untilNext()).isEqualTo(MINUTE.plusMillis(500));
+		this.database.clock().advance(MINUTE.plusMillis(499));
+		assertThat(claim(5).untilNext()).hasMillis(10);
+	}
+
+	@Test
+	void startOfAKeyWithARateIsFollowedByAClaimThatFindsHowLongToWait() {
+		this.limited = new LimitedClaims(this.claims,
+				QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(2, Duration.ofSeconds(20)))));
+		jobs(3, "concurrency_key = 'a'");
+		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofSeconds(10));
+		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofMillis(20_500));
+	}
+
+	@Test
+	void probeContinuesTheTurnsPastKeysThatHaveProbed() {
+		List<UUID> probed = List.of(job("concurrency_key = 'a'"), job("concurrency_key = 'b'"));
+		UUID next = job("concurrency_key = 'c'");
+		assertThat(ids(
+				this.limited.probe(new ClaimRequest("q", List.of("work"), null, 1, ClaimRequest.FROM_START, probed))))
+			.containsExactly(next);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "198, 0, false", "200, 50, true", "200, 51, false" })
+	void openKeysAreTrackedOnlyAmongManyKeysOfWhichFewAreOpen(int keys, int open, boolean pays) {
+		usedUpKeys(keys - open);
+		jobs(open, "concurrency_key = job_id");
+		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
+		assertThat(tracked.refresh("q") && tracked.keys().size() == open).isEqualTo(pays);
+	}
+
+	@Test
+	void sliceFindsAKeyWhoseJobAppearedWithAnOldDueTime() {
+		usedUpKeys(OpenKeys.MIN_KEYS);
+		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
+		tracked.refresh("q");
+		assertThat(tracked.untilNext()).isLessThanOrEqualTo(LONG);
+		job("concurrency_key = 'old', run_at = ?", at(-900));
+		NodeClock.advance(LONG);
+		tracked.refresh("q");
+		assertThat(tracked.keys()).containsExactly("old");
+	}
+
+	@Test
+	void claimsTurnToTheOpenKeysAfterManyHaveUsedUpTheirRate() {
+		UUID last = trackOpenKeys();
+		SlotClaim open = claim(5);
+		assertThat(ids(open.jobs())).containsExactly(last);
+		assertThat(open.untilNext()).isEqualTo(PAUSE);
+	}
+
+	@Test
+	void ratesOfSchemaVersionOneAreAdoptedByTheFirstClaimUnderARate() {
+		String used = "insert into workhorse.start_rate (queue, concurrency_key, full_at) values ('q', 'a', '2031-01-01Z')";
+		execute(used);
+		claim(1);
+		assertThat(this.database.count("start_rate")).isOne();
+		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
+		claim(1);
+		execute(used);
+		claim(1);
+		assertThat(this.database.count("start_rate")).isOne();
+		assertThat(this.database.count("start_log")).isOne();
+	}
+
+	@Test
+	void jobOfALimitedKeyHoldsBackOthers() {
+		job("concurrency_key = 'a'");
+		assertThat(claim(1).jobs().get(0).limited().holdsBackOthers()).isTrue();
+	}
+
+	@Test
+	void claimWithoutStartsDoesNotWaitForARate() {
+		this.limited = new LimitedClaims(this.claims,
+				QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(1_000, MINUTE))));
+		assertThat(claim(1).untilNext()).isGreaterThan(LONG);
+	}
+
+	@Test
+	void earlierOfTwoRatesEndsTheWait() {
+		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
+		usedUpKeys(1);
+		this.database.clock().advance(Duration.ofSeconds(50));
+		job("concurrency_key = 'z'");
+		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofMillis(10_500));
+	}
+
+	@Test
+	void pausedQueueGivesNothingAndWaitsToBeWoken() {
+		job("concurrency_key = 'a'");
+		pause("source = 'operator'");
+		assertThat(claim(5)).isEqualTo(SlotClaim.NOTHING);
+	}
+
+	@Test
+	void probeTakesOneJob() {
+		fullKeys();
+		job("concurrency_key = 'y'");
+		job("concurrency_key = 'z'");
+		assertThat(
+				this.limited.probe(new ClaimRequest("q", List.of("work"), null, 1, ClaimRequest.FROM_START, List.of())))
+			.hasSize(1);
+	}
+
+	@Test
+	void openKeysFollowNewJobsAndExpiringStartsAfterOnePassInSlices() {
+		usedUpKeys(1_100);
+		job("concurrency_key = 'z', run_at = ?", at(-900));
+		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
+		assertThat(tracked.refresh("q")).isTrue();
+		assertThat(tracked.keys()).isEmpty();
+		assertThat(tracked.untilNext()).isZero();
+		assertThat(tracked.refresh("q")).isTrue();
+		assertThat(tracked.keys()).containsExactly("z");
+		job("concurrency_key = 'zz', run_at = ?", at(1));
+		execute("update workhorse.start_log set keep_until = ?", NOW.plusMillis(1));
+		tracked.refresh("q");
+		assertThat(tracked.keys()).containsExactlyInAnyOrder("z", "zz");
+		assertThat(tracked.untilNext()).isLessThanOrEqualTo(Duration.ofMillis(1));
+	}
+
+	@Test
+	void openKeyThatIsBusyIsTriedAgainSoon() {
+		trackOpenKeys();
+		assertThat(whileLocked("select workhorse.try_lock_key('q', 'z')", () -> claim(5)))
+			.isEqualTo(new SlotClaim(List.of(), PAUSE));
+	}
+
+	@Test
+	void claimsReturnToTheTurnsOnceManyKeysAreOpen() {
+		trackOpenKeys();
+		claim(5);
+		this.database.clock().advance(MINUTE.multipliedBy(2));
+		assertThat(claim(5).untilNext()).isZero();
+	}
+
+	@Test
+	void nextSliceWaitsOnceAllKeysWereSeen() {
+		usedUpKeys(OpenKeys.MIN_KEYS);
+		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
+		tracked.refresh("q");
+		assertThat(FrozenClock.during(() -> {
+			NodeClock.advance(LONG);
+			tracked.refresh("q");
+			return tracked.untilNext();
+		})).isPositive();
+	}
+
+	/**
+	 * Skip so many keys that the next claim tracks the open ones. Returns the job of the
+	 * only one, {@code z}.
+	 */
+	private UUID trackOpenKeys() {
+		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
+		usedUpKeys(2 * OpenKeys.MIN_KEYS);
+		UUID last = job("concurrency_key = 'z'");
+		for (int skipped = 0; skipped < OpenKeys.MIN_KEYS; skipped += PostgresClaims.MAX_SKIPPED_KEYS) {
+			assertThat(claim(5).jobs()).isEmpty();
+		}
+		return last;
+	}
+
+	private void usedUpKeys(int keys) {
+		jobs(keys, "concurrency_key = job_id");
+		select("select workhorse.log_starts('q', array_agg(concurrency_key), 60000) from workhorse.job_run");
+	}
+
+	/** More keys than one claim skips, each with a ready job and a lingering handler. */
+	private void fullKeys() {
+		execute("delete from workhorse.worker");
+		node(NODE, at(30));
+		jobs(PostgresClaims.MAX_SKIPPED_KEYS + 1, "concurrency_key = job_id");
+		execute("""
+				insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, concurrency_key, cause, since)
+				select job_id, 0, ?, queue, type, concurrency_key, 'stopped', run_at from workhorse.job_run
+				on conflict do nothing""",
+				NODE);
+	}
+
+	private SlotClaim claim(int maxJobs) {
+		return this.limited.claim(new ClaimRequest("q", List.of("work"), null, maxJobs, ClaimRequest.FROM_START));
+	}
+
+}

@@ -1,0 +1,52 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
+import dev.workhorse.internal.worker.scan.Lookback;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link QueueCursors}.
+ */
+class QueueCursorsTests {
+
+	private static final Instant SINCE = Instant.parse("2030-01-01T00:00:00Z");
+
+	private static final ClaimCursor LAST = new ClaimCursor(-1, SINCE.minusSeconds(60), new UUID(0, 1));
+
+	private final QueueCursors cursors = new QueueCursors();
+
+	@Test
+	void claimsBeginAtTheStartUntilOneHasReadThere() {
+		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START);
+	}
+
+	@Test
+	void fullClaimPassesHigherPrioritiesAndLeavesLowerOnes() {
+		this.cursors.advance(new Claim(List.of(), Set.of(-2, -1), LAST), true);
+		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
+	}
+
+	@Test
+	void shortClaimPassesEveryKnownPriorityAndTheDefaultOne() {
+		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST), false);
+		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-1, SINCE),
+				ClaimCursor.before(0, SINCE));
+	}
+
+	@Test
+	void cursorGoesBackToTheOverlapAndASweepResetsIt() {
+		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST), true);
+		assertThat(this.cursors.begin(LAST.runAt())).containsExactly(ClaimCursor.START,
+				ClaimCursor.before(-1, LAST.runAt()));
+		assertThat(this.cursors.begin(Lookback.START)).containsExactly(ClaimCursor.START);
+		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START);
+	}
+
+}
