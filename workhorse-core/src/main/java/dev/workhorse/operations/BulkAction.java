@@ -49,8 +49,9 @@ public final class BulkAction {
 
 	/**
 	 * Move scheduled and ready jobs to another time. Jobs with a concurrency key become
-	 * due microseconds apart, which keeps their order. Skips claimed and debounced jobs,
-	 * recovered occurrences, and jobs that would miss their deadline.
+	 * due microseconds apart, which keeps their order. Jobs that are claimed, debounced
+	 * or waiting, recovered occurrences, and jobs that would miss their deadline are
+	 * {@linkplain BulkProgress#ineligible() ineligible}.
 	 * @param runAt a time in the future
 	 * @return the action
 	 */

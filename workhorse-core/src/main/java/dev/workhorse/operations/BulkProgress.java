@@ -60,6 +60,17 @@ public interface BulkProgress {
 	long skipped();
 
 	/**
+	 * Count the jobs that were found but not selected, because the action does not apply
+	 * to them, such as sleeping jobs in a reschedule. An action on live jobs counts only
+	 * live jobs, and an action on dead letters only dead letters.
+	 * @return the count if the action was just prepared, and otherwise 0; always 0 for an
+	 * erasure
+	 */
+	default long ineligible() {
+		return 0;
+	}
+
+	/**
 	 * Name the recurring jobs that an erasure leaves in place: those that match its
 	 * search, and those that made its jobs. Remove them, or they store the data again.
 	 * @return the first 100 names from {@link Jobs#erase} or from preparing an erasure,

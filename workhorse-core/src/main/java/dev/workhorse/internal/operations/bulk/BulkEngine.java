@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import dev.workhorse.Bounds;
@@ -99,7 +100,10 @@ public final class BulkEngine {
 	}
 
 	private BulkProgress prepare(BulkAction action, JobSource jobs) {
-		return this.selection.withRelatives(this.selection.store(action, jobs, "prepare a bulk action"));
+		AtomicLong found = new AtomicLong();
+		JobSource counted = (pages) -> jobs.forEachPage(pages.andThen((ids) -> found.addAndGet(ids.size())));
+		PreparedAction stored = this.selection.store(action, counted, "prepare a bulk action");
+		return this.selection.withRelatives(stored).selectedFrom(found.get());
 	}
 
 	public BulkProgress proceed(UUID actionId, Audit audit) {

@@ -10,6 +10,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,9 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 		UUID sleeping = enqueueAndRun("nap");
 		UUID urgent = enqueue("work", NOW.deadline(START.plus(DAY)));
 		assertThat(prepare(BulkAction.rescheduleTo(START.plus(DAY)), sleeping, urgent).total()).isZero();
+		assertThat(prepare(BulkAction.rescheduleTo(START.plus(DAY)), sleeping, urgent, enqueue("work", NOW)))
+			.returns(1L, BulkProgress::total)
+			.returns(2L, BulkProgress::ineligible);
 	}
 
 	@Test

@@ -13,7 +13,7 @@ import { store } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {import('./dialog.js').Submit} Submit */
-/** @typedef {{ id: string, total: number, applied: number, skipped: number, done: boolean, consequences: import('./consequences.js').Consequence[] }} Count */
+/** @typedef {{ id: string, total: number, applied: number, skipped: number, ineligible: number, done: boolean, consequences: import('./consequences.js').Consequence[] }} Count */
 
 /** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, warning?: string, danger?: boolean }>} */
 const ACTIONS = {
@@ -23,7 +23,8 @@ const ACTIONS = {
   },
   reschedule: {
     label: 'Reschedule…', command: 'Reschedule #', result: '# rescheduled.', states: ['scheduled', 'ready'],
-    text: 'Applies to scheduled and ready jobs, unless they are claimed, debounced or would miss their deadline. You can move them again.',
+    text: 'Applies to scheduled and ready jobs, unless they are claimed, debounced or would miss their deadline. '
+      + 'Jobs that sleep or wait keep their time. You can move the jobs again.',
   },
   retry: {
     label: 'Run again…', command: 'Run # again', result: '# retried.', states: ['failed'],
@@ -233,6 +234,8 @@ function BulkDialog({ request, running, close, onDone }) {
       ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${onlySchedules ? 'No job has this data yet.' : text}</p>`}
       ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} />`}
       ${erases && count && !asks && !audit && html`<${Lookalikes} count=${count} />`}
+      ${count?.ineligible > 0 && !audit && html`
+        <p class="warning">This leaves out ${many(count.ineligible, 'matching job')} that the action does not apply to.</p>`}
       ${needsTime && html`<${TimeField} name="runAt" label="Run at" filter=${{ runAt: Date.now() + HOUR }} />`}
       ${busy && !count && html`<p class="hint" role="status">Counting…</p>`}
       ${asks && html`
