@@ -14,7 +14,6 @@
 --   parent_id         the parent to wake
 --   newer_id          the job that supersedes it; by default the one that waits behind it
 --   superseded_by     completes the message "superseded by"
---   in_history        false if the statement writes the history itself
 -- Defines ended (job_id, state, attempt, fence, next_id, watched, failure_job_id), with the jobs that it ended.
 \ir store-outcome.part.sql,
 end_follow_up as (
@@ -34,13 +33,11 @@ end_history as (
     ended.job_id, ended.at, case when ended.state = 'cancelled' then 'cancelled' else 'attempt-failed' end,
     case when ended.state <> 'cancelled' or ended.started_at is not null then ended.attempt end, ended.cause
   from ended
-  where ended.in_history
-    and (ended.state in ('failed', 'cancelled') or (ended.state = 'superseded' and ended.cause is not null))
+  where ended.state in ('failed', 'cancelled') or (ended.state = 'superseded' and ended.cause is not null)
   union all
   select
     ended.job_id, ended.at, 'superseded', ended.attempt,
     jsonb_build_object('message', ended.error -> 'message', 'as', coalesce(ended.newer_id, ended.next_id))
   from ended
-  where ended.in_history
-    and ended.state = 'superseded'
+  where ended.state = 'superseded'
 )

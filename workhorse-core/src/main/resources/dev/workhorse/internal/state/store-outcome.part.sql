@@ -9,11 +9,11 @@ ended as (
       select
         cast(null as tid) as row_id, cast(null as uuid) as job_id, cast(null as smallint) as attempt,
         cast(null as jsonb) as result, cast(null as jsonb) as error, cast(null as timestamptz) as keep_until,
-        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by, true as in_history
+        cast(null as uuid) as parent_id, cast(null as uuid) as newer_id, 'reinvoke' as superseded_by
     ) as defaults
     cross join lateral (
       select
-        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by, in_history
+        row_id, job_id, state, at, attempt, result, error, keep_until, parent_id, newer_id, superseded_by
       from ending
     ) as given
   ) as given
@@ -27,7 +27,7 @@ ended as (
       then jsonb_build_object('type', 'superseded', 'message', 'superseded by ' || given.superseded_by)
       else given.error
     end as error,
-    given.parent_id, given.newer_id, given.in_history,
+    given.parent_id, given.newer_id,
     case
       when given.state = 'failed' then workhorse.start_failure_job(job_run.job_id, job_run.type, given.at)
     end as failure_job_id

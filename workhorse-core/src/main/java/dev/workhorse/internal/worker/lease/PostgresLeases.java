@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -129,7 +130,7 @@ public final class PostgresLeases {
 
 	/**
 	 * Stop counting the lingering handlers of dead nodes.
-	 * @return the queue of each
+	 * @return the queue of each that has not ended instead
 	 */
 	List<String> removeDeadHandlers() {
 		return this.jdbc.query(REMOVE_DEAD_HANDLERS, new MapSqlParameterSource(),
@@ -144,11 +145,14 @@ public final class PostgresLeases {
 	/**
 	 * Make jobs ready again, after ending the transactions that their attempts have left
 	 * open.
-	 * @return the queue of each
+	 * @return the queue of each that has not ended instead
 	 */
 	public List<String> recover(Collection<Lease> leases) {
 		endTransactions(leases);
-		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> row.getString("queue"));
+		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> row.getString("queue"))
+			.stream()
+			.filter(Objects::nonNull)
+			.toList();
 	}
 
 	// Most attempts have no transaction, so a missing right must not stop their recovery.

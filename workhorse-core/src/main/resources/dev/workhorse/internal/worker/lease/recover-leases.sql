@@ -1,9 +1,8 @@
--- Takes back jobs whose lease has expired, and returns those that are ready again. Raises their fence, so the old
--- attempt can write nothing more.
+-- Takes back jobs whose lease has expired, and returns them, with the queue of those that are ready again. Raises
+-- their fence, so the old attempt can write nothing more.
 -- A job that was claimed ahead and has not begun, as far as heartbeats and steps show, gets its attempt back. If the
 -- node has died, the job counts a crash. If the node is live, its handler counts as lingering until it returns.
--- A job ends instead if its cancellation was requested, if it was purged and has not begun (both as cancelled), or if a
--- newer job waits behind it (as superseded).
+-- A job ends instead if it is overruled, or as cancelled if it was purged and has not begun.
 -- Locks: the runs, in the order of their ids; skips locked ones. Checks the lease again under the lock.
 -- Indexes: job_run_pk, checkpoint_pk, worker_pk, job_pk.
 with moment as materialized (
@@ -20,8 +19,9 @@ held as materialized (
   cross join lateral (
     select
       job_run.ctid as row_id, job_run.job_id, job_run.type, job_run.run_at, job_run.fence, job_run.attempt,
-      job_run.worker, job_run.started_at, job_run.cancel_request, job_run.purge_request, job_run.next_id, job_run.ahead,
-      job_run.suspended
+      job_run.worker, job_run.started_at, job_run.cancel_request, job_run.purge_request, job_run.ahead,
+      job_run.suspended,
+      \ir ../overruled.part.sql
     \ir ../leased-run.part.sql
       and job_run.lease_until < moment.at
     for update skip locked
@@ -30,7 +30,10 @@ held as materialized (
 judged as materialized (
   select
     held.*, step.stored as advanced, held.ahead and not step.stored as unbegun,
-    coalesce(held.cancel_request, case when held.ahead and not step.stored then held.purge_request end) as cancellation,
+    case
+      when held.ahead and not step.stored and held.purge_request is not null then 'cancelled'
+      else held.overruled
+    end as ends_as,
     not exists (
       select
       from workhorse.worker
@@ -51,8 +54,7 @@ judged as materialized (
 putting_back as (
   select judged.*, case when judged.unbegun then 'unbegun' else 'lost' end as reason
   from judged
-  where judged.cancellation is null
-    and judged.next_id is null
+  where judged.ends_as is null
 ),
 recovered as (
   \ir ../../state/put-back.part.sql,
@@ -65,15 +67,14 @@ recovered as (
 ),
 ending as (
   select
-    judged.row_id, case when judged.cancellation is not null then 'cancelled' else 'superseded' end as state, moment.at,
+    judged.row_id, judged.ends_as as state, moment.at,
     judged.attempt - case when judged.unbegun and not judged.suspended then 1 else 0 end as attempt,
-    judged.cancellation as error, false as in_history,
-    case when judged.cancellation is not null then workhorse.cancelled_until(judged.type, moment.at) end as keep_until,
+    case when judged.ends_as = 'cancelled' then coalesce(judged.cancel_request, judged.purge_request) end as error,
+    case when judged.ends_as = 'cancelled' then workhorse.cancelled_until(judged.type, moment.at) end as keep_until,
     (select job.parent_id from workhorse.job where job.id = judged.job_id) as parent_id
   from judged
   cross join moment
-  where judged.cancellation is not null
-    or judged.next_id is not null
+  where judged.ends_as is not null
 ),
 \ir ../../state/end.part.sql,
 taken as materialized (
@@ -95,5 +96,9 @@ event as (
     taken.job_id, taken.at, 'lease-expired', taken.attempt,
     jsonb_build_object('worker', taken.worker, 'fence', taken.fence)
   from taken
+  returning job_id
 )
-select job_id, queue from recovered
+-- Reading event stores it before the history of end.part.sql, which PostgreSQL writes last because nothing reads it.
+select event.job_id, recovered.queue
+from event
+left join recovered using (job_id)

@@ -1,7 +1,6 @@
 -- Postpones jobs without counting their attempts, and counts the postponement in one entry of each job's history.
 -- Returns the runs that it postponed or declined. The caller records the declined ones as failed attempts in the same
--- transaction: those that are to be cancelled, have a newer job behind them, or have been postponed for :max_ms
--- without storing a step.
+-- transaction: those that are overruled, or have been postponed for :max_ms without storing a step.
 -- After ten postponements a job waits at least a second, so that a delay of zero cannot spin.
 -- Locks: the runs. Skips one that is locked or has just changed, which the caller records later.
 -- Indexes: job_run_pk, job_event_pk, checkpoint_pk.
@@ -17,7 +16,9 @@ held as materialized (
   ) as given (job_id, fence, delay_ms, error)
   cross join moment
   cross join lateral (
-    select job_run.ctid as row_id, job_run.attempt, job_run.cancel_request, job_run.next_id
+    select
+      job_run.ctid as row_id, job_run.attempt,
+      \ir ../overruled.part.sql
     \ir ../leased-run.part.sql
     for update skip locked
   ) as run
@@ -34,7 +35,7 @@ held as materialized (
   ) as earlier on true
 ),
 judged as materialized (
-  select held.*, held.cancel_request is not null or held.next_id is not null or held.exhausted as declined
+  select held.*, held.overruled is not null or held.exhausted as declined
   from held
 ),
 putting_back as materialized (

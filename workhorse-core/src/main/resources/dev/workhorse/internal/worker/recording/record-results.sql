@@ -1,8 +1,8 @@
 -- Records how the attempts of a batch ended, except for suspensions. Returns the attempts that it recorded, how each
 -- ended, and whether another job, such as its failure job, waits for it. An attempt that has lost its lease changes
 -- nothing.
--- A job whose cancellation was requested is cancelled, unless the attempt succeeded. A job that fails while a newer one
--- waits behind it is superseded instead of retried. A released job keeps its position in the queue.
+-- A job ends as overruled.part.sql says, except that a released job is not superseded: it has not failed. It keeps its
+-- position in the queue.
 -- Locks: the runs, in the order of their ids. Skips one that is locked or has just changed, which the caller records
 -- later.
 -- Index: job_run_pk. Each run is looked up by itself and its values are passed on, so no plan joins the batch to
@@ -29,16 +29,18 @@ held as materialized (
     order by row.job_id
   ) as given
   cross join lateral (
-    select job_run.ctid as row_id, job_run.attempt, job_run.run_at, job_run.cancel_request, job_run.next_id
+    select
+      job_run.ctid as row_id, job_run.attempt, job_run.run_at, job_run.cancel_request,
+      \ir ../overruled.part.sql
     \ir ../leased-run.part.sql
     for update skip locked
   ) as run
   cross join lateral (
     select
       case
-        when run.cancel_request is not null and given.ending <> 'succeeded' then 'cancelled'
-        when run.next_id is not null and given.ending in ('failed', 'retried') then 'superseded'
-        else given.ending
+        when given.ending = 'succeeded' then 'succeeded'
+        when given.ending = 'released' and run.overruled = 'superseded' then 'released'
+        else coalesce(run.overruled, given.ending)
       end as ending
   ) as decided
 ),

@@ -75,10 +75,21 @@ class RecoverLeasesIntegrationTests extends AbstractStatementTests {
 		UUID parent = job();
 		Lease lease = expired("cancel_request = '{}', next_id = ?", newId());
 		setJob(lease.jobId(), "parent_id = ?", parent);
-		assertThat(recover(lease).count()).isZero();
+		assertThat(recover(lease).value("queue")).isNull();
 		assertThat(outcome(lease.jobId(), "state, attempt")).containsExactly("cancelled", 1);
 		assertThat(select("select job_id from workhorse.follow_up where kind = 'wake'").column()).contains(parent);
-		assertThat(select("select kind from workhorse.job_event").column()).contains("lease-expired");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			cancel_request = '{}'              | cancelled
+			purge_request = '{}', ahead = true | cancelled
+			next_id = gen_random_uuid()        | superseded
+			""")
+	void historySaysThatTheLeaseExpiredAndThenHowTheJobEnded(String request, String ending) {
+		recover(expired(request));
+		assertThat(select("select kind from workhorse.job_event order by id").column()).containsExactly("lease-expired",
+				ending);
 	}
 
 	@ParameterizedTest
@@ -94,7 +105,7 @@ class RecoverLeasesIntegrationTests extends AbstractStatementTests {
 	void purgeLeavesAJobThatHasBegun(boolean ahead, int stepAt) {
 		Lease lease = expired("purge_request = '{}', ahead = ?", ahead);
 		step(lease.jobId(), at(stepAt));
-		assertThat(recover(lease).column("job_id")).containsExactly(lease.jobId());
+		assertThat(recover(lease).column("queue")).containsExactly("q");
 	}
 
 	@Test
@@ -103,7 +114,7 @@ class RecoverLeasesIntegrationTests extends AbstractStatementTests {
 		execute("update workhorse.worker set cancelled_retention_ms = '{\"work\": 5000}'");
 		Lease superseded = expired("next_id = ?", newId());
 		Lease cancelled = expired("cancel_request = '{}'");
-		assertThat(recover(superseded, cancelled).count()).isZero();
+		assertThat(recover(superseded, cancelled).column("queue")).containsExactly(null, null);
 		assertThat(outcome(superseded.jobId(), "state, keep_until")).containsExactly("superseded", null);
 		assertThat(outcome(cancelled.jobId(), "state, keep_until")).containsExactly("cancelled", at(5));
 	}
