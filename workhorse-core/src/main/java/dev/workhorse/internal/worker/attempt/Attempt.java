@@ -70,6 +70,8 @@ public final class Attempt extends StepContext {
 
 	private volatile @Nullable Throwable error;
 
+	private volatile Duration requestedPause = Duration.ZERO;
+
 	private final AttemptThread thread = new AttemptThread();
 
 	public Attempt(ClaimedJob job, HandlerDefinition definition, DurableExecution durable,
@@ -365,13 +367,28 @@ public final class Attempt extends StepContext {
 		return this.error;
 	}
 
+	void requestPause(Duration pause) {
+		this.requestedPause = pause;
+	}
+
+	/**
+	 * How long the handler wants its queue paused, zero for no pause.
+	 */
+	public Duration requestedPause() {
+		return this.requestedPause;
+	}
+
 	public AttemptThread thread() {
 		return this.thread;
 	}
 
-	public void enterBatch(List<Attempt> batch) {
-		shareMemoryWith(batch.size());
-		this.thread.enter(batch);
+	/**
+	 * Note that the handler runs on this thread.
+	 * @param call all attempts of the call, including this one
+	 */
+	public void enterThread(List<Attempt> call) {
+		shareMemoryWith(call.size());
+		this.thread.enter(call);
 	}
 
 	public void leaveThread() {

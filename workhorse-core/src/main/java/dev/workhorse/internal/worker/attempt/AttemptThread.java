@@ -14,10 +14,10 @@ public final class AttemptThread {
 
 	private boolean interrupted;
 
-	/** The attempts that share the thread, empty for a handler of single jobs. */
+	/** The attempts that share the thread, including this one. */
 	private List<Attempt> batch = List.of();
 
-	public synchronized void enter(List<Attempt> batch) {
+	synchronized void enter(List<Attempt> batch) {
 		this.batch = batch;
 		this.thread = Thread.currentThread();
 	}

@@ -45,6 +45,7 @@ public final class RetryDecision {
 			log(Level.WARN, "Failed permanently", error, attempt);
 			return AttemptResult.failed(attempt, json, duration);
 		}
+		notePause(error, attempt);
 		Setback setback = setback(decisive, attempt);
 		Duration delay = delay(decisive, attempt);
 		boolean last = attempt.attempt() >= attempt.maxAttempts();
@@ -67,18 +68,27 @@ public final class RetryDecision {
 			.with(setback);
 	}
 
+	/**
+	 * Note the pause of its queue that an error asks for, unless the attempt has ended.
+	 */
+	public static void notePause(Throwable error, Attempt attempt) {
+		if (decisive(error) instanceof RetryLaterException later && later.pausesQueue()
+				&& !attempt.stage().hasEnded()) {
+			attempt.requestPause(later.delay());
+		}
+	}
+
 	private static @Nullable Setback setback(Throwable decisive, Attempt attempt) {
 		String errorType = decisive.getClass().getName();
 		if (decisive instanceof RetryLaterException later && !later.usesAttempt()) {
-			return new Setback(errorType, false, unlessOverdue(later.delay(), attempt),
-					(later.pausesQueue()) ? later.delay() : null);
+			return new Setback(errorType, false, unlessOverdue(later.delay(), attempt));
 		}
 		if (attempt.hasUnreadablePayload() || attempt.isCancelled() || attempt.isLeaseLost()) {
 			return null;
 		}
 		// A probe is due again at once, because its queue stays paused.
 		Duration delay = (decisive instanceof RetryLaterException later) ? later.delay() : Duration.ZERO;
-		return new Setback(errorType, true, (attempt.isProbe()) ? unlessOverdue(delay, attempt) : null, null);
+		return new Setback(errorType, true, (attempt.isProbe()) ? unlessOverdue(delay, attempt) : null);
 	}
 
 	private static @Nullable Duration unlessOverdue(Duration delay, Attempt attempt) {

@@ -1,43 +1,26 @@
 package dev.workhorse.internal.worker.call;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
-import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.attempt.RetryDecision;
 import dev.workhorse.internal.worker.attempt.ThreadState;
 import dev.workhorse.internal.worker.attempt.ThreadState.LogScope;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.internal.worker.recording.HeldAttempts;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
-import dev.workhorse.observation.AttemptOutcome;
-import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs the attempts of claimed jobs, each on the thread it is given, and hands their
- * results to the recorder. Ends those whose handlers take too long; the thread of such a
- * handler stays taken until it returns.
+ * Takes over claimed jobs and runs their attempts, each on the thread it is given.
  */
 public final class AttemptRunner {
-
-	private static final Logger logger = LoggerFactory.getLogger(AttemptRunner.class);
-
-	/** How long a handler whose time is over has to heed its interrupt. */
-	static final Duration INTERRUPTED = Duration.ofSeconds(1);
 
 	private final Map<String, HandlerDefinition> handlers;
 
@@ -51,16 +34,14 @@ public final class AttemptRunner {
 
 	private final Listeners listeners;
 
-	private final CallReports reports;
+	private final HandlerCalls calls;
 
 	private final String node;
-
-	private final ScheduledExecutorService timer;
 
 	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
 			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
 			String node, QueuePauses pauses) {
-		this.reports = new CallReports(pauses);
+		this.calls = new HandlerCalls(held, recorder, listeners, timer, new CallReports(pauses));
 		this.node = node;
 		this.handlers = handlers;
 		this.durable = durable;
@@ -68,7 +49,6 @@ public final class AttemptRunner {
 		this.held = held;
 		this.recorder = recorder;
 		this.listeners = listeners;
-		this.timer = timer;
 	}
 
 	/**
@@ -99,7 +79,7 @@ public final class AttemptRunner {
 	}
 
 	public BatchRunner batches() {
-		return new BatchRunner(this.handlerRunner, this.held, this.recorder, this.listeners, this.timer, this.reports);
+		return new BatchRunner(this.handlerRunner, this.calls, this.recorder, this.listeners);
 	}
 
 	private HandlerDefinition handler(ClaimedJob job) {
@@ -114,78 +94,15 @@ public final class AttemptRunner {
 		if (!attempt.stage().begin()) {
 			return false;
 		}
-		long start = NodeClock.nanos();
-		AttemptResult result = call(attempt);
-		boolean ended = attempt.stage().end();
-		if (ended || attempt.stage().isCommitted()) {
-			this.reports.returned(attempt, result.outcome() == AttemptOutcome.SUCCEEDED, List.of(result));
-		}
-		if (ended) {
-			this.recorder.record(result);
+		LogScope logScope = ThreadState.logWith(ThreadState.logContext(attempt));
+		try {
+			this.calls.announceStart(attempt);
+			this.calls.run(List.of(attempt), new SingleCall(attempt));
 			return true;
 		}
-		if (attempt.stage().wasCutShort()) {
-			// reports the return
-			this.recorder.wake();
-		}
-		if (attempt.stage().hasTimedOut()) {
-			returnedLate(attempt, Duration.ofNanos(NodeClock.nanos() - start));
-		}
-		else if (!attempt.stage().isCommitted()) {
-			logger.info("The handler returned after {}, when its attempt had already ended; result discarded: {}",
-					result.duration(), attempt);
-		}
-		return true;
-	}
-
-	private AttemptResult call(Attempt attempt) {
-		LogScope logScope = ThreadState.logWith(ThreadState.logContext(attempt));
-		AttemptStarted started = new AttemptStarted(attempt.jobId(), attempt.queue(), attempt.type(), attempt.attempt(),
-				attempt.job().origin().overdue().plus(attempt.sinceClaim()));
-		this.listeners.tell((listener) -> listener.onAttemptStart(started));
-		attempt.thread().enter(List.of());
-		Duration timeout = attempt.executionTimeout();
-		Future<?> timeoutTask = (timeout != null) ? after(timeout, attempt, () -> timeOut(attempt, timeout)) : null;
-		try {
-			return this.handlerRunner.run(attempt);
-		}
 		finally {
-			attempt.handlerReturned();
-			if (timeoutTask != null) {
-				timeoutTask.cancel(false);
-			}
 			logScope.close();
 		}
-	}
-
-	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
-		return this.timer.schedule(() -> ThreadState.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
-	}
-
-	private void timeOut(Attempt attempt, Duration timeout) {
-		if (attempt.stage().timeOut()) {
-			this.listeners.tell((listener) -> listener.onTimeout(attempt.jobId(), attempt.queue(), attempt.type()));
-			AttemptResult result = RetryDecision
-				.after(new TimeoutException("The handler did not return within " + timeout), attempt, timeout);
-			this.reports.countFailure(List.of(result));
-			this.recorder.record(result);
-			attempt.thread().interrupt();
-			Future<?> unused = after(INTERRUPTED, attempt, () -> {
-				if (attempt.thread().isEntered()) {
-					this.held.lingering().blocked(attempt);
-					logger.warn("The handler ignored its interrupt and keeps its slot in queue '{}' until "
-							+ "it returns: {}", attempt.queue(), attempt);
-				}
-			});
-		}
-	}
-
-	private void returnedLate(Attempt attempt, Duration duration) {
-		Duration late = duration.minus(Objects.requireNonNull(attempt.executionTimeout()));
-		logger.info("The handler returned {} after its timeout and freed its slot; result discarded: {}", late,
-				attempt);
-		this.listeners
-			.tell((listener) -> listener.onLateReturn(attempt.jobId(), attempt.queue(), attempt.type(), late));
 	}
 
 	/**
@@ -201,6 +118,31 @@ public final class AttemptRunner {
 	 */
 	public boolean isResultBufferFull() {
 		return this.recorder.isFull();
+	}
+
+	/**
+	 * One call of a handler of single jobs.
+	 */
+	private final class SingleCall implements HandlerCalls.Call {
+
+		private final Attempt attempt;
+
+		private List<AttemptResult> results = List.of();
+
+		SingleCall(Attempt attempt) {
+			this.attempt = attempt;
+		}
+
+		@Override
+		public void run() {
+			this.results = List.of(AttemptRunner.this.handlerRunner.run(this.attempt));
+		}
+
+		@Override
+		public List<AttemptResult> end() {
+			return (this.attempt.stage().end()) ? this.results : List.of();
+		}
+
 	}
 
 }

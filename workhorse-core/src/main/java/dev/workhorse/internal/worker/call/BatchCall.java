@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One call of a batch handler. Decides the result of each item from how the call ended.
  */
-final class BatchCall {
+final class BatchCall implements HandlerCalls.Call {
 
 	private static final Logger logger = LoggerFactory.getLogger(BatchCall.class);
 
@@ -41,10 +41,20 @@ final class BatchCall {
 
 	private final BatchResults results;
 
+	private final WorkhorseInterceptor interceptor;
+
+	private final TransactionalRunner transactions;
+
+	private final Function<Attempt, @Nullable Object> payloads;
+
 	/** Whether the failure of an item has taken back the work of the others. */
 	private boolean rolledBackByItem;
 
-	BatchCall(List<BatchItem> items, BatchResults results) {
+	BatchCall(List<BatchItem> items, BatchResults results, WorkhorseInterceptor interceptor,
+			TransactionalRunner transactions, Function<Attempt, @Nullable Object> payloads) {
+		this.interceptor = interceptor;
+		this.transactions = transactions;
+		this.payloads = payloads;
 		this.results = results;
 		this.all = items;
 		this.items = new ArrayList<>(items);
@@ -56,24 +66,21 @@ final class BatchCall {
 		return this.attempts;
 	}
 
-	/**
-	 * Call the handler. Nothing that it throws gets past this method.
-	 */
-	void run(WorkhorseInterceptor interceptor, TransactionalRunner transactions,
-			Function<Attempt, @Nullable Object> payloads) {
+	@Override
+	public void run() {
 		try {
 			List<Map<String, String>> traces = this.attempts.stream()
 				.map((attempt) -> TraceContext.read(attempt.job().origin().traceContext()))
 				.toList();
-			interceptor.aroundBatch(List.copyOf(this.attempts), traces, () -> {
+			this.interceptor.aroundBatch(List.copyOf(this.attempts), traces, () -> {
 				// within the interceptors, because a codec may depend on the tenant
-				this.items.forEach((item) -> item.read(payloads));
+				this.items.forEach((item) -> item.read(this.payloads));
 				this.items.removeIf(BatchItem::hasFailed);
 				if (this.items.isEmpty()) {
 					return false;
 				}
 				if (this.definition.transactional()) {
-					handleInTransaction(transactions);
+					handleInTransaction();
 				}
 				else {
 					handle();
@@ -103,9 +110,9 @@ final class BatchCall {
 		return this.items.stream().anyMatch(BatchItem::hasFailed);
 	}
 
-	private void handleInTransaction(TransactionalRunner transactions) throws Exception {
+	private void handleInTransaction() throws Exception {
 		try {
-			transactions.runBatch(this.items.stream().map(BatchItem::context).toList(), () -> {
+			this.transactions.runBatch(this.items.stream().map(BatchItem::context).toList(), () -> {
 				handle();
 				this.attempts.forEach(Attempt::leaveThread);
 				if (hasFailedItem()) {
@@ -149,10 +156,8 @@ final class BatchCall {
 		}
 	}
 
-	/**
-	 * End the attempts that no commit, timeout or stop has ended.
-	 */
-	List<AttemptResult> end() {
+	@Override
+	public List<AttemptResult> end() {
 		Duration duration = duration();
 		List<AttemptResult> ended = new ArrayList<>();
 		boolean hasCulprit = this.items.stream()
@@ -182,7 +187,7 @@ final class BatchCall {
 		return this.definition.transactional() || !item.isDecided();
 	}
 
-	Duration duration() {
+	private Duration duration() {
 		return this.results.duration();
 	}
 

@@ -121,6 +121,8 @@ final class BatchItem implements JobItem<@Nullable Object> {
 		requireOpen();
 		this.error = Objects.requireNonNull(error, "'error' must not be null");
 		this.decided = true;
+		// now, because a timeout or a stop discards the results of the batch
+		RetryDecision.notePause(error, this.attempt);
 	}
 
 	private void requireOpen() {

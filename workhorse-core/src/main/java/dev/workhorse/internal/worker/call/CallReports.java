@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.call;
 
-import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 import dev.workhorse.PrintableText;
@@ -9,6 +10,7 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.Setback;
 import dev.workhorse.internal.worker.pause.QueuePauses;
+import dev.workhorse.observation.AttemptOutcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,23 +31,24 @@ final class CallReports {
 	/**
 	 * Report a call whose handler has returned, on its thread and outside its
 	 * transaction.
-	 * @param first the first attempt of the call
-	 * @param anySucceeded whether any attempt succeeded
+	 * @param attempts the attempts of the call
 	 * @param results the results that are still to be recorded
 	 */
-	void returned(Attempt first, boolean anySucceeded, List<AttemptResult> results) {
+	void returned(List<Attempt> attempts, List<AttemptResult> results) {
+		Attempt first = attempts.get(0);
 		// A failure handler runs in the queue of its dead letter, and succeeds while the
 		// provider is down.
-		boolean succeeded = anySucceeded && first.definition().failedType() == null;
+		boolean succeeded = anySucceeded(attempts, results) && first.definition().failedType() == null;
 		if (succeeded) {
 			this.pauses.onSuccess(first.queue());
 		}
-		else {
+		else if (attempts.stream().noneMatch((attempt) -> attempt.stage().hasTimedOut())) {
+			// a timeout has counted already
 			countFailure(results);
 		}
 		try {
-			pauseIfRequested(results);
-			if (first.isProbe() && (succeeded || results.stream().allMatch((result) -> result.setback() == null))) {
+			pauseIfRequested(attempts);
+			if (first.isProbe() && (succeeded || showedNothing(first, results))) {
 				this.pauses.endProbe(first.queue(), first.lease(), succeeded);
 			}
 		}
@@ -53,6 +56,19 @@ final class CallReports {
 			logger.warn("Could not update the pause of queue '{}'; the next job tries again: {}",
 					PrintableText.of(first.queue()), DatabaseFailure.cause(ex));
 		}
+	}
+
+	private static boolean anySucceeded(List<Attempt> attempts, List<AttemptResult> results) {
+		for (AttemptResult result : results) {
+			if (result.outcome() == AttemptOutcome.SUCCEEDED) {
+				return true;
+			}
+		}
+		return attempts.stream().anyMatch((attempt) -> attempt.stage().isCommitted() && attempt.suspension() == null);
+	}
+
+	private static boolean showedNothing(Attempt probe, List<AttemptResult> results) {
+		return !probe.stage().wasCutShort() && results.stream().allMatch((result) -> result.setback() == null);
 	}
 
 	/**
@@ -68,18 +84,10 @@ final class CallReports {
 		}
 	}
 
-	private void pauseIfRequested(List<AttemptResult> results) {
-		Attempt requester = null;
-		Duration longest = Duration.ZERO;
-		for (AttemptResult result : results) {
-			Duration pause = (result.setback() != null) ? result.setback().pause() : null;
-			if (pause != null && pause.compareTo(longest) > 0) {
-				requester = result.attempt();
-				longest = pause;
-			}
-		}
-		if (requester != null) {
-			this.pauses.pause(requester.queue(), longest, requester.type(), requester.jobId());
+	private void pauseIfRequested(List<Attempt> attempts) {
+		Attempt requester = Collections.max(attempts, Comparator.comparing(Attempt::requestedPause));
+		if (!requester.requestedPause().isZero()) {
+			this.pauses.pause(requester.queue(), requester.requestedPause(), requester.type(), requester.jobId());
 		}
 	}
 

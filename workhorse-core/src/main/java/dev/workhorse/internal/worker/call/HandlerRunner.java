@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.call;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,8 +51,8 @@ public final class HandlerRunner {
 		this.interceptor = interceptor;
 	}
 
-	void run(BatchCall batch) {
-		batch.run(this.interceptor, this.transactions, this::payload);
+	BatchCall newCall(List<BatchItem> items, BatchResults results) {
+		return new BatchCall(items, results, this.interceptor, this.transactions, this::payload);
 	}
 
 	void fetchPayload(Attempt attempt) {

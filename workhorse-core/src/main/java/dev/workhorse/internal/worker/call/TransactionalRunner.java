@@ -51,51 +51,46 @@ public final class TransactionalRunner {
 	 * @return the result, which is recorded unless the job is to be released
 	 */
 	AttemptResult run(Attempt attempt, Callable<AttemptResult> handler) throws Exception {
-		TransactionStatus status = this.transactionManager.getTransaction(definition(attempt));
 		try {
-			AttemptResult result = handle(List.of(attempt), status, () -> {
+			return commit(List.of(attempt), () -> {
 				this.attempts.transactions().begin(attempt.lease());
-				return handler.call();
-			});
-			// whoever ends the attempt first decides
-			if (!attempt.stage().beginCommit()) {
+				return List.of(handler.call());
+			}).get(0);
+		}
+		catch (AttemptsRollback rollback) {
+			if (attempt.stage().wasCutShort()) {
 				throw new IllegalStateException("The attempt had ended before its handler returned");
 			}
-			AttemptResult recorded = this.attempts.recordWithin(List.of(result)).get(0);
-			this.transactionManager.commit(status);
-			this.held.recorded(recorded);
-			return recorded;
-		}
-		catch (Throwable ex) {
-			rollBack(status, ex);
-			// may be committed all the same, which the recorder finds out
-			attempt.stage().reopen();
-			if (ex instanceof AttemptsRollback rollback) {
-				return releaseUnlessLost(attempt, rollback);
+			if (!rollback.lost().isEmpty()) {
+				throw new IllegalStateException(
+						"The attempt lost its lease, or the handler superseded its own execution "
+								+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
 			}
-			throw ex;
+			return AttemptResult.released(attempt);
 		}
-	}
-
-	private static AttemptResult releaseUnlessLost(Attempt attempt, AttemptsRollback rollback) {
-		if (!rollback.lost().isEmpty()) {
-			throw new IllegalStateException("The attempt lost its lease, or the handler superseded its own execution "
-					+ "within its transaction; use InvokeOptions.latest, or make the handler non-transactional");
-		}
-		return AttemptResult.released(attempt);
 	}
 
 	/**
 	 * Run a batch handler and commit the results of all its items, or none.
 	 */
 	void runBatch(List<Attempt> batch, Callable<List<AttemptResult>> handler) throws Exception {
-		TransactionStatus status = this.transactionManager.getTransaction(definition(batch.get(0)));
+		commit(batch, () -> {
+			this.attempts.transactions().beginBatch(batch.stream().map(Attempt::lease).toList());
+			return handler.call();
+		});
+	}
+
+	/**
+	 * Run a handler in a new transaction, and record its results in it.
+	 * @throws AttemptsRollback if an attempt has ended or lost its lease, or the
+	 * transaction must give way
+	 */
+	private List<AttemptResult> commit(List<Attempt> running, Callable<List<AttemptResult>> handler) throws Exception {
+		TransactionStatus status = this.transactionManager.getTransaction(definition(running.get(0)));
 		try {
-			List<AttemptResult> results = handle(batch, status, () -> {
-				this.attempts.transactions().beginBatch(batch.stream().map(Attempt::lease).toList());
-				return handler.call();
-			});
-			for (Attempt attempt : batch) {
+			List<AttemptResult> results = handle(running, status, handler);
+			for (Attempt attempt : running) {
+				// whoever ends the attempt first decides
 				if (!attempt.stage().beginCommit()) {
 					throw new AttemptsRollback(List.of());
 				}
@@ -103,10 +98,12 @@ public final class TransactionalRunner {
 			List<AttemptResult> recorded = this.attempts.recordWithin(results);
 			this.transactionManager.commit(status);
 			recorded.forEach(this.held::recorded);
+			return recorded;
 		}
 		catch (Throwable ex) {
 			rollBack(status, ex);
-			batch.forEach((each) -> each.stage().reopen());
+			// may be committed all the same, which the recorder finds out
+			running.forEach((attempt) -> attempt.stage().reopen());
 			throw ex;
 		}
 	}

@@ -73,10 +73,14 @@ public final class ResultRecorder extends Loop {
 	}
 
 	/**
-	 * Record the results of one call of a batch handler. Its postponed jobs get one due
-	 * time, so that they run as one batch again.
+	 * Record the results of one call. The postponed jobs of a batch get one due time, so
+	 * that they run as one batch again.
 	 */
 	public void recordTogether(List<AttemptResult> results) {
+		if (results.size() == 1) {
+			record(results.get(0));
+			return;
+		}
 		synchronized (this.together) {
 			results.forEach(this::record);
 		}

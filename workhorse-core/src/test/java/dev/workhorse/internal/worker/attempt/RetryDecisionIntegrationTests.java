@@ -25,18 +25,20 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 	@Test
 	void ordinaryFailureCountsForTheBreakerAndUsesTheAttempt() {
 		assertThat(after(new CompletionException(new IOException()), attempt()).setback())
-			.isEqualTo(new Setback("java.io.IOException", true, null, null));
+			.isEqualTo(new Setback("java.io.IOException", true, null));
 	}
 
 	@Test
 	void postponementIsNoFailureAndPausesOnlyIfAsked() {
 		String type = RetryLaterException.class.getName();
-		assertThat(after(RetryLaterException.withoutAttempt("429", LATER), attempt()).setback())
-			.isEqualTo(new Setback(type, false, LATER, null));
-		assertThat(after(RetryLaterException.pausingQueue("503", LATER), attempt()).setback())
-			.isEqualTo(new Setback(type, false, LATER, LATER));
+		AttemptResult postponed = after(RetryLaterException.withoutAttempt("429", LATER), attempt());
+		assertThat(postponed.setback()).isEqualTo(new Setback(type, false, LATER));
+		assertThat(postponed.attempt().requestedPause()).isZero();
+		AttemptResult pausing = after(RetryLaterException.pausingQueue("503", LATER), attempt());
+		assertThat(pausing.setback()).isEqualTo(new Setback(type, false, LATER));
+		assertThat(pausing.attempt().requestedPause()).isEqualTo(LATER);
 		assertThat(after(new RetryLaterException("503", LATER), attempt()).setback())
-			.isEqualTo(new Setback(type, true, null, null));
+			.isEqualTo(new Setback(type, true, null));
 	}
 
 	@Test

@@ -84,7 +84,7 @@ class BatchOverflowIntegrationTests extends AbstractPartsTests {
 	@Test
 	void progressOfAnItemSharesTheMemoryOfItsCall() {
 		Attempt attempt = attempt();
-		attempt.enterBatch(Collections.nCopies(HeapShare.CALL / 100, attempt));
+		attempt.enterThread(Collections.nCopies(HeapShare.CALL / 100, attempt));
 		attempt.progress("1".repeat(90));
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> attempt.progress("1".repeat(200)));
 	}

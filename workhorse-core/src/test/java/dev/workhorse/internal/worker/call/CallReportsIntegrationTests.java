@@ -12,6 +12,7 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,6 +70,55 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		}));
 		runBatch(3);
 		assertThat(select("select until from workhorse.queue_control").value()).isEqualTo(at(9));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void pauseThatAnItemRequestedOutlastsACutOfItsBatch(Cut cut) {
+		handle(batchOf(5, (items) -> {
+			items.get(0).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(9)));
+			switch (cut) {
+				case STOP_OF_ANOTHER_ITEM -> ((Attempt) items.get(1).context()).abandon();
+				case STOP -> this.held.all().forEach(Attempt::abandon);
+				case TIMEOUT -> fireTimer();
+			}
+			// too late
+			items.get(1).fail(RetryLaterException.pausingQueue("503", MINUTE));
+		}).executionTimeout(Duration.ofHours(1)));
+		runBatch(2);
+		assertThat(select("select until from workhorse.queue_control").value()).isEqualTo(at(9));
+	}
+
+	@Test
+	void successCountsAlthoughAnotherItemWasCutShort() {
+		handle(batchOf(5, (items) -> ((Attempt) items.get(1).context()).abandon()));
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		runBatch(2);
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		assertThat(opens()).isFalse();
+	}
+
+	@Test
+	void batchCountsOnceIfItsHandlerReturnsWhileItsTimeoutEndsTheItems() {
+		handle(batchOf(5, (items) -> {
+			((Attempt) items.get(0).context()).stage().timeOut();
+			this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+			items.get(1).fail(new IOException());
+		}));
+		runBatch(2);
+		assertThat(opens()).isFalse();
+	}
+
+	@Test
+	void probeThatTimesOutLeavesTheNextOneAsPlanned() {
+		handle(work((payload, job) -> {
+			fireTimer();
+			return payload;
+		}).executionTimeout(Duration.ofHours(1)));
+		Attempt probe = probe();
+		pause("probe_at = ?, probed = ?, probe_fence = ?", at(9), List.of(probe.jobId()), probe.lease().fence());
+		this.runner.run(probe);
+		assertThat(probeAt()).isEqualTo(at(9));
 	}
 
 	@Test
@@ -158,6 +208,12 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	private boolean opens() {
 		this.pauses.storeOpening("q");
 		return this.database.count("queue_control") > 0;
+	}
+
+	enum Cut {
+
+		STOP_OF_ANOTHER_ITEM, STOP, TIMEOUT
+
 	}
 
 }

@@ -128,7 +128,7 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 		attempt.stage().begin();
 		this.held.cancel(attempt, interrupt);
 		assertThat(Thread.interrupted()).as("before the handler is on its thread").isFalse();
-		attempt.thread().enter(List.of());
+		attempt.enterThread(List.of(attempt));
 		this.held.cancel(attempt, interrupt);
 		assertThat(Thread.interrupted()).isEqualTo(interrupt);
 		this.held.cancel(attempt, interrupt);
@@ -139,7 +139,7 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 	void batchIsInterruptedOnceNoJobNeedsItsHandler() {
 		List<Attempt> batch = List.of(attempt(), attempt());
 		batch.forEach((attempt) -> attempt.stage().begin());
-		batch.forEach((attempt) -> attempt.enterBatch(batch));
+		batch.forEach((attempt) -> attempt.enterThread(batch));
 		this.held.cancel(batch.get(0), true);
 		assertThat(Thread.interrupted()).isFalse();
 		batch.get(1).stage().end();
@@ -151,7 +151,7 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 	void threadThatTheHandlerHasLeftIsNotInterrupted() {
 		Attempt attempt = attempt();
 		AttemptThread thread = attempt.thread();
-		thread.enter(List.of());
+		attempt.enterThread(List.of(attempt));
 		thread.interrupt();
 		attempt.leaveThread();
 		thread.interrupt();

@@ -59,7 +59,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		for (Attempt attempt : holdAll()) {
 			attempt.stage().begin();
 			this.recorder.record(new AttemptResult(attempt, AttemptOutcome.RETRIED, null, "{}", MINUTE, Duration.ZERO,
-					null, (postponed) ? new Setback("429", false, MINUTE, null) : null));
+					null, (postponed) ? new Setback("429", false, MINUTE) : null));
 		}
 		this.recorder.runOnce();
 		assertThat(this.held.all()).hasSize(left);
