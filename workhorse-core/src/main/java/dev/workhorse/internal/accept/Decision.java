@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  * @param reason why a debounced request was not taken, {@code null} if it was
  * @param payloadDiffers whether the request was not taken although its payload is a new
  * one
+ * @param erased whether the request was dropped because an erased job holds its key
  * @param refusal why the request is refused, {@code null} if it is not
  */
 record Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,
-		@Nullable NonReplaceableReason reason, boolean payloadDiffers, @Nullable Refusal refusal) {
+		@Nullable NonReplaceableReason reason, boolean payloadDiffers, boolean erased, @Nullable Refusal refusal) {
 
 	Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis) {
-		this(outcome, jobId, dueMillis, null, null, false);
+		this(outcome, jobId, dueMillis, null, null, false, false, null);
 	}
 
-	Decision(RequestOutcome outcome, UUID jobId, @Nullable Long dueMillis, @Nullable UUID supersededId,
-			@Nullable NonReplaceableReason reason, boolean payloadDiffers) {
-		this(outcome, jobId, dueMillis, supersededId, reason, payloadDiffers, null);
+	Decision byErasedJob() {
+		return new Decision(this.outcome, this.jobId, null, null, this.reason, false, true, null);
 	}
 
 	/**

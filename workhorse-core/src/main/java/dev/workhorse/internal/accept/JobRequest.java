@@ -76,7 +76,7 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 		RequestKey held = Objects.requireNonNull(this.key);
 		if (earlier.content == null) {
 			// An erased job has no content, so any request counts as its repeat.
-			return held.repeated(jobId);
+			return held.repeated(jobId).byErasedJob();
 		}
 		RequestContent own = Objects.requireNonNull(this.content);
 		List<String> fields = own.differences(earlier.content);
@@ -88,8 +88,8 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 		EnqueueKey key = Objects.requireNonNull(held.key());
 		Conflict conflict = new Conflict(key.scope(), key.preview(), held.digest().text(), key.length(), jobId, fields,
 				pointers);
-		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false, new Decision.Refusal(conflict,
-				ConflictCauses.advice(conflict, earlier.content.payload(), own.payload())));
+		return new Decision(RequestOutcome.CONFLICT, jobId, null, null, null, false, false, new Decision.Refusal(
+				conflict, ConflictCauses.advice(conflict, earlier.content.payload(), own.payload())));
 	}
 
 	/**

@@ -50,7 +50,10 @@ public final class PostgresConductor implements Conductor {
 	@Override
 	public @Nullable UUID invoke(String task, @Nullable Object payload, InvokeOptions options) {
 		Decision decision = decide(task, payload, options);
-		if (decision.outcome() == RequestOutcome.RETAINED) {
+		if (decision.erased()) {
+			this.transaction.afterCommit(() -> this.untaken.logErased(task, decision.jobId()));
+		}
+		else if (decision.outcome() == RequestOutcome.RETAINED) {
 			this.transaction.afterCommit(() -> this.untaken.log(task, decision.payloadDiffers(),
 					"An invoke ran nothing, because the execution of its dedupe key has finished; use "
 							+ "InvokeOptions.latest to always run the last invoke, or check the outcome "

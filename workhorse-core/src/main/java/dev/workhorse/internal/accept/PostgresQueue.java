@@ -51,7 +51,10 @@ public final class PostgresQueue implements Queue {
 		Decision decision = decide(type, payload, options);
 		this.advice.checkFollowUp(type, options);
 		NonReplaceableReason reason = decision.reason();
-		if (reason != null) {
+		if (decision.erased()) {
+			this.transaction.afterCommit(() -> this.untaken.logErased(type, decision.jobId()));
+		}
+		else if (reason != null) {
 			String cure = (reason == NonReplaceableReason.INCOMPATIBLE_KEY_MODE)
 					? "its key is held in another mode; give each use of a key its own scope"
 					: "it came too late; use Debounce.followUp to always run the last request";

@@ -217,7 +217,7 @@ final class PostgresRequests {
 		return Answer.of(new Decision(
 				(reason != null) ? RequestOutcome.NON_REPLACEABLE : Labeled.of(RequestOutcome.class, outcome),
 				row.getObject("job_id", UUID.class), dueMillis(row), row.getObject("superseded_id", UUID.class), reason,
-				row.getBoolean("payload_differs")));
+				row.getBoolean("payload_differs"), row.getBoolean("erased"), null));
 	}
 
 	private static Answer held(JobRequest request, ResultSet row) throws SQLException {

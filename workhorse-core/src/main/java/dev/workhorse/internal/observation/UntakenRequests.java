@@ -1,5 +1,7 @@
 package dev.workhorse.internal.observation;
 
+import java.util.UUID;
+
 import dev.workhorse.PrintableText;
 import org.slf4j.Logger;
 
@@ -14,6 +16,8 @@ public final class UntakenRequests {
 
 	private final Repeats repeats = new Repeats();
 
+	private final Repeats erasedRepeats = new Repeats();
+
 	public UntakenRequests(Logger logger) {
 		this.logger = logger;
 	}
@@ -25,7 +29,20 @@ public final class UntakenRequests {
 	 * @param message what happened, and what to do about it
 	 */
 	public void log(String type, boolean payloadDiffers, String message) {
-		if (payloadDiffers && this.repeats.count(type) == 0) {
+		write(type, payloadDiffers && this.repeats.count(type) == 0, message);
+	}
+
+	/**
+	 * Log a request that an erased job has dropped. It may have been a new one, since
+	 * nothing is left to compare it with.
+	 */
+	public void logErased(String type, UUID jobId) {
+		write(type, this.erasedRepeats.count(type) == 0, "Dropped a request, because the erased job " + jobId
+				+ " holds its key. If new work must run under that key, free it with Jobs.releaseKeyOf or on the job's page");
+	}
+
+	private void write(String type, boolean warn, String message) {
+		if (warn) {
 			this.logger.warn("{} (job type '{}'; logged once an hour)", message, PrintableText.of(type));
 		}
 		else {

@@ -39,8 +39,9 @@ public final class JobErasure {
 		this.session.jdbc().forEachRow(CHECK_ERASURE, new MapSqlParameterSource(), (row) -> {
 			String oldNode = row.getString("old_node");
 			if (oldNode != null) {
-				throw new InvalidRequestException("action", "requested after you have upgraded or stopped node "
-						+ oldNode + ", which could store data again", "erase");
+				throw new InvalidRequestException("action",
+						"requested after you have upgraded or stopped node " + oldNode,
+						"requested while that node could store the erased data again");
 			}
 			// An older snapshot would hide steps and children that were stored since.
 			String isolation = row.getString("isolation");

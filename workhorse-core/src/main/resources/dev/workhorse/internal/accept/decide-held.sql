@@ -40,12 +40,9 @@ select
   coalesce(replaced_run.delay_ms, extract(epoch from started.run_at - accepted.created_at) * 1000) as delay_ms,
   case
     when decided.outcome in ('not_pending', 'window_elapsed_pending', 'incompatible_key_mode', 'retained')
-    then (
-      select job.payload <> cast(request.payload as jsonb) and job.options -> 'erased' is null
-      from workhorse.job
-      where job.id = held.id
-    )
-  end as payload_differs
+    then (select job.payload <> cast(request.payload as jsonb) from workhorse.job where job.id = held.id)
+  end as payload_differs,
+  judged.erased and decided.outcome in ('not_pending', 'retained') as erased
 from request
 left join held on held.ord = request.ord
 left join judged on judged.ord = request.ord

@@ -13,7 +13,6 @@ import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.internal.worker.Logs;
-import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -149,13 +148,10 @@ class HeldKeyDecisionsIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void changedPayloadIsWarnedOfUnlessTheHolderWasErased() {
-		InvokeOptions erased = InvokeOptions.dedupeKey("erased");
-		apply(BulkAction.erase(), invoke("work", erased));
+	void onlyAChangedPayloadIsWarnedOf() {
 		invoke("work", InvokeOptions.dedupeKey("done"));
 		runDue();
 		try (Logs logs = new Logs()) {
-			invoke("work", erased);
 			invoke("work", InvokeOptions.dedupeKey("done"));
 			assertThat(logs.containing("WARN")).isEmpty();
 			this.node.conductor().invoke("work", "changed", InvokeOptions.dedupeKey("done"));

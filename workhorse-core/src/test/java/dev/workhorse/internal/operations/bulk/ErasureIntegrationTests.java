@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
@@ -24,6 +25,7 @@ import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.operations.AbstractRecoveryTests;
 import dev.workhorse.internal.operations.AbstractRecoveryTests.Recovery;
+import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
@@ -99,6 +101,40 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 		assertThat(payloads()).containsExactlyInAnyOrder("null", "\"bob\"");
 		assertThat(this.jobs.releaseKeyOf(first, GRACE)).isTrue();
 		assertThat(this.node.queue().enqueue("work", "new", options)).isNotEqualTo(first);
+	}
+
+	@ParameterizedTest
+	@MethodSource("requestUnderAHeldKeyIsARepeat")
+	void enqueueThatAnErasedJobDropsWarnsOnce(EnqueueOptions options) {
+		assertWarnsOnce(() -> this.node.queue().enqueue("work", "ada", options),
+				() -> this.node.queue().enqueueWithResult("work", "bob", options));
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void invokeThatAnErasedJobDropsWarnsOnce(InvokeOptions options) {
+		assertWarnsOnce(() -> this.node.conductor().invoke("work", "ada", options),
+				() -> this.node.conductor().invokeWithResult("work", "bob", options));
+	}
+
+	static Stream<InvokeOptions> invokeThatAnErasedJobDropsWarnsOnce() {
+		return Stream.of(InvokeOptions.dedupeKey("hook-1"), InvokeOptions.latest("hook-1"),
+				InvokeOptions.debounce(HOUR, "hook-1"));
+	}
+
+	private void assertWarnsOnce(Supplier<UUID> withId, Runnable withOutcome) {
+		UUID job = withId.get();
+		erase(job);
+		try (Logs logs = new Logs()) {
+			withOutcome.run();
+			assertThat(logs.warnings()).isEmpty();
+			withId.get();
+			withId.get();
+			assertThat(logs.warnings()).singleElement()
+				.asString()
+				.contains("the erased job " + job, "releaseKeyOf", "'work'")
+				.doesNotContain("hook-1");
+		}
 	}
 
 	static Stream<EnqueueOptions> requestUnderAHeldKeyIsARepeat() {
@@ -267,7 +303,8 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 				values (gen_random_uuid(), 'old', '{}', '{}', '{}', '{}', 1, workhorse.clock(), 'infinity')
 				""");
 		try {
-			assertRefused(() -> erase(job), "upgraded or stopped node old");
+			assertRefused(() -> erase(job), "must be requested after you have upgraded or stopped node old "
+					+ "but was requested while that node could store the erased data again;");
 			assertRefused(() -> this.jobs.proceedBulk(count.id(), GRACE), "upgraded or stopped node old");
 		}
 		finally {
