@@ -102,6 +102,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 
 	private static ObjectMapper strictCopy(ObjectMapper lenient) {
 		ObjectMapper strict = lenient.copy()
+			.registerModule(new Jackson2TypedDates())
 			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)

@@ -54,6 +54,12 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 		hints.reflection()
 			.registerTypeIfPresent(classLoader, "org.springframework.orm.jpa.JpaTransactionManager",
 					(type) -> type.withMethod("getDataSource", List.of(), ExecutableMode.INVOKE));
+		// these tell whether the message of a constraint can quote an answer
+		hints.reflection()
+			.registerTypeIfPresent(classLoader, "jakarta.validation.ConstraintViolation",
+					(type) -> type.withMethod("getConstraintDescriptor", List.of(), ExecutableMode.INVOKE))
+			.registerTypeIfPresent(classLoader, "jakarta.validation.metadata.ConstraintDescriptor",
+					(type) -> type.withMethod("getAttributes", List.of(), ExecutableMode.INVOKE));
 	}
 
 }

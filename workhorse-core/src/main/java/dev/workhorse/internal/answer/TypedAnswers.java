@@ -8,6 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.validation.Validator;
@@ -18,6 +20,8 @@ import org.springframework.validation.Validator;
  * a member that does not fit is a mistake.
  */
 public final class TypedAnswers {
+
+	private static final Logger logger = LoggerFactory.getLogger(TypedAnswers.class);
 
 	private final PayloadCodec codec;
 
@@ -42,8 +46,27 @@ public final class TypedAnswers {
 	 * say, because constructors and deserializers can have rules of their own, and then
 	 * the validator.
 	 * @return what is wrong and what is expected, or {@code null} if it is an answer
+	 * @throws RuntimeException if the check met an outage, which says nothing about the
+	 * answer
 	 */
 	public @Nullable DiscardReason findProblem(String json, Class<?> type) {
+		try {
+			return check(json, type);
+		}
+		// Kotlin throws checked exceptions without declaring them.
+		catch (Exception | AssertionError | StackOverflowError ex) {
+			if (Outages.caused(ex)) {
+				throw ex;
+			}
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			logger.warn("Discarded an answer because the check of {} threw. Let its constraints and "
+					+ "deserializers cope with any value, including null", type.getTypeName(), ex);
+			return new DiscardReason("cannot check it as %s, because the check threw %s; complete or correct the answer"
+				.formatted(type.getTypeName(), cause.getClass().getSimpleName()), null);
+		}
+	}
+
+	private @Nullable DiscardReason check(String json, Class<?> type) {
 		Optional<AnswerProblem> problem = schema(type).findProblem(json);
 		if (problem.isPresent()) {
 			return new DiscardReason("cannot read it as %s: %s".formatted(type.getTypeName(), problem.get().text()),
@@ -60,7 +83,7 @@ public final class TypedAnswers {
 			return (TypeSchemas.needsValue(type))
 					? new DiscardReason("got nothing instead of " + type.getTypeName(), null) : null;
 		}
-		return (this.constraints != null) ? this.constraints.findProblem(answer, type, json) : null;
+		return (this.constraints != null) ? this.constraints.findProblem(answer, type) : null;
 	}
 
 	private DiscardReason unreadable(Class<?> type, PayloadException ex) {

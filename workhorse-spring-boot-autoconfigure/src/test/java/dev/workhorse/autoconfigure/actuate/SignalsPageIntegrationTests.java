@@ -5,8 +5,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.Period;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -35,6 +38,7 @@ import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.workflow.SignalWait;
 import dev.workhorse.workflow.Workflows;
+import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.Max;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -75,7 +79,8 @@ class SignalsPageIntegrationTests {
 			.codec(new Jackson2PayloadCodec(JsonMapper.builder()
 				.findAndAddModules()
 				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+				.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+						SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
 				.build()))
 			.answerValidator(new AnswerValidator(page.context().getAutowireCapableBeanFactory()))
 			.handler(HandlerDefinition.of("refund", Object.class,
@@ -83,6 +88,10 @@ class SignalsPageIntegrationTests {
 			.handler(HandlerDefinition.of("expense.approve", Object.class,
 					(expense, job) -> job.awaitSignal("manager", "review", Decision.class, DAYS).amount() + " and "
 							+ job.awaitSignal("finance", "review", Decision.class, DAYS).amount()))
+			.handler(HandlerDefinition.of("verdict", Object.class,
+					(request, job) -> job.awaitSignal("review", Verdict.class, DAYS).name()))
+			.handler(HandlerDefinition.of("visit", Object.class,
+					(request, job) -> job.awaitSignal("review", Visit.class, DAYS).toString()))
 			.build();
 		worker.start();
 	}
@@ -226,13 +235,58 @@ class SignalsPageIntegrationTests {
 		assertThat(post(job, "'key': 'k', 'payload': {'amount': 1}")).contains("replayed");
 		assertThat(post(job, "'key': 'k', 'payload': '1'")).contains("conflict");
 		assertThat(post(job, "'step': 'manager'")).contains("not-waiting");
-		assertThat(post(job, "'payload': 'yes'")).startsWith("400").contains("'payload' must be JSON");
+		assertThat(post(job, "'payload': 'yes'")).startsWith("400").contains("'payload' must be an object");
+		assertThat(post(job, "'payload': '{yes'")).startsWith("400").contains("'payload' must be JSON");
 		assertThat(post(job, "'paylod': '{}'")).startsWith("400").contains("'paylod' is not supported");
 		assertThat(post(UUID.randomUUID(), "'payload': '{}'")).startsWith("404");
 		Jobs jobs = page.bean(Jobs.class);
 		jobs.cancel(job, new Audit("operator", "test"));
 		assertThat(post(job, "'payload': '{}'")).contains("already-finished");
 		assertThat(jobs.timeline(job)).extracting(TimelineEntry::kind).containsOnlyOnce("signal");
+	}
+
+	@Test
+	void wordWithoutQuotesAnswersAnAwaitedEnum() throws Exception {
+		UUID posted = ask("verdict");
+		assertThat(post(posted, "'payload': 'MAYBE'")).startsWith("400").contains("APPROVED", "REJECTED");
+		assertThat(post(posted, "'payload': 'APPROVED'")).contains("accepted");
+		assertThat(this.workflows.await(posted, String.class, Polling.TIMEOUT)).isEqualTo("APPROVED");
+		UUID typed = ask("verdict");
+		Browser browser = page.open("job/" + typed);
+		browser.click("Answer…");
+		browser.click("Edit as JSON");
+		browser.fill("Answer (JSON)", "rejected");
+		page.confirm("Send the answer");
+		assertThat(this.workflows.await(typed, String.class, Polling.TIMEOUT)).isEqualTo("REJECTED");
+	}
+
+	@Test
+	void formReadsShortDurationsAndWordsButNoImpossibleAnswer() throws Exception {
+		UUID job = ask("visit");
+		Browser browser = page.open("job/" + job);
+		browser.click("Answer…");
+		browser.fill("length", "90m");
+		browser.fill("notice", "2d 4h");
+		browser.fill("repeat", "2w");
+		browser.fill("note", "approved");
+		page.confirm("Send the answer");
+		browser.awaitText("the check threw NullPointerException");
+		awaitStep(job, "review");
+		browser.fill("day", "31.02.2030");
+		browser.click("Send the answer");
+		browser.awaitText("day is not accepted: \"31.02.2030\" is not a valid LocalDate");
+		page.inspect("signal-date");
+		awaitStep(job, "review");
+		browser.fill("day", "28.02.2030");
+		browser.click("Send the answer");
+		assertThat(this.workflows.await(job, String.class, Polling.TIMEOUT))
+			.isEqualTo("Visit[length=PT1H30M, notice=PT52H, repeat=P14D, note=approved, day=2030-02-28]");
+	}
+
+	private UUID ask(String type) {
+		UUID job = page.bean(Queue.class).enqueue(type, 1);
+		awaitStep(job, "review");
+		return job;
 	}
 
 	private UUID refund(String customer) {
@@ -274,6 +328,16 @@ class SignalsPageIntegrationTests {
 
 		Review {
 			Assert.isTrue(amount.signum() >= 0, "'amount' must not be negative");
+		}
+
+	}
+
+	record Visit(Duration length, Duration notice, Period repeat, Object note,
+			@JsonFormat(pattern = "dd.MM.yyyy") @Nullable LocalDate day) {
+
+		@AssertTrue
+		boolean isOnAWeekday() {
+			return this.day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0;
 		}
 
 	}

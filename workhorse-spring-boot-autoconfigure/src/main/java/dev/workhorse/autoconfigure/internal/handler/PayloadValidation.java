@@ -5,11 +5,11 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.answer.PayloadErrors;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ObjectUtils;
-import org.springframework.validation.BeanPropertyBindingResult;
 import org.springframework.validation.BindingResult;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
@@ -48,7 +48,7 @@ record PayloadValidation(Validator validator, Object[] hints) {
 		if (payload == null) {
 			return;
 		}
-		BindingResult result = new BeanPropertyBindingResult(payload, "payload");
+		BindingResult result = new PayloadErrors(payload);
 		if (this.validator instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
 			smart.validate(payload, result, this.hints);
 		}

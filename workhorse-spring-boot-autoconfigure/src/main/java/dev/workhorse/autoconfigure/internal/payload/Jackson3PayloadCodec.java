@@ -126,6 +126,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private static JsonMapper strictCopy(JsonMapper lenient, boolean setsFinalFields) {
 		return lenient.rebuild()
+			.addModule(new Jackson3TypedDates())
 			.configure(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, setsFinalFields)
 			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

@@ -2,6 +2,7 @@
 // does not fit is sent as it was typed.
 
 import { html, useState } from './preact.js';
+import { problemOf, typedJson, typedText } from './answer-text.js';
 
 /**
  * @typedef {{ type?: string | string[], format?: string, enum?: unknown[], properties?: Record<string, Schema>, required?: string[],
@@ -52,10 +53,10 @@ export function toJson(schema, draft, required) {
   if (kind === 'list') {
     return `[${(draft ?? []).map((/** @type {Draft} */ item) => toJson(schema.items ?? {}, item, true) ?? 'null').join(', ')}]`;
   }
-  if (!draft || kind === 'choice' || kind === 'json' || (kind === 'number' && JSON_NUMBER.test(draft.trim()))) {
+  if (!draft || kind === 'choice' || (kind === 'number' && JSON_NUMBER.test(draft.trim()))) {
     return draft || undefined;
   }
-  return JSON.stringify(schema.format === 'date-time' ? new Date(draft) : draft);
+  return kind === 'json' ? typedJson(draft, schema) : JSON.stringify(typedText(draft, schema));
 }
 
 /** @type {(draft: Draft) => boolean} */
@@ -105,7 +106,10 @@ function complaintAbout({ schema, label, path, refused }) {
  * @param {object} shared
  */
 function control(kind, { schema, onChange }, shared) {
-  const change = (/** @type {Input} */ { target }) => onChange(target.value);
+  const change = (/** @type {Input} */ { target }) => {
+    target.setCustomValidity(problemOf(target.value, kind === 'json' ? kind : schema.format));
+    onChange(target.value);
+  };
   if (kind === 'choice') {
     const choices = (schema.enum ?? [true, false]).filter((choice) => choice !== null).map((choice) => ({
       json: JSON.stringify(choice), text: typeof choice === 'string' ? choice : JSON.stringify(choice),
@@ -116,25 +120,11 @@ function control(kind, { schema, onChange }, shared) {
       </select>`;
   }
   if (kind === 'json') {
-    return html`<textarea ...${shared} rows="3" spellcheck=${false} onInput=${(/** @type {Input} */ event) => change(requireSyntax(event))} />`;
+    return html`<textarea ...${shared} rows="3" spellcheck=${false} onInput=${change} />`;
   }
   // Not type="number", which silently drops a decimal comma in some languages.
   return html`<input ...${shared} type=${INPUT_TYPES[schema.format ?? ''] ?? 'text'} placeholder=${schema.examples?.[0]}
     autocomplete="off" onInput=${change} />`;
-}
-
-/**
- * The text becomes part of a larger one, so it must be one JSON value.
- * @param {Input} event
- */
-function requireSyntax(event) {
-  try {
-    JSON.parse(event.target.value || 'null');
-    event.target.setCustomValidity('');
-  } catch {
-    event.target.setCustomValidity('Enter JSON, such as {"approved": true} or "text" in quotes.');
-  }
-  return event;
 }
 
 /**

@@ -3,6 +3,7 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { mayAct } from './access.js';
 import { Field, Members, kindOf, toJson } from './answer-form.js';
+import { typedJson } from './answer-text.js';
 import { get, post } from './api.js';
 import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
 import { announce } from './question.js';
@@ -141,7 +142,7 @@ function AnswerForm({ wait, schema, close }) {
     const audit = submitted(event);
     setState({ busy: true });
     try {
-      announce(await send(wait, { ...audit, payload: json ?? toJson(schema, draft, true) ?? 'null' }));
+      announce(await send(wait, { ...audit, payload: (json ? typedJson(json, schema) : toJson(schema, draft, true)) ?? 'null' }));
       close();
     } catch (failure) {
       setState({ error: failure });

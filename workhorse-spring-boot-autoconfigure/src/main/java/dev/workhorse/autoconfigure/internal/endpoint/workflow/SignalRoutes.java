@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.workflow;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -32,6 +33,8 @@ public final class SignalRoutes {
 		.enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
 		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 		.build();
+
+	private static final Pattern START_OF_JSON = Pattern.compile("\\s*[{\\[\"]");
 
 	private static final Parameter<String> SIGNAL = Parameter.text("signal");
 
@@ -110,11 +113,18 @@ public final class SignalRoutes {
 		return options.audit(request.audit()).refuseIfUnreadable();
 	}
 
+	// The payload is JSON text if it can be, so "1" is a number and "APPROVED" is text.
 	private static @Nullable Object parse(@Nullable String json) {
+		if (json == null) {
+			return null;
+		}
 		try {
-			return (json != null) ? JSON.readValue(json, Object.class) : null;
+			return JSON.readValue(json, Object.class);
 		}
 		catch (JsonProcessingException ex) {
+			if (!START_OF_JSON.matcher(json).lookingAt()) {
+				return json;
+			}
 			throw Refusal.of("payload", "must be JSON text, such as {\"approved\": true}");
 		}
 	}

@@ -1,0 +1,89 @@
+package dev.workhorse.internal.answer;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.MissingResourceException;
+import java.util.Objects;
+import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
+import org.springframework.validation.ObjectError;
+
+/**
+ * Recognizes the messages that cannot reveal an answer in any spelling: each of their
+ * words stands in the declaration of their constraint. Bean Validation is optional, so it
+ * is read by reflection.
+ */
+final class DeclaredMessages {
+
+	private static final List<String> BUNDLES = List.of("ValidationMessages",
+			"org.hibernate.validator.ValidationMessages");
+
+	private static final Pattern KEY = Pattern.compile("\\{([^{}]+)}");
+
+	private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
+	private DeclaredMessages() {
+	}
+
+	static boolean isDeclared(ObjectError error, String message) {
+		try {
+			Object constraint = get(error.unwrap(Object.class), "jakarta.validation.ConstraintViolation",
+					"getConstraintDescriptor");
+			Map<?, ?> attributes = (Map<?, ?>) get(constraint, "jakarta.validation.metadata.ConstraintDescriptor",
+					"getAttributes");
+			// A message in a bundle may name another.
+			String template = resolve(resolve(String.valueOf(attributes.get("message"))));
+			Set<String> declared = Stream
+				.concat(Stream.of(template), attributes.values().stream().map(ObjectUtils::nullSafeToString))
+				.flatMap(DeclaredMessages::words)
+				.collect(Collectors.toSet());
+			return !template.contains("validatedValue") && words(message).allMatch(declared::contains);
+		}
+		catch (ReflectiveOperationException | IllegalArgumentException ex) {
+			// It comes from another kind of validator, whose code may have put anything
+			// in it.
+			return false;
+		}
+	}
+
+	private static Object get(Object target, String type, String getter) throws ReflectiveOperationException {
+		Method method = ClassUtils.forName(type, target.getClass().getClassLoader()).getMethod(getter);
+		return Objects.requireNonNull(method.invoke(target));
+	}
+
+	private static String resolve(String template) {
+		return KEY.matcher(template)
+			.replaceAll((key) -> Matcher.quoteReplacement(BUNDLES.stream()
+				.flatMap((bundle) -> lookUp(bundle, key.group(1)))
+				.findFirst()
+				.orElse(key.group())));
+	}
+
+	private static Stream<String> lookUp(String bundle, String key) {
+		try {
+			return Stream.of(
+					ResourceBundle
+						.getBundle(bundle, LocaleContextHolder.getLocale(),
+								Objects.requireNonNull(ClassUtils.getDefaultClassLoader()))
+						.getString(key));
+		}
+		catch (MissingResourceException ex) {
+			return Stream.empty();
+		}
+	}
+
+	private static Stream<String> words(String text) {
+		return WORD.matcher(text).results().map(MatchResult::group);
+	}
+
+}

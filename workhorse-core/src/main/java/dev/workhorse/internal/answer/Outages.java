@@ -1,0 +1,39 @@
+package dev.workhorse.internal.answer;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.workhorse.handler.RetryLaterException;
+
+/**
+ * Recognizes the failures of a validator that lie with a database or service that it
+ * asks. The same answer may pass at the next attempt, so it must be kept.
+ */
+final class Outages {
+
+	/** Names, because some of these classes may be absent. */
+	private static final Set<String> TYPES = Set.of("java.io.InterruptedIOException", "java.lang.InterruptedException",
+			"java.net.SocketException", "java.net.UnknownHostException", "java.net.http.HttpTimeoutException",
+			"java.sql.SQLRecoverableException", "java.sql.SQLTransientException",
+			"java.util.concurrent.TimeoutException", "org.springframework.beans.factory.BeanCreationException",
+			"org.springframework.dao.DataAccessResourceFailureException",
+			"org.springframework.dao.RecoverableDataAccessException",
+			"org.springframework.dao.TransientDataAccessException",
+			"org.springframework.transaction.TransactionException",
+			"org.springframework.web.client.HttpServerErrorException",
+			"org.springframework.web.client.ResourceAccessException", RetryLaterException.class.getName());
+
+	private static final int MAX_CAUSES = 20;
+
+	private Outages() {
+	}
+
+	static boolean caused(Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.limit(MAX_CAUSES)
+			.flatMap((cause) -> Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass))
+			.anyMatch((type) -> TYPES.contains(type.getName()));
+	}
+
+}

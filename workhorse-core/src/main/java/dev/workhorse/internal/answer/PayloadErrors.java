@@ -1,0 +1,50 @@
+package dev.workhorse.internal.answer;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeansException;
+import org.springframework.validation.BeanPropertyBindingResult;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
+
+/**
+ * Collects the violations of a payload or answer, in time that is linear in their number.
+ */
+@SuppressWarnings("serial")
+public final class PayloadErrors extends BeanPropertyBindingResult {
+
+	private final Map<String, FieldError> firstOfField = new HashMap<>();
+
+	public PayloadErrors(Object payload) {
+		super(payload, "payload", false, 0);
+	}
+
+	@Override
+	public void addError(ObjectError error) {
+		super.addError(error);
+		if (error instanceof FieldError field) {
+			this.firstOfField.putIfAbsent(field.getField(), field);
+		}
+	}
+
+	// Spring asks this for each violation, and would search all earlier ones.
+	@Override
+	public @Nullable FieldError getFieldError(String field) {
+		return (field.endsWith("*")) ? super.getFieldError(field) : this.firstOfField.get(fixedField(field));
+	}
+
+	// Spring reads each rejected value through getters, which a class need not have.
+	@Override
+	protected @Nullable Object getActualFieldValue(String field) {
+		try {
+			return super.getActualFieldValue(field);
+		}
+		catch (BeansException ex) {
+			return null;
+		}
+	}
+
+}

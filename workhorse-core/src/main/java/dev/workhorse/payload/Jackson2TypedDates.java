@@ -1,0 +1,124 @@
+package dev.workhorse.payload;
+
+import java.io.IOException;
+import java.text.DateFormat;
+import java.text.SimpleDateFormat;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.ClassUtil;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the check of {@link TypedDates} to Jackson 2's own deserializers, and leaves those
+ * of the application alone.
+ */
+final class Jackson2TypedDates extends SimpleModule {
+
+	Jackson2TypedDates() {
+		super("workhorse-typed-dates");
+	}
+
+	@Override
+	public void setupModule(SetupContext context) {
+		context.addBeanDeserializerModifier(new ByType());
+		context.insertAnnotationIntrospector(new ByAnnotation());
+	}
+
+	private static final class ByType extends BeanDeserializerModifier {
+
+		@Override
+		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
+				JsonDeserializer<?> deserializer) {
+			return (TypedDates.isChecked(bean.getBeanClass())
+					&& deserializer.getClass().getName().startsWith("com.fasterxml.jackson."))
+							? new Exact(deserializer, JsonFormat.Value.empty()) : deserializer;
+		}
+
+	}
+
+	/**
+	 * No modifier sees a deserializer that a member names.
+	 */
+	private static final class ByAnnotation extends NopAnnotationIntrospector {
+
+		@Override
+		public @Nullable Object findDeserializer(Annotated member) {
+			JsonDeserialize declared = member.getAnnotation(JsonDeserialize.class);
+			if (declared == null || !declared.using().getName().startsWith("com.fasterxml.jackson.datatype.jsr310.")) {
+				return null;
+			}
+			return new Exact(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
+		}
+
+	}
+
+	private static final class Exact extends DelegatingDeserializer {
+
+		private final JsonFormat.Value format;
+
+		Exact(JsonDeserializer<?> lenient, JsonFormat.Value format) {
+			super(lenient);
+			this.format = format;
+		}
+
+		@Override
+		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> lenient) {
+			return new Exact(lenient, this.format);
+		}
+
+		@Override
+		public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
+				throws JsonMappingException {
+			return new Exact(
+					context.handleSecondaryContextualization(getDelegatee(), property,
+							context.constructType(handledType())),
+					findFormatOverrides(context, property, handledType()));
+		}
+
+		@Override
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
+					? parser.getText() : "";
+			Object value = super.deserialize(parser, context);
+			if (value == null || this.format.isLenient() || !TypedDates.isChecked(handledType())
+					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+				return value;
+			}
+			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());
+		}
+
+		private DateFormat dateFormat(DeserializationContext context) {
+			return (this.format.hasPattern())
+					? new SimpleDateFormat(this.format.getPattern(),
+							(this.format.hasLocale()) ? this.format.getLocale() : context.getLocale())
+					: context.getConfig().getDateFormat();
+		}
+
+		private @Nullable Object read(String text, DeserializationContext context) {
+			try (TokenBuffer tokens = context.bufferForInputBuffering()) {
+				tokens.writeString(text);
+				return getDelegatee().deserialize(tokens.asParserOnFirstToken(), context);
+			}
+			catch (IOException ex) {
+				return null;
+			}
+		}
+
+	}
+
+}

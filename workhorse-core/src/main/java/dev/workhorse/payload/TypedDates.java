@@ -1,0 +1,111 @@
+package dev.workhorse.payload;
+
+import java.text.DateFormat;
+import java.text.ParsePosition;
+import java.text.SimpleDateFormat;
+import java.time.temporal.Temporal;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.TimeZone;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a {@link PayloadCodec} that reads strictly find the dates that the JDK's parsers
+ * turn into other dates, such as 31 February. The strict modes of those parsers would
+ * also refuse valid dates, for patterns as common as {@code dd.MM.yyyy}.
+ */
+public final class TypedDates {
+
+	/** Jackson reads 20300131 as milliseconds since 1970. */
+	private static final Pattern COMPACT_DATE = Pattern.compile("(19|20)\\d{6}");
+
+	private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+
+	private static final Pattern FULL_YEAR = Pattern.compile("\\d{4}");
+
+	/** A parser loses nothing if it ignores a rest such as {@code T00:00:00Z}. */
+	private static final Pattern EMPTY_REST = Pattern.compile("[TZ0\\s:.+]*");
+
+	/** Every month has this day and the next. */
+	private static final int COMMON_DAY = 27;
+
+	private TypedDates() {
+	}
+
+	/**
+	 * Return whether values of a class need the check.
+	 * @param type the declared class
+	 * @return {@code true} for dates, times and time zones
+	 */
+	public static boolean isChecked(Class<?> type) {
+		return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type)
+				|| Calendar.class.isAssignableFrom(type) || type == TimeZone.class;
+	}
+
+	/**
+	 * Return whether a value is what its text says.
+	 * @param typed the JSON string or number, without quotes
+	 * @param value the value that was read from it
+	 * @param format supplies the format with which a {@link Date} or {@link Calendar} was
+	 * read
+	 * @param reader reads other text in the same way, and returns {@code null} if it
+	 * cannot
+	 * @return {@code false} if the parser has replaced or ignored a part of the text
+	 */
+	public static boolean isExact(String typed, Object value, Supplier<DateFormat> format,
+			Function<String, @Nullable Object> reader) {
+		String text = typed.strip();
+		if (text.isEmpty() || value instanceof java.sql.Time) {
+			return true;
+		}
+		if (value instanceof TimeZone zone) {
+			// An unknown id is read as GMT.
+			return !zone.getID().equals("GMT") || text.equals("GMT");
+		}
+		return (value instanceof Temporal) ? hasItsDay(text, value, reader) : fits(text, format.get());
+	}
+
+	/**
+	 * A formatter moves a day that does not exist to the end of its month. The formatter
+	 * may be the application's, so find that day by its effect: the day before is read as
+	 * the same value, and an earlier one is not.
+	 */
+	private static boolean hasItsDay(String text, Object value, Function<String, @Nullable Object> reader) {
+		for (int day = COMMON_DAY + 2; day <= 31; day++) {
+			String digits = String.valueOf(day);
+			for (int at = text.indexOf(digits); at >= 0; at = text.indexOf(digits, at + 1)) {
+				String before = text.substring(0, at);
+				String after = text.substring(at + digits.length());
+				if (value.equals(reader.apply(before + (day - 1) + after))
+						&& !value.equals(reader.apply(before + COMMON_DAY + after))) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+	private static boolean fits(String text, DateFormat lenient) {
+		DateFormat strict = (DateFormat) lenient.clone();
+		strict.setLenient(false);
+		String pattern = (strict instanceof SimpleDateFormat simple) ? simple.toPattern() : "";
+		if (NUMBER.matcher(text).matches() && !pattern.matches("[yMdHhmsS]+")) {
+			return !COMPACT_DATE.matcher(text).matches();
+		}
+		if (strict instanceof SimpleDateFormat simple && !pattern.contains("a")) {
+			// Applications write hh for HH, and that reads 14:30 right.
+			simple.applyPattern(pattern.replaceAll("h(?=[^']*('[^']*'[^']*)*$)", "H"));
+		}
+		ParsePosition position = new ParsePosition(0);
+		Date date = strict.parse(text, position);
+		if (date == null || (pattern.contains("yyyy") && !FULL_YEAR.matcher(text).find())) {
+			return false;
+		}
+		return pattern.isEmpty() || EMPTY_REST.matcher(text.substring(position.getIndex())).matches();
+	}
+
+}

@@ -1,0 +1,124 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.text.DateFormat;
+import java.text.SimpleDateFormat;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.workhorse.payload.TypedDates;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.ClassUtil;
+import tools.jackson.databind.util.TokenBuffer;
+
+/**
+ * Adds the check of {@link TypedDates} to Jackson 3's own deserializers, and leaves those
+ * of the application alone.
+ */
+final class Jackson3TypedDates extends SimpleModule {
+
+	Jackson3TypedDates() {
+		super("workhorse-typed-dates");
+	}
+
+	@Override
+	public void setupModule(SetupContext context) {
+		context.addDeserializerModifier(new ByType());
+		context.insertAnnotationIntrospector(new ByAnnotation());
+	}
+
+	private static final class ByType extends ValueDeserializerModifier {
+
+		@Override
+		public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
+				ValueDeserializer<?> deserializer) {
+			return (TypedDates.isChecked(bean.getBeanClass())
+					&& deserializer.getClass().getName().startsWith("tools.jackson."))
+							? new Exact(deserializer, JsonFormat.Value.empty()) : deserializer;
+		}
+
+	}
+
+	/**
+	 * No modifier sees a deserializer that a member names.
+	 */
+	private static final class ByAnnotation extends NopAnnotationIntrospector {
+
+		@Override
+		public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated member) {
+			JsonDeserialize declared = member.getAnnotation(JsonDeserialize.class);
+			if (declared == null || !declared.using().getName().startsWith("tools.jackson.databind.ext.javatime.")) {
+				return null;
+			}
+			return new Exact(ClassUtil.createInstance(declared.using(), true), JsonFormat.Value.empty());
+		}
+
+	}
+
+	private static final class Exact extends DelegatingDeserializer {
+
+		private final JsonFormat.Value format;
+
+		Exact(ValueDeserializer<?> lenient, JsonFormat.Value format) {
+			super(lenient);
+			this.format = format;
+		}
+
+		@Override
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> lenient) {
+			return new Exact(lenient, this.format);
+		}
+
+		@Override
+		public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
+			return new Exact(
+					context.handleSecondaryContextualization(getDelegatee(), property,
+							context.constructType(handledType())),
+					findFormatOverrides(context, property, handledType()));
+		}
+
+		@Override
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
+			String text = (parser.hasToken(JsonToken.VALUE_STRING) || parser.hasToken(JsonToken.VALUE_NUMBER_INT))
+					? parser.getString() : "";
+			Object value = super.deserialize(parser, context);
+			if (value == null || this.format.isLenient() || !TypedDates.isChecked(handledType())
+					|| TypedDates.isExact(text, value, () -> dateFormat(context), (other) -> read(other, context))) {
+				return value;
+			}
+			return context.reportInputMismatch(this, "\"%s\" is not a valid %s", text, handledType().getSimpleName());
+		}
+
+		private DateFormat dateFormat(DeserializationContext context) {
+			return (this.format.hasPattern())
+					? new SimpleDateFormat(this.format.getPattern(),
+							(this.format.hasLocale()) ? this.format.getLocale() : context.getLocale())
+					: context.getConfig().getDateFormat();
+		}
+
+		private @Nullable Object read(String text, DeserializationContext context) {
+			try (TokenBuffer tokens = context.bufferForInputBuffering()) {
+				tokens.writeString(text);
+				return getDelegatee().deserialize(tokens.asParserOnFirstToken(context), context);
+			}
+			catch (JacksonException ex) {
+				return null;
+			}
+		}
+
+	}
+
+}

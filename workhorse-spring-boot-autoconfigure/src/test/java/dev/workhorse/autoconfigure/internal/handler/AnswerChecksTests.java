@@ -1,0 +1,205 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.workhorse.internal.answer.DiscardReason;
+import dev.workhorse.internal.answer.PayloadErrors;
+import dev.workhorse.internal.answer.TypedAnswers;
+import dev.workhorse.payload.Jackson2PayloadCodec;
+import dev.workhorse.payload.PayloadCodec;
+import jakarta.validation.Constraint;
+import jakarta.validation.ConstraintValidator;
+import jakarta.validation.ConstraintValidatorContext;
+import jakarta.validation.Payload;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.Positive;
+import org.hibernate.validator.constraints.LuhnCheck;
+import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.validation.BindingResult;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.Validator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.atMost;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verify;
+
+/**
+ * The application's code checks an answer, and may throw or quote it.
+ */
+@NullUnmarked
+class AnswerChecksTests {
+
+	private static final PayloadCodec codec = new Jackson2PayloadCodec();
+
+	private static final Validator validator = beanValidation();
+
+	private static final TypedAnswers answers = new TypedAnswers(codec, validator);
+
+	@Test
+	void constraintThatThrowsDiscardsTheAnswer() {
+		assertThat(answers.findProblem("{\"from\": \"2030-01-01\"}", Leave.class).text())
+			.contains("the check threw NullPointerException");
+		assertThat(answers.findProblem("{\"from\": \"2030-01-01\", \"to\": \"2030-01-02\"}", Leave.class)).isNull();
+	}
+
+	@Test
+	void deserializerThatThrowsDiscardsTheAnswerWithoutQuotingIt() {
+		assertThat(answers.findProblem("\"secret\"", Code.class).text()).contains("IllegalStateException")
+			.doesNotContain("secret");
+	}
+
+	@Test
+	void outageOfTheValidatorKeepsTheAnswerForTheNextAttempt() {
+		TypedAnswers asking = new TypedAnswers(codec, Validator.forInstanceOf(Amounts.class, (answer, errors) -> {
+			throw new IllegalStateException(new CannotGetJdbcConnectionException("down"));
+		}));
+		assertThatExceptionOfType(IllegalStateException.class)
+			.isThrownBy(() -> asking.findProblem("{\"plain\": 1}", Amounts.class));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			quoted    | 4711.50 | DecimalMax | 4711.50 is too much
+			quoted    | 7       | DecimalMax | 7 is too much
+			formatted | 4711.5  | DecimalMax | 4711
+			built     | 4711.50 | Round      | try 4712
+			card      | "4711"  | LuhnCheck  | 4711
+			""")
+	void messageThatDependsOnTheAnswerIsOnlyInTheMaskedPart(String member, String value, String code, String message) {
+		DiscardReason reason = answers.findProblem("{\"%s\": %s}".formatted(member, value), Amounts.class);
+		assertThat(reason.text()).endsWith("'payload.%s' violates %s".formatted(member, code));
+		assertThat(reason.message()).contains(message);
+	}
+
+	@Test
+	void messageOfAnotherKindOfValidatorIsOnlyInTheMaskedPart() {
+		DiscardReason reason = new TypedAnswers(codec, Validator.forInstanceOf(Amounts.class,
+				(answer, errors) -> errors.rejectValue("plain", "tooHigh", "%.0f is high".formatted(answer.plain()))))
+			.findProblem("{\"plain\": 4711.25}", Amounts.class);
+		assertThat(reason.text()).endsWith("'payload.plain' violates tooHigh");
+		assertThat(reason.message()).isEqualTo("'payload.plain' 4711 is high");
+	}
+
+	@Test
+	void standardMessageIsForEverybody() {
+		DiscardReason reason = answers.findProblem("{\"plain\": 4711.50}", Amounts.class);
+		assertThat(reason.text()).contains("'payload.plain' ", "99.90").doesNotContain("violates");
+		assertThat(reason.message()).isNull();
+	}
+
+	@Test
+	void onlyTheListedViolationsAreDescribed() {
+		PayloadCodec watched = spy(codec);
+		String json = codec.write(new Counts(Collections.nCopies(1_000, 0)));
+		assertThat(new TypedAnswers(watched, validator).findProblem(json, Counts.class).text())
+			.contains("'payload.counts[0]'")
+			.endsWith("; and 990 more");
+		verify(watched, atMost(20)).members(any());
+	}
+
+	@Test
+	void violationIsAddedWithoutSearchingTheEarlierOnes() {
+		AtomicInteger looks = new AtomicInteger();
+		Counts counts = new Counts(Collections.nCopies(100, 0));
+		BindingResult errors = new PayloadErrors(counts);
+		FieldError earlier = new FieldError("payload", "other", "wrong") {
+
+			@Override
+			public String getField() {
+				looks.incrementAndGet();
+				return super.getField();
+			}
+
+		};
+		errors.addError(earlier);
+		validator.validate(counts, errors);
+		assertThat(errors.getErrorCount()).isEqualTo(101);
+		assertThat(looks).hasValue(1);
+		assertThat(List.of("other", "oth*")).extracting(errors::getFieldError).containsOnly(earlier);
+	}
+
+	private static Validator beanValidation() {
+		GenericApplicationContext context = new GenericApplicationContext();
+		context.refresh();
+		return new AnswerValidator(context.getBeanFactory());
+	}
+
+	record Leave(LocalDate from, LocalDate to) {
+
+		@AssertTrue
+		boolean isInOrder() {
+			return this.to.isAfter(this.from);
+		}
+
+	}
+
+	record Counts(List<@Positive Integer> counts) {
+	}
+
+	record Amounts(@DecimalMax("99.90") BigDecimal plain,
+			@DecimalMax(value = "5", message = "${validatedValue} is too much") BigDecimal quoted,
+			@DecimalMax(value = "5", message = "${formatter.format('%.3f', validatedValue)}") BigDecimal formatted,
+			@Round BigDecimal built, @LuhnCheck String card) {
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@Constraint(validatedBy = RoundValidator.class)
+	@interface Round {
+
+		String message() default "must be round";
+
+		Class<?>[] groups() default {};
+
+		Class<? extends Payload>[] payload() default {};
+
+	}
+
+	static class RoundValidator implements ConstraintValidator<Round, BigDecimal> {
+
+		@Override
+		public boolean isValid(BigDecimal value, ConstraintValidatorContext context) {
+			if (value != null) {
+				context.disableDefaultConstraintViolation();
+				context.buildConstraintViolationWithTemplate("try " + Math.round(value.doubleValue()))
+					.addConstraintViolation();
+			}
+			return value == null;
+		}
+
+	}
+
+	@JsonDeserialize(using = CodeReader.class)
+	record Code(String text) {
+	}
+
+	static class CodeReader extends JsonDeserializer<Code> {
+
+		@Override
+		public Code deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+			throw new IllegalStateException(parser.getText() + " is unknown");
+		}
+
+	}
+
+}
