@@ -99,7 +99,8 @@ public interface Workflows {
 	Optional<SignalWait> signalWait(UUID jobId);
 
 	/**
-	 * List the signals that were sent to a job, newest first.
+	 * List the signals that were sent to a job, newest first. A page of large signals is
+	 * shorter than its size, so follow its {@code next}.
 	 * @param jobId the job
 	 * @param after the {@code next} of the previous page, {@code null} for the first
 	 * @param max the page size, 1 to 1,000

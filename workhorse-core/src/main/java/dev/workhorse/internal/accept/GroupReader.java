@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueOptions;
@@ -13,8 +15,6 @@ import dev.workhorse.EnqueueRequest;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.job.SetDigest;
-import dev.workhorse.internal.json.BoundedJson;
-import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class GroupReader {
 
 	private final Map<KeyDigest, JobRequest> byKey = new HashMap<>();
 
-	private long payloadBytes;
+	private final GroupSize size = new GroupSize();
 
 	GroupReader(RequestReader reader) {
 		this.reader = reader;
@@ -54,7 +54,10 @@ final class GroupReader {
 			JobRequest request = read(name, member,
 					(options) -> this.sharedOptions.computeIfAbsent(options.json(), (json) -> options));
 			requests.add(request);
-			countBytes(request, requests.size());
+			this.size.add(request.definition().payload());
+			if (this.size.mustLookAhead()) {
+				this.size.checkRest(payloads(members, requests.size()));
+			}
 			if (isDistinct(name, request) && compared) {
 				digest.add(identity(member, request));
 			}
@@ -95,13 +98,12 @@ final class GroupReader {
 		return request;
 	}
 
-	private void countBytes(JobRequest member, int count) {
-		this.payloadBytes += BoundedJson.utf8Length(member.definition().payload());
-		if (this.payloadBytes > HeapShare.GROUP) {
-			throw new InvalidRequestException("members",
-					"split into groups of at most %,d bytes of payloads".formatted(HeapShare.GROUP),
-					"%,d bytes in the first %,d".formatted(this.payloadBytes, count));
-		}
+	private Stream<String> payloads(List<EnqueueRequest> members, int from) {
+		AtomicInteger index = new AtomicInteger(from);
+		return members.stream()
+			.skip(from)
+			.map((member) -> read("members[" + index.getAndIncrement() + "]", member, UnaryOperator.identity()))
+			.map((request) -> request.definition().payload());
 	}
 
 	/**

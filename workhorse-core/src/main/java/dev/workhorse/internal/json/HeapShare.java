@@ -29,6 +29,12 @@ public final class HeapShare {
 	/** Payloads of one group, which is sent in slices. */
 	public static final int GROUP = of(3, 64 * MIB);
 
+	/** The same payloads as Java holds them, at one or two bytes for each character. */
+	public static final int GROUP_IN_HEAP = of(3, Integer.MAX_VALUE);
+
+	/** Payloads of one page of a list, which the endpoint turns into far larger trees. */
+	public static final int PAGE = of(256, 64 * MIB);
+
 	/**
 	 * Characters of the trace and MDC that go with a job. The same on every heap, so that
 	 * all nodes keep the same fields.

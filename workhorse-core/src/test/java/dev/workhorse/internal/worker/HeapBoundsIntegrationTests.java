@@ -17,7 +17,16 @@ class HeapBoundsIntegrationTests {
 
 	@Test
 	void smallHeapFinishesWorkWithinTheBoundsAndRefusesTheRest() {
-		try (ChildJvm child = ChildJvm.of(BoundsJvm.class)
+		runInSmallHeap(BoundsJvm.class);
+	}
+
+	@Test
+	void listsOfLargeItemsAreBoundedInBytes() {
+		runInSmallHeap(ListBoundsJvm.class);
+	}
+
+	private static void runInSmallHeap(Class<?> program) {
+		try (ChildJvm child = ChildJvm.of(program)
 			.jvmArgs("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError")
 			// the optimizing compiler pays off on this much JSON
 			.jvmArgs("-XX:TieredStopAtLevel=4")

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -79,7 +80,7 @@ public abstract class JobQueries implements Jobs {
 		MapSqlParameterSource id = new MapSqlParameterSource("id", jobId);
 		List<JobDetails> found = this.transaction.query(FIND_JOB, id, (row, index) -> FoundJob.read(row, errors));
 		// Read after the job, so that a failed job always has its last error.
-		errors.addAll(this.transaction.query(FIND_ATTEMPT_ERRORS, id,
+		errors.addAll(this.transaction.query(FIND_ATTEMPT_ERRORS, id.addValue("max_bytes", HeapShare.STATEMENT),
 				(row, index) -> new AttemptError(row.getInt("attempt"), SqlValues.instant(row, "at"),
 						row.getString("kind"), row.getString("type"), row.getString("message"),
 						row.getString("stack"))));

@@ -3,8 +3,10 @@ package dev.workhorse.internal.operations.query;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -26,15 +28,21 @@ public final class SentSignals {
 	}
 
 	public Page<SentSignal> list(UUID jobId, @Nullable String after, int max) {
-		return Listed.page(this.transaction.query(LIST_SENT_SIGNALS,
-				Listed.values(after, max).addValue("job_id", jobId), SentSignals::read), max);
+		List<Row> rows = this.transaction.query(LIST_SENT_SIGNALS,
+				Listed.values(after, max).addValue("job_id", jobId).addValue("max_bytes", HeapShare.PAGE),
+				(row, index) -> new Row(read(row), row.getBoolean("fills_page")));
+		return Listed.page(rows.stream().map(Row::signal).toList(),
+				(rows.stream().anyMatch(Row::fillsPage)) ? rows.size() : max);
 	}
 
-	private static Listed<SentSignal> read(ResultSet row, int index) throws SQLException {
+	private static Listed<SentSignal> read(ResultSet row) throws SQLException {
 		SentSignal signal = new StoredSignal(row.getString("signal"), SqlValues.instant(row, "emitted_at"),
 				row.getString("by"), row.getString("reason"), row.getString("payload"), row.getString("step"),
 				row.getBoolean("discarded"), row.getString("discard_message"));
 		return Listed.of(row, signal, signal.at(), row.getObject("id", UUID.class));
+	}
+
+	private record Row(Listed<SentSignal> signal, boolean fillsPage) {
 	}
 
 	private record StoredSignal(String signal, Instant at, @Nullable String by, @Nullable String reason, String payload,

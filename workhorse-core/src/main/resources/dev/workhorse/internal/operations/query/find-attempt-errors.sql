@@ -1,10 +1,19 @@
--- Lists the attempts of a job that failed, lost their lease, were released or were superseded, oldest first.
+-- Lists the attempts of a job that failed, lost their lease, were released or were superseded, oldest first. Retries by
+-- operators leave their number unbounded, so only the latest :max_bytes of errors are complete.
 -- Locks: none.
 -- Index: job_event_pk.
 select
-  coalesce(attempt, 0) as attempt, at, kind,
-  details ->> 'type' as type, details ->> 'message' as message, details ->> 'stack' as stack
-from workhorse.job_event
-where job_id = :id
-  and kind in ('attempt-failed', 'lease-expired', 'attempt-released', 'superseded')
+  coalesce(attempt, 0) as attempt, at, kind, type,
+  case when complete or length(message) <= 100 then message else left(message, 100) || '…' end as message,
+  case when complete or stack is null then stack else '(not shown: the job has too many later errors)' end as stack
+from (
+  select *, sum(octet_length(concat(message, stack))) over (order by id desc) <= :max_bytes as complete
+  from (
+    select
+      id, attempt, at, kind, details ->> 'type' as type, details ->> 'message' as message, details ->> 'stack' as stack
+    from workhorse.job_event
+    where job_id = :id
+      and kind in ('attempt-failed', 'lease-expired', 'attempt-released', 'superseded')
+  ) as error
+) as measured
 order by id

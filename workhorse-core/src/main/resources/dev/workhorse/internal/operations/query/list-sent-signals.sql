@@ -1,14 +1,32 @@
--- Lists a page of the signals of a job, newest first, each with the step that has read it.
+-- Lists a page of the signals of a job, newest first, each with the step that has read it. It stops after the signal
+-- whose payload reaches :max_bytes in total, and does not read the rest.
 -- Locks: none.
--- Indexes: event_job_idx, job_wait_pk, job_event_pk.
-with page as materialized (
-  select id, name, emitted_at, audit, payload
-  from workhorse.event
-  where job_id = :job_id
-    and (emitted_at, id)
-      < (coalesce(cast(:after_at as timestamptz), 'infinity'), coalesce(cast(:after_id as uuid), :job_id))
-  order by emitted_at desc, id desc
-  limit :max_rows
+-- Indexes: event_job_idx, event_pk, job_wait_pk, job_event_pk.
+with recursive listed as materialized (
+  select array(
+    select id
+    from workhorse.event
+    where job_id = :job_id
+      and (emitted_at, id)
+        < (coalesce(cast(:after_at as timestamptz), 'infinity'), coalesce(cast(:after_id as uuid), :job_id))
+    order by emitted_at desc, id desc
+    limit :max_rows
+  ) as ids
+),
+page (row_no, bytes, id, name, emitted_at, audit, payload) as (
+  select
+    0, cast(0 as bigint), cast(null as uuid), cast(null as text), cast(null as timestamptz), cast(null as jsonb),
+    cast(null as text)
+  union all
+  select page.row_no + 1, page.bytes + octet_length(next.payload), next.*
+  from page
+  cross join lateral (
+    select id, name, emitted_at, audit, cast(payload as text) as payload
+    from workhorse.event
+    where id = (select ids from listed)[page.row_no + 1]
+    limit 1
+  ) as next
+  where page.bytes < :max_bytes
 ),
 received as materialized (
   select name, event_id from workhorse.job_wait where job_id = :job_id and event_id is not null
@@ -21,10 +39,11 @@ refused as materialized (
 )
 select
   page.id, workhorse.signal_name(page.name) as signal, page.emitted_at, page.audit ->> 'by' as by,
-  page.audit ->> 'reason' as reason, cast(page.payload as text) as payload, received.name as step,
+  page.audit ->> 'reason' as reason, page.payload, received.name as step,
   starts_with(page.name, 'workhorse.signal/discarded/') as discarded, refused.message as discard_message,
-  true as passes, row_number() over (order by page.emitted_at desc, page.id desc) as row_no
+  true as passes, page.row_no, page.bytes >= :max_bytes as fills_page
 from page
 left join received on received.event_id = page.id
 left join refused on refused.event_id = page.id
-order by page.emitted_at desc, page.id desc
+where page.row_no > 0
+order by page.row_no
