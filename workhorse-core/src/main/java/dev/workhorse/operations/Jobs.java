@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
+import dev.workhorse.Debounce;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,9 +95,9 @@ public interface Jobs {
 	}
 
 	/**
-	 * Count the scheduled jobs that wait for a retry, up to {@link #COUNT_LIMIT} in
-	 * total. Unlike {@link #countRetrying}, this leaves out those whose next attempt is
-	 * ready or running, and always counts anew.
+	 * Count the scheduled jobs that wait for a retry or were postponed, up to
+	 * {@link #COUNT_LIMIT} in total. Unlike {@link #countRetrying}, this leaves out those
+	 * whose next attempt is ready or running, and always counts anew.
 	 * @return the counts by queue
 	 */
 	default Map<String, Long> countAwaitingRetry() {
@@ -104,8 +105,9 @@ public interface Jobs {
 	}
 
 	/**
-	 * Group the jobs whose last attempt failed and that have attempts left. Looks at the
-	 * 10,000 that are due first.
+	 * Group the jobs whose last attempt failed or was postponed, and that have attempts
+	 * left. A job that has failed is grouped by that error. Looks at the 10,000 of each
+	 * kind that are due first.
 	 * @return the groups, the largest first
 	 */
 	default Excerpt<ErrorGroup> retryingByError() {
@@ -257,7 +259,7 @@ public interface Jobs {
 	}
 
 	/**
-	 * Count the finished jobs that are still stored.
+	 * Count the finished jobs that are still stored, except superseded ones.
 	 * @return the number by state, each counted up to {@link #COUNT_LIMIT}
 	 */
 	Map<JobState, Long> countFinished();
@@ -306,12 +308,23 @@ public interface Jobs {
 	Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int most);
 
 	/**
-	 * Return who holds an enqueue key, and what each kind of request would get now.
+	 * Return who holds an enqueue key, and what each kind of request would get now. For a
+	 * request with {@link Debounce#followUp()}, use {@link #explain(Debounce)}.
 	 * @param scope the scope
 	 * @param key the raw key, which is hashed and not kept
 	 * @return the explanation, even for a key that is free
 	 */
 	KeyExplanation explain(String scope, String key);
+
+	/**
+	 * Explain the key of a debounce. The forecast for {@code DEBOUNCE} follows its rule,
+	 * which differs with {@link Debounce#followUp()}.
+	 * @param debounce the debounce of the request that you would make
+	 * @return the explanation, even for a key that is free
+	 */
+	default KeyExplanation explain(Debounce debounce) {
+		throw notImplemented("explain");
+	}
 
 	/**
 	 * Return whether a job holds a key.

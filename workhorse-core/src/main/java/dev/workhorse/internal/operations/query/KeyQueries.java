@@ -45,6 +45,8 @@ public final class KeyQueries {
 
 	private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{12,64}");
 
+	private static final Forecast FREE = new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
+
 	private final CallerTransaction transaction;
 
 	private final KeyHasher hasher;
@@ -54,23 +56,24 @@ public final class KeyQueries {
 		this.hasher = hasher;
 	}
 
-	public KeyExplanation explain(EnqueueKey key) {
+	public KeyExplanation explain(EnqueueKey key, boolean followUp) {
 		KeyDigest digest = this.hasher.digest(KeySpace.ENQUEUE, key);
 		return this.transaction
-			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
-					(row, index) -> explain(key, digest, holder(row), row.getBoolean("unstarted")))
+			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()).addValue("follow_up", followUp),
+					(row, index) -> explain(key, digest,
+							new Held(holder(row), row.getBoolean("unstarted"), row.getBoolean("erased")), followUp))
 			.stream()
 			.findFirst()
-			.orElseGet(() -> explain(key, digest, null, false));
+			.orElseGet(() -> explain(key, digest, null, followUp));
 	}
 
-	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Holder holder,
-			boolean unstarted) {
+	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Held held, boolean followUp) {
 		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
 		for (KeyMode mode : KeyMode.values()) {
-			forecasts.put(mode, forecast(mode, holder, unstarted));
+			forecasts.put(mode, (held != null) ? forecast(mode, held, followUp) : FREE);
 		}
-		return new KeyExplanation(key.scope(), key.preview(), digest.text(), holder, forecasts);
+		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (held != null) ? held.holder() : null,
+				forecasts);
 	}
 
 	private static Holder holder(ResultSet row) throws SQLException {
@@ -79,28 +82,32 @@ public final class KeyQueries {
 				SqlValues.instant(row, "key_expires_at"), row.getBoolean("live"));
 	}
 
-	private static Forecast forecast(KeyMode mode, @Nullable Holder holder, boolean unstarted) {
-		boolean sameMode = holder != null && mode.label().equals(holder.mode());
-		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && unstarted;
-		if (holder == null || !(holder.live() || pending)) {
-			return new Forecast(EnqueueOutcome.ACCEPTED.label(), EnqueueOutcome.ACCEPTED.label());
+	private static Forecast forecast(KeyMode mode, Held held, boolean followUp) {
+		boolean sameMode = mode.label().equals(held.holder().mode());
+		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && held.unstarted();
+		if (!held.holder().live() && !pending) {
+			return FREE;
 		}
 		if (mode == KeyMode.DEBOUNCE) {
-			String answer = debounced(sameMode, unstarted, holder.live());
+			String answer = (sameMode) ? debounced(held, followUp)
+					: nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
-		EnqueueOutcome repeat = (mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED;
-		return new Forecast((sameMode) ? repeat.label() : "conflict", "conflict");
+		if (!sameMode) {
+			return new Forecast("conflict", "conflict");
+		}
+		String repeat = ((mode == KeyMode.THROTTLE) ? EnqueueOutcome.COALESCED : EnqueueOutcome.REPLAYED).label();
+		// An erased job has no content that a request could differ from.
+		return new Forecast(repeat, (held.erased()) ? repeat : "conflict");
 	}
 
-	private static String debounced(boolean sameMode, boolean unstarted, boolean live) {
-		if (!sameMode) {
-			return nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+	private static String debounced(Held held, boolean followUp) {
+		if (held.unstarted()) {
+			return (followUp || held.holder().live()) ? EnqueueOutcome.REPLACED.label()
+					: nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
 		}
-		if (!unstarted) {
-			return nonReplaceable(NonReplaceableReason.NOT_PENDING);
-		}
-		return (live) ? EnqueueOutcome.REPLACED.label() : nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
+		return (followUp && !held.erased()) ? EnqueueOutcome.ACCEPTED.label()
+				: nonReplaceable(NonReplaceableReason.NOT_PENDING);
 	}
 
 	private static String nonReplaceable(NonReplaceableReason reason) {
@@ -144,6 +151,9 @@ public final class KeyQueries {
 		return new LiveKey(row.getString("key_scope"), row.getString("key_preview"),
 				KeyDigest.text(row.getBytes("key_hash")), row.getString("key_mode"), row.getObject("id", UUID.class),
 				SqlValues.instantOrNull(row, "key_expires_at"));
+	}
+
+	private record Held(Holder holder, boolean unstarted, boolean erased) {
 	}
 
 }

@@ -1,15 +1,18 @@
--- Reads the job that holds a key, whether the key is still live, and whether the job has yet to start, which
--- includes one that waits behind another.
+-- Reads the job that holds a key, whether the key is still live, and whether a debounced request, with or without
+-- :follow_up, takes the job for pending. That includes one that waits behind another.
 -- Locks: none.
--- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk.
+-- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
 select
   job.id, job.key_mode, job.created_at, job.key_expires_at,
-  job.key_expires_at > (select workhorse.clock()) as live,
+  job.key_expires_at > (select workhorse.clock()) as live, job.options -> 'erased' is not null as erased,
   coalesce(job_run.state, job_outcome.state) as state,
-  (job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
-    and (job_run.state in ('scheduled', 'ready') or job_run.after_id is not null)
-    and (select true from workhorse.postponement(job.id)) is null as unstarted
+  job_run.job_id is not null
+    and (:follow_up or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
+    and
+    \ir ../../accept/decide-held/stage.part.sql
+    in ('new', 'behind') as unstarted
 from workhorse.job
+cross join lateral (select job.retry_fence, false as forced) as replaceable
 left join workhorse.job_run on job_run.job_id = job.id
 left join workhorse.job_outcome on job_outcome.job_id = job.id
 where job.key_hash = :key_hash
