@@ -59,9 +59,18 @@ public interface ErrorGroup {
 
 	/**
 	 * Return the highest attempt count among these jobs.
-	 * @return the highest number of a failed attempt
+	 * @return the highest number of a failed attempt; 0 if the jobs were only postponed
 	 */
 	int highestAttempt();
+
+	/**
+	 * Return the highest count of postponements among these jobs.
+	 * @return the count; 0 for dead letters, and if each job has failed since its last
+	 * postponement
+	 */
+	default long postponements() {
+		return 0;
+	}
 
 	/**
 	 * Return when the failures began.

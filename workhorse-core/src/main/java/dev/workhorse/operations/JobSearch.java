@@ -63,7 +63,7 @@ public final class JobSearch {
 	}
 
 	/**
-	 * Select live jobs whose last attempt failed.
+	 * Select live jobs whose last attempt failed or was postponed.
 	 * @return the new search
 	 */
 	public JobSearch retrying() {

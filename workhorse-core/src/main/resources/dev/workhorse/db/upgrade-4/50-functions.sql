@@ -8,6 +8,61 @@ drop function ${schema}.free_starts(text, text, integer, bigint);
 
 drop function ${schema}.take_turns(text, text[], integer, integer, integer, integer, bigint, boolean, text, text[], integer, integer, text);
 
+create or replace function ${schema}.last_setback(of_job uuid)
+returns table (
+  event_id bigint, at timestamptz, attempt integer, error jsonb, postponements bigint, postponed_since timestamptz
+)
+language sql stable
+as $$
+  select
+    coalesce(failure.id, last.id), coalesce(failure.at, last.at),
+    case when last.kind = 'postponed' then coalesce(failure.attempt, 0) else last.attempt end,
+    case
+      when failure.id is not null then failure.details
+      when last.kind = 'postponed' then '{"type": "postponed"}' || last.details
+      else last.details
+    end,
+    case when last.kind = 'postponed' then cast(last.details ->> 'times' as bigint) end,
+    case when last.kind = 'postponed' then cast(last.details ->> 'since' as timestamptz) end
+  from (
+    select job_event.id, job_event.kind, job_event.at, job_event.attempt, job_event.details
+    from ${schema}.job_event
+    where job_event.job_id = of_job and job_event.kind in ('attempt-failed', 'postponed', 'retried')
+    order by job_event.id desc
+    limit 1
+  ) as last
+  left join lateral (
+    select job_event.id, job_event.kind, job_event.at, job_event.attempt, job_event.details
+    from ${schema}.job_event
+    where last.kind = 'postponed' and job_event.job_id = of_job and job_event.kind in ('attempt-failed', 'retried')
+    order by job_event.id desc
+    limit 1
+  ) as failure on failure.kind = 'attempt-failed'
+  where last.kind <> 'retried'
+$$;
+
+create or replace function ${schema}.current_error(of_job uuid) returns table (error jsonb)
+language sql stable
+as $$
+  select job_outcome.error
+  from ${schema}.job_outcome
+  where job_outcome.job_id = of_job
+    and job_outcome.state in ('failed', 'superseded')
+  union all
+  select setback.error
+  from (
+    select
+(attempt > case when state = 'running' then 1 else 0 end and not suspended)
+      or
+(attempt = 0 and fence > 0)
+      as may_retry
+    from ${schema}.job_run
+    where job_run.job_id = of_job
+    limit 1
+  ) as run
+  cross join lateral (select * from ${schema}.last_setback(of_job) where run.may_retry offset 0) as setback
+$$;
+
 create or replace function ${schema}.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
 language plpgsql
 as $$

@@ -98,7 +98,7 @@ passing as materialized (
       -- A subquery hides the size of the array, which keeps the lookup hashed.
       or candidate.id in (select unnest((select array_agg(id) from walked where kind is null)))
     )
-    and (not :retrying or (select attempt > 0 from workhorse.job_run where job_id = candidate.id))
+    and (not :retrying or (select fence > 0 from workhorse.job_run where job_id = candidate.id))
     and (
       (not :retrying and cast(:error as text) is null)
       or (

@@ -35,7 +35,8 @@ record FoundIssue(String kind, boolean isError, String summary, long jobs, boole
 	}
 
 	static Issue retrying(ErrorGroup group, boolean capped) {
-		return of("retrying", (group.jobs() == 1) ? "is being retried" : "are being retried", group, capped);
+		String state = (group.highestAttempt() == 0) ? "postponed" : "being retried";
+		return of("retrying", ((group.jobs() == 1) ? "is " : "are ") + state, group, capped);
 	}
 
 	private static Issue of(String kind, String verb, ErrorGroup group, boolean capped) {
@@ -54,9 +55,8 @@ record FoundIssue(String kind, boolean isError, String summary, long jobs, boole
 				ready >= Jobs.COUNT_LIMIT, pause.pausedAt(), pause.queue(), null, pause);
 	}
 
-	static Issue late(String queue, long ready, Instant readySince) {
-		return new FoundIssue("late", false, queue + " is late", ready, ready >= Jobs.COUNT_LIMIT, readySince, queue,
-				null, null);
+	static Issue late(String queue, long ready, boolean capped, Instant readySince) {
+		return new FoundIssue("late", false, queue + " is late", ready, capped, readySince, queue, null, null);
 	}
 
 	static Issue stuckWorkflows(long workflows, boolean capped) {

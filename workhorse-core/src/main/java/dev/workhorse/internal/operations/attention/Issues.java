@@ -56,7 +56,7 @@ public final class Issues {
 
 	public Excerpt<Issue> find() {
 		Signs signs = findSigns();
-		List<Issue> issues = new ArrayList<>(new QueueIssues(this.transaction, this.jobs).find(signs));
+		List<Issue> issues = new ArrayList<>();
 		List<Excerpt<Issue>> scans = scans(signs);
 		scans.forEach((scan) -> issues.addAll(scan.items()));
 		if (signs.recurring()) {
@@ -91,6 +91,7 @@ public final class Issues {
 	 */
 	private List<Excerpt<Issue>> scans(Signs signs) {
 		List<Excerpt<Issue>> scans = new ArrayList<>();
+		scans.add(new QueueIssues(this.transaction, this.jobs).find(signs));
 		Instant recent = signs.now().minus(RECENT_FAILURE);
 		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
 			scans.add(failed(recent));
@@ -118,7 +119,8 @@ public final class Issues {
 		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
 		List<Issue> issues = groups.items()
 			.stream()
-			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS || group.highestAttempt() >= JobHolds.MANY_ATTEMPTS)
+			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS
+					|| Math.max(group.highestAttempt(), group.postponements()) >= JobHolds.MANY_ATTEMPTS)
 			.map((group) -> FoundIssue.retrying(group, groups.capped()))
 			.toList();
 		return new Excerpt<>(issues, groups.capped());

@@ -6,26 +6,34 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.QueueCount;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.operations.UnhandledType;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Finds the queues whose due jobs do not start. A queue is reported as late only if no
- * pause and no missing handler explains that.
+ * Finds the queues whose due jobs do not start. A queue is reported as late only if it is
+ * not paused, and only for the jobs that have a handler.
  */
 final class QueueIssues {
 
 	private static final SqlStatement FIND_LINGERS = SqlStatement.load(QueueIssues.class, "find-lingers.sql");
+
+	private static final SqlStatement FIND_HANDLED_READY = SqlStatement.load(QueueIssues.class,
+			"find-handled-ready.sql");
 
 	private static final Duration LATE = Duration.ofSeconds(10);
 
@@ -38,12 +46,14 @@ final class QueueIssues {
 		this.jobs = jobs;
 	}
 
-	List<Issue> find(Signs signs) {
+	Excerpt<Issue> find(Signs signs) {
 		List<QueuePause> pauses = (signs.pauses()) ? this.jobs.pauses() : List.of();
 		List<UnhandledType> unhandled = (signs.ready()) ? this.jobs.unhandledTypes() : List.of();
 		Map<String, Instant> late = new HashMap<>((signs.ready()) ? this.jobs.oldestReady() : Map.of());
 		pauses.forEach((pause) -> late.remove(pause.queue()));
-		unhandled.forEach((type) -> late.remove(type.queue()));
+		late.values().removeIf((since) -> !since.isBefore(signs.now().minus(LATE)));
+		Map<String, Handled> handled = findHandled(late.keySet(), unhandled);
+		handled.forEach((queue, some) -> late.computeIfPresent(queue, (same, since) -> some.readySince()));
 		keepLate(late, signs.now().minus(LATE));
 		boolean allWell = pauses.isEmpty() && unhandled.isEmpty() && late.isEmpty();
 		Map<String, Long> ready = (signs.ready() && !allWell) ? countReady() : Map.of();
@@ -51,8 +61,33 @@ final class QueueIssues {
 		List<Issue> issues = new ArrayList<>();
 		pauses.forEach((pause) -> issues.add(FoundIssue.paused(pause, ready.getOrDefault(pause.queue(), 0L))));
 		unhandled.forEach((type) -> issues.add(FoundIssue.unhandled(type, capped)));
-		late.forEach((queue, since) -> issues.add(FoundIssue.late(queue, ready.getOrDefault(queue, 0L), since)));
-		return issues;
+		late.forEach((queue, since) -> {
+			long all = ready.getOrDefault(queue, 0L);
+			Handled some = handled.get(queue);
+			issues.add(FoundIssue.late(queue, (some != null) ? some.jobs() : all, all >= Jobs.COUNT_LIMIT, since));
+		});
+		return new Excerpt<>(issues, handled.values().stream().anyMatch(Handled::capped));
+	}
+
+	/**
+	 * Look past the unhandled jobs in those of the given queues that have some.
+	 */
+	private Map<String, Handled> findHandled(Set<String> queues, List<UnhandledType> unhandled) {
+		List<String> mixed = unhandled.stream().map(UnhandledType::queue).distinct().filter(queues::contains).toList();
+		if (mixed.isEmpty()) {
+			return Map.of();
+		}
+		MapSqlParameterSource values = new MapSqlParameterSource("queues", SqlArrays.text(mixed))
+			.addValue("unhandled_queues", SqlArrays.of("text", unhandled, UnhandledType::queue))
+			.addValue("unhandled_types", SqlArrays.of("text", unhandled, UnhandledType::type))
+			.addValue("max_rows", Jobs.COUNT_LIMIT);
+		return this.transaction
+			.queryMany(FIND_HANDLED_READY, values,
+					(row, index) -> Map.entry(row.getString("queue"),
+							new Handled(row.getLong("jobs"), SqlValues.instantOrNull(row, "ready_since"),
+									row.getBoolean("capped"))))
+			.stream()
+			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 	}
 
 	// Jobs that linger for a batch are not late.
@@ -73,6 +108,9 @@ final class QueueIssues {
 			.stream()
 			.filter((count) -> count.state() == JobState.READY)
 			.collect(Collectors.toMap(QueueCount::queue, QueueCount::jobs));
+	}
+
+	private record Handled(long jobs, @Nullable Instant readySince, boolean capped) {
 	}
 
 }

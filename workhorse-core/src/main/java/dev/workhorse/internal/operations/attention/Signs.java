@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  *
  * @param now the time of the database
  * @param lastFailedAt when the latest open dead letter failed
- * @param retrying whether a live job has used an attempt
+ * @param retrying whether a live job has used an attempt, or may have been postponed
  * @param ready whether a job is ready
  * @param pauses whether a queue may be paused
  * @param lingering whether a handler may linger

@@ -31,21 +31,21 @@ final class ErrorGroups {
 	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
 		List<Row> rows = transaction.query(GROUP_RETRYING_JOBS,
 				new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED),
-				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row), 0),
-						row.getBoolean("capped")));
+				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row), 0,
+						row.getLong("postponements")), row.getBoolean("capped")));
 		return new Excerpt<>(rows.stream().map(Row::group).toList(), rows.stream().anyMatch(Row::capped));
 	}
 
 	static ErrorGroup deadLetters(ResultSet row, int index) throws SQLException {
-		return group(row, null, List.of(), row.getLong("held_by_failure_handler"));
+		return group(row, null, List.of(), row.getLong("held_by_failure_handler"), 0);
 	}
 
-	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> curve, long held)
-			throws SQLException {
+	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> curve, long held,
+			long postponements) throws SQLException {
 		return new Group(row.getString("type"), row.getString("error_name"), row.getString("error_type"),
 				row.getString("cause"), row.getString("error_message"), row.getLong("jobs"),
 				row.getInt("highest_attempt"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
-				row.getObject("latest_id", UUID.class), nextAttemptAt, curve, held);
+				row.getObject("latest_id", UUID.class), nextAttemptAt, curve, held, postponements);
 	}
 
 	private static List<Long> curve(ResultSet row) throws SQLException {
@@ -65,8 +65,8 @@ final class ErrorGroups {
 
 	private record Group(String type, @Nullable String errorName, @Nullable String errorType, @Nullable String cause,
 			@Nullable String errorMessage, long jobs, int highestAttempt, Instant firstAt, Instant latestAt,
-			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts,
-			long heldByFailureHandler) implements ErrorGroup {
+			UUID latestJob, @Nullable Instant nextAttemptAt, List<Long> failedAttempts, long heldByFailureHandler,
+			long postponements) implements ErrorGroup {
 	}
 
 }

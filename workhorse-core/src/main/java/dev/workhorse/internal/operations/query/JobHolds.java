@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 public final class JobHolds {
 
-	/** After this many failed attempts, a job's retries need attention. */
+	/** After this many failed attempts or postponements, a job needs attention. */
 	public static final int MANY_ATTEMPTS = 3;
 
 	private static final SqlStatement FIND_HOLDS = SqlStatement.load(JobHolds.class, "find-holds.sql");

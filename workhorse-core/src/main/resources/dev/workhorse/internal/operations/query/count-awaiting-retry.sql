@@ -1,14 +1,31 @@
--- Counts the jobs that wait for a retry, by queue. It scans up to :max_rows jobs that have used an attempt.
+-- Counts the jobs that wait for a retry or were postponed, by queue, up to :max_rows. Both scans begin with the
+-- scheduled jobs, and stop after as many rows.
 -- Locks: none.
--- Index: job_run_retrying_idx.
+-- Indexes: job_run_retrying_idx, job_run_postponed_idx, job_event_pk.
 select queue, count(*) as jobs
 from (
-  select queue, state, attempt, suspended
-  from workhorse.job_run
-  where attempt > case when state = 'running' then 1 else 0 end and not suspended
-  order by run_at desc
+  select queue
+  from (
+    (
+      select job_id, queue, state, attempt, fence, suspended
+      from workhorse.job_run
+      where
+        \ir used-attempt.part.sql
+      order by run_at desc
+      limit :max_rows
+    )
+    union all
+    (
+      select job_id, queue, state, attempt, fence, suspended
+      from workhorse.job_run
+      where
+        \ir maybe-postponed.part.sql
+      order by state <> 'scheduled', run_at
+      limit :max_rows
+    )
+  ) as scanned
+  where
+    \ir awaits-retry.part.sql
   limit :max_rows
-) as scanned
-where
-  \ir awaits-retry.part.sql
+) as awaiting
 group by queue

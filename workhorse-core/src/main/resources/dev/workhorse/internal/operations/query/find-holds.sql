@@ -114,7 +114,7 @@ hold (held_id, rank, kind, name, filter, job_id, until, count, max, total, is_gr
   union all
   select job_id, 3, 'retry', null, null, null, run_at, attempt, null, null, false, false
   from run
-  where
+  where attempt > 0 and
     \ir awaits-retry.part.sql
   union all
   select run.job_id, 4, 'postponed', null, null, null, run.run_at, postponed.times, null, null, false, false

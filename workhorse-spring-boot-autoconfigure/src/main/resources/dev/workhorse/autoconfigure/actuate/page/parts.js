@@ -7,11 +7,11 @@ import { jobAddress, link } from './route.js';
 export const Time = ({ at }) => (at ? html`<time datetime=${at} title=${fullTime(at)}>${time(at)}</time>` : '–');
 
 /**
- * A scheduled job reads "retrying" if one of its holds is a retry.
+ * A scheduled job reads "retrying" if one of its holds is a retry or a postponement.
  * @param {{ state: string, holds?: { kind: string }[] }} props
  */
 export function State({ state, holds }) {
-  const shown = state === 'scheduled' && holds?.some(({ kind }) => kind === 'retry') ? 'retrying' : state;
+  const shown = state === 'scheduled' && holds?.some(({ kind }) => kind === 'retry' || kind === 'postponed') ? 'retrying' : state;
   return html`<span class="state ${shown}">${shown}</span>`;
 }
 

@@ -1,4 +1,4 @@
-// Jobs that keep failing but have attempts left: the first sign that a provider is down.
+// Jobs that keep failing or are postponed, but have attempts left: the first sign that a provider is down.
 
 import { html } from './preact.js';
 import { BulkButton } from './bulk.js';
@@ -9,7 +9,7 @@ import { link } from './route.js';
 
 /**
  * @typedef {import('./error.js').Failure & { type: string, errorName: string, jobs: number, highestAttempt: number,
- *   firstAt: string, latestJob: string, nextAttemptAt?: string, failedAttempts: number[] }} Group
+ *   postponements: number, firstAt: string, latestJob: string, nextAttemptAt?: string, failedAttempts: number[] }} Group
  */
 
 /** @param {{ values: number[] }} props */
@@ -25,19 +25,23 @@ function FailedAttempts({ values }) {
     </figure>`;
 }
 
+/** @param {number} count */
+const times = (count) => (count > 1 ? many(count, 'time') : 'once');
+
 /**
  * Returns the parts of an entry for the overview.
  * @param {Group} group
  */
 export function retrying(group) {
-  const { type, errorName, jobs, highestAttempt, firstAt, latestJob, nextAttemptAt, failedAttempts } = group;
+  const { type, errorName, jobs, highestAttempt, postponements, firstAt, latestJob, nextAttemptAt, failedAttempts } = group;
   const filter = { retrying: 'true', type, errorType: errorName };
-  const who = jobs === 1 ? 'It' : (highestAttempt > 1 && 'The worst job') || 'Each job';
+  const who = jobs === 1 ? 'It' : (Math.max(highestAttempt, postponements) > 1 && 'The worst job') || 'Each job';
+  const setbacks = [highestAttempt > 0 && `failed ${times(highestAttempt)}`, postponements > 0 && `been postponed ${times(postponements)}`];
   return {
     after: html`<br /><${ErrorText} ...${group} />`,
-    details: html`Since <${Time} at=${firstAt} />. ${who} has failed ${highestAttempt > 1 ? many(highestAttempt, 'time') : 'once'} so far.${
-      nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest failure<//>`,
-    figure: html`<${FailedAttempts} values=${failedAttempts} />`,
+    details: html`Since <${Time} at=${firstAt} />. ${who} has ${setbacks.filter(Boolean).join(' and ')} so far.${
+      nextAttemptAt && html` The next attempt starts at <${Time} at=${nextAttemptAt} />.`} <${JobLink} id=${latestJob}>Latest ${highestAttempt > 0 ? 'failure' : 'postponement'}<//>`,
+    figure: highestAttempt > 0 && html`<${FailedAttempts} values=${failedAttempts} />`,
     buttons: html`<a class="button" href=${link('jobs', null, filter)}>View</a>
       <${BulkButton} action="run-now" label="Retry all now…" primary filter=${filter} />`,
   };
