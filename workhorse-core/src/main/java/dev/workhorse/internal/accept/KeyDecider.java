@@ -27,6 +27,9 @@ final class KeyDecider {
 	/** Stored requests may be far larger than their repeats: allow 2 MiB for each. */
 	private static final int COMPARED_AT_ONCE = Math.max(1, HeapShare.CALL / (2 * 1024 * 1024));
 
+	/** The first round may guess wrong, and the second then finds the key free. */
+	private static final int USUAL_ROUNDS = 2;
+
 	private final PostgresRequests statements;
 
 	private final KeyWait keyWait;
@@ -46,7 +49,12 @@ final class KeyDecider {
 		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(single).verify(session.jdbc(), round);
 			boolean likelyHeld = round == 0 && this.recentKeys.isLikelyHeld(request);
-			List<Decision> decisions = decide(session, single, List.of(ask(session, request, likelyHeld)));
+			if (round == USUAL_ROUNDS) {
+				// With some settings, the driver would commit between a lock and its use.
+				session.begin();
+			}
+			Answer answer = ask(session, request, likelyHeld, waits(single, round));
+			List<Decision> decisions = decide(session, single, List.of(answer));
 			if (!decisions.isEmpty()) {
 				refuseConflict(decisions.get(0), null);
 				return decisions.get(0);
@@ -55,7 +63,16 @@ final class KeyDecider {
 		throw undecided(single);
 	}
 
-	private Answer ask(Session session, JobRequest request, boolean likelyHeld) {
+	/**
+	 * Whether to wait for the holders before deciding. Repeats need no lock, so they are
+	 * spared that statement until a holder turns out to be busy.
+	 */
+	private static boolean waits(List<JobRequest> requests, int round) {
+		return round >= USUAL_ROUNDS
+				|| requests.stream().anyMatch((request) -> request.key() != null && request.key().isReplaceable());
+	}
+
+	private Answer ask(Session session, JobRequest request, boolean likelyHeld, boolean waits) {
 		Answer held = (likelyHeld) ? this.statements.findHolder(session, request) : null;
 		if (held != null) {
 			return held;
@@ -64,23 +81,23 @@ final class KeyDecider {
 		boolean replaceable = request.key() != null && !request.key().isCompared();
 		return bounded(session, single, () -> {
 			if (likelyHeld && replaceable) {
-				return decideHeld(session, request);
+				return decideHeld(session, request, waits);
 			}
 			if (!request.isPlain()) {
-				return this.statements.acceptAll(session, single);
+				return this.statements.acceptAll(session, single, waits);
 			}
 			Answer answer = this.statements.accept(session, request);
 			if (answer == null) {
 				answer = this.statements.findHolder(session, request);
 			}
-			return (answer != null) ? List.of(answer) : decideHeld(session, request);
+			return (answer != null) ? List.of(answer) : decideHeld(session, request, waits);
 		}).get(0);
 	}
 
-	private List<Answer> decideHeld(Session session, JobRequest request) {
+	private List<Answer> decideHeld(Session session, JobRequest request, boolean waits) {
 		Answer replaced = (this.recentKeys.mayReplace(request)) ? this.statements.replaceWaiting(session, request)
 				: null;
-		return (replaced != null) ? List.of(replaced) : this.statements.decideHeld(session, List.of(request));
+		return (replaced != null) ? List.of(replaced) : this.statements.decideHeld(session, List.of(request), waits);
 	}
 
 	/**
@@ -93,7 +110,7 @@ final class KeyDecider {
 		List<JobRequest> requests = batch.distinct();
 		if (requests.stream().allMatch((request) -> request.key() == null)) {
 			// one insert that nothing can refuse needs no savepoint
-			return decide(session, requests, this.statements.acceptAll(session, requests));
+			return decide(session, requests, this.statements.acceptAll(session, requests, false));
 		}
 		return session.allOrNothing(() -> decideWithinSavepoint(session, batch));
 	}
@@ -106,8 +123,10 @@ final class KeyDecider {
 		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(requests).verify(session.jdbc(), round);
 			boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
-			List<Answer> answers = bounded(session, requests, () -> (held)
-					? this.statements.decideHeld(session, requests) : this.statements.acceptAll(session, requests));
+			boolean waits = waits(requests, round);
+			List<Answer> answers = bounded(session, requests,
+					() -> (held) ? this.statements.decideHeld(session, requests, waits)
+							: this.statements.acceptAll(session, requests, waits));
 			List<Decision> decisions = decide(session, requests, answers);
 			if (!decisions.isEmpty()) {
 				List<Decision> all = batch.expand(decisions);

@@ -40,6 +40,11 @@ final class PostgresRequests {
 
 	private static final SqlStatement DECIDE_MANY_HELD = DECIDE_HELD.plannedAnew();
 
+	private static final SqlStatement LOCK_AND_DECIDE_HELD = SqlStatement.load(PostgresRequests.class,
+			"lock-and-decide-held.sql");
+
+	private static final SqlStatement LOCK_AND_DECIDE_MANY_HELD = LOCK_AND_DECIDE_HELD.plannedAnew();
+
 	/** Smaller batches take less time than planning does. */
 	private static final int MANY = 50;
 
@@ -94,9 +99,10 @@ final class PostgresRequests {
 	 * Accept requests with distinct keys, or find out what is in their way. Nothing that
 	 * exists is locked before all free keys are taken, so batches never wait for each
 	 * other in a circle, whatever happens to their keys meanwhile.
+	 * @param waits as for {@link #decideHeld(Session, List, boolean)}
 	 * @return the answers in the order of the requests
 	 */
-	List<Answer> acceptAll(Session session, List<JobRequest> requests) {
+	List<Answer> acceptAll(Session session, List<JobRequest> requests, boolean waits) {
 		List<Accepted> accepted = insertFree(session, requests);
 		Map<UUID, Answer> answers = new HashMap<>();
 		accepted.forEach((job) -> answers.put(job.id(),
@@ -104,7 +110,7 @@ final class PostgresRequests {
 
 		List<JobRequest> held = requests.stream().filter((request) -> !answers.containsKey(request.id())).toList();
 		if (!held.isEmpty()) {
-			List<Answer> decided = decideHeld(session, held, (accepted.isEmpty()) ? null : accepted.get(0).at());
+			List<Answer> decided = decideHeld(session, held, waits, (accepted.isEmpty()) ? null : accepted.get(0).at());
 			for (int i = 0; i < held.size(); i++) {
 				answers.put(held.get(i).id(), decided.get(i));
 			}
@@ -150,18 +156,20 @@ final class PostgresRequests {
 
 	/**
 	 * Decide requests whose keys are likely held.
+	 * @param waits whether to wait for busy holders; otherwise their requests stay open
 	 * @return the answers in the order of the requests
 	 */
-	List<Answer> decideHeld(Session session, List<JobRequest> requests) {
-		return decideHeld(session, requests, null);
+	List<Answer> decideHeld(Session session, List<JobRequest> requests, boolean waits) {
+		return decideHeld(session, requests, waits, null);
 	}
 
-	private List<Answer> decideHeld(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
+	private List<Answer> decideHeld(Session session, List<JobRequest> requests, boolean waits,
+			@Nullable Instant batchAcceptedAt) {
 		List<List<JobRequest>> slices = RequestSlices.of(requests);
 		Instant at = (batchAcceptedAt == null && slices.size() > 1) ? session.jdbc().now() : batchAcceptedAt;
 		Map<UUID, Answer> answers = new HashMap<>();
 		for (List<JobRequest> slice : slices) {
-			List<Answer> decided = decideSlice(session, slice, at);
+			List<Answer> decided = decideSlice(session, slice, waits, at);
 			for (int i = 0; i < slice.size(); i++) {
 				answers.put(slice.get(i).id(), decided.get(i));
 			}
@@ -169,7 +177,8 @@ final class PostgresRequests {
 		return requests.stream().map((request) -> Objects.requireNonNull(answers.get(request.id()))).toList();
 	}
 
-	private List<Answer> decideSlice(Session session, List<JobRequest> requests, @Nullable Instant batchAcceptedAt) {
+	private List<Answer> decideSlice(Session session, List<JobRequest> requests, boolean waits,
+			@Nullable Instant batchAcceptedAt) {
 		boolean batch = batchAcceptedAt != null || requests.size() > 1;
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(requests), session)
 			.addValue("wait_ms", (batch) ? BATCH_WAIT_MILLIS : 0)
@@ -177,8 +186,15 @@ final class PostgresRequests {
 			.addValue("succeeded_ms", this.retention.succeeded().toMillis())
 			.addValue("failed_ms", this.retention.failed().toMillis())
 			.addValue("cancelled_ms", this.retention.cancelled().toMillis());
-		SqlStatement statement = (requests.size() < MANY) ? DECIDE_HELD : DECIDE_MANY_HELD;
-		return session.jdbc().query(statement, values, (row, index) -> answer(requests.get(index), row));
+		return session.jdbc()
+			.query(decision(requests.size(), waits), values, (row, index) -> answer(requests.get(index), row));
+	}
+
+	private static SqlStatement decision(int requests, boolean waits) {
+		if (requests < MANY) {
+			return (waits) ? LOCK_AND_DECIDE_HELD : DECIDE_HELD;
+		}
+		return (waits) ? LOCK_AND_DECIDE_MANY_HELD : DECIDE_MANY_HELD;
 	}
 
 	private static MapSqlParameterSource bounded(MapSqlParameterSource values, Session session) {
@@ -267,7 +283,7 @@ final class PostgresRequests {
 
 	/**
 	 * The answer of a statement to a request: it has neither a decision nor a holder if
-	 * the key has just changed hands.
+	 * the key has just changed hands, or its holder is busy.
 	 *
 	 * @param decision what became of the request, {@code null} if that is still open
 	 * @param holder the job that holds the key for what seems to be another request

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 import dev.workhorse.internal.key.KeyDigest;
-import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +80,7 @@ final class RecentKeys {
 	 */
 	boolean mayReplace(JobRequest request) {
 		RequestKey key = request.key();
-		if (key == null || key.isCompared() || key.mode() == RequestMode.THROTTLE_SLOT) {
+		if (key == null || !key.isReplaceable()) {
 			return false;
 		}
 		Seen seen = find(key);

@@ -27,6 +27,13 @@ record RequestKey(KeyDigest digest, RequestMode mode, @Nullable EnqueueKey key, 
 		return this.mode == RequestMode.IDEMPOTENCY || this.mode == RequestMode.THROTTLE;
 	}
 
+	/**
+	 * Whether a later request changes the job that holds the key.
+	 */
+	boolean isReplaceable() {
+		return !isCompared() && this.mode != RequestMode.THROTTLE_SLOT;
+	}
+
 	boolean isSlot() {
 		return this.mode == RequestMode.THROTTLE_SLOT || this.mode == RequestMode.DEBOUNCE_SLOT;
 	}

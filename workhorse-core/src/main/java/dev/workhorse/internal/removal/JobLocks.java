@@ -23,7 +23,7 @@ public final class JobLocks {
 
 	private static final SqlStatement LOCK_JOB = SqlStatement.load(JobLocks.class, "lock-job.sql");
 
-	private static final SqlStatement FIND_PREDECESSOR = SqlStatement.load(JobLocks.class, "find-predecessor.sql");
+	private static final SqlStatement LOCK_UNLESS_BEHIND = SqlStatement.load(JobLocks.class, "lock-unless-behind.sql");
 
 	private final Session session;
 
@@ -51,13 +51,13 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Lock a job and the one that it waits behind, if there is one. A statement can wait
-	 * for any other job by itself, which spares the caller's transaction a savepoint.
+	 * Lock a job and the one that it waits behind. If there is none, this spares the
+	 * caller's transaction a savepoint.
 	 */
-	public void lockIfBehindAnother(UUID jobId) {
-		if (!this.session.jdbc()
-			.query(FIND_PREDECESSOR, new MapSqlParameterSource("id", jobId), (row, index) -> true)
-			.isEmpty()) {
+	public void lockOne(UUID jobId) {
+		if (this.session.jdbc()
+			.queryOne(LOCK_UNLESS_BEHIND, new MapSqlParameterSource("id", jobId),
+					(row, index) -> row.getBoolean("behind"))) {
 			lockAll(List.of(jobId));
 		}
 	}

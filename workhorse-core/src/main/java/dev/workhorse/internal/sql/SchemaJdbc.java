@@ -82,8 +82,7 @@ public final class SchemaJdbc {
 	 * Run a statement whose rows make one answer.
 	 */
 	public <T> T extract(SqlStatement statement, SqlParameterSource values, ResultSetExtractor<T> rows) {
-		SqlStatement inSchema = this.form.of(statement, this.jdbc);
-		return Objects.requireNonNull(this.jdbc.query(inSchema.textToSend(), inSchema.bind(values), rows));
+		return this.form.of(statement, this.jdbc).extract(this.jdbc, values, rows);
 	}
 
 	public void forEachRow(SqlStatement statement, SqlParameterSource values, RowCallbackHandler action) {

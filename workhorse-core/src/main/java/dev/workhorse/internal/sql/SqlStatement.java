@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -17,8 +19,11 @@ import org.postgresql.PGStatement;
 
 import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCallback;
 import org.springframework.jdbc.core.PreparedStatementSetter;
+import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.core.StatementCreatorUtils;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.util.ClassUtils;
@@ -29,6 +34,11 @@ import org.springframework.util.StringUtils;
  * prepared for one schema. Parameters are named ({@code :job_id}). As in psql, a line
  * {@code \ir file} includes a part, relative to the file that has the line. A part can
  * include others, and a comma after its name follows its text.
+ * <p>
+ * Queries that lock rows may come first, each with a semicolon. All these
+ * {@linkplain #steps() steps} share a round trip, and the last one gives the result. With
+ * auto-commit on they share a transaction too, unless the application's driver settings
+ * split them, so the last step must be correct without those locks.
  */
 public final class SqlStatement {
 
@@ -54,6 +64,8 @@ public final class SqlStatement {
 
 	private final List<String> parameters;
 
+	private final int stepCount;
+
 	/** This statement against other schemas, each rewritten once. */
 	private final Map<String, SqlStatement> inOtherSchemas = new ConcurrentHashMap<>();
 
@@ -68,6 +80,7 @@ public final class SqlStatement {
 			return "?";
 		}));
 		this.parameters = List.copyOf(names);
+		this.stepCount = SqlText.statements(source).size();
 	}
 
 	/**
@@ -166,6 +179,16 @@ public final class SqlStatement {
 	}
 
 	/**
+	 * Return each query that comes first, and then the statement proper.
+	 */
+	public List<SqlStatement> steps() {
+		return SqlText.statements(this.source)
+			.stream()
+			.map((step) -> new SqlStatement(this.path, step.strip(), this.call, this.plannedAnew))
+			.toList();
+	}
+
+	/**
 	 * The statement as JDBC takes it.
 	 * @return the text with a question mark for each parameter
 	 */
@@ -182,7 +205,27 @@ public final class SqlStatement {
 	 * @return the rows
 	 */
 	<T extends @Nullable Object> List<T> query(JdbcTemplate jdbc, SqlParameterSource values, RowMapper<T> row) {
-		return jdbc.query(textToSend(), bind(values), row);
+		return extract(jdbc, values, new RowMapperResultSetExtractor<>(row));
+	}
+
+	/**
+	 * Run a statement whose rows make one answer.
+	 */
+	<T> T extract(JdbcTemplate jdbc, SqlParameterSource values, ResultSetExtractor<T> rows) {
+		if (this.stepCount == 1) {
+			return Objects.requireNonNull(jdbc.query(textToSend(), bind(values), rows));
+		}
+		PreparedStatementCallback<T> readLastResult = (statement) -> {
+			bind(values).setValues(statement);
+			statement.execute();
+			for (int step = 1; step < this.stepCount; step++) {
+				statement.getMoreResults();
+			}
+			try (ResultSet result = statement.getResultSet()) {
+				return rows.extractData(result);
+			}
+		};
+		return Objects.requireNonNull(jdbc.execute(textToSend(), readLastResult));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.sql;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,13 @@ public final class SqlText {
 	public static String withoutComments(String sql) {
 		return COMMENT_OR_STRING.matcher(sql)
 			.replaceAll((match) -> match.group().startsWith("--") ? "" : Matcher.quoteReplacement(match.group()));
+	}
+
+	/**
+	 * Split SQL at the semicolons of its code.
+	 */
+	public static List<String> statements(String sql) {
+		return List.of(rewriteCode(sql, (code) -> code.replace(';', '\0')).split("\0"));
 	}
 
 	/**

@@ -1,10 +1,10 @@
 -- Decides the requests of a batch whose keys are held. No two requests may have the same key. Each decision has its own
 -- part, but together they are one statement, so no lock is held across a round trip.
 -- Returns one row for each request, in their order: its outcome, or 'held' with the holder to compare it with. The
--- outcome is null if the key is free or has just passed to another job. All jobs of a batch join their queues at one
--- time.
--- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :max_wait for each. A
--- request that is only a repeat locks and writes nothing.
+-- outcome is null if the key is free, or its holder is busy or has just changed. All jobs of a batch join their queues
+-- at one time.
+-- Locks: the holders, then their runs; skips locked ones, for which lock-and-decide-held.sql waits. Ending a run waits
+-- up to :max_wait for its steps. A request that is only a repeat locks and writes nothing.
 -- Indexes: job_key_hash_uq, job_pk, job_run_pk, job_outcome_pk.
 with bound as materialized (
   select
@@ -30,6 +30,7 @@ request as materialized (
     key_window_ms, hold_ms, slot_ms, max_delay_ms, preserve, follow_up, ord
   )
 ),
+\ir decide-held/held.part.sql,
 \ir decide-held/judge.part.sql
 \ir decide-held/replace.part.sql
 \ir decide-held/supersede.part.sql,

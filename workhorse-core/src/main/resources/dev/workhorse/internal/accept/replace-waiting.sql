@@ -1,7 +1,14 @@
 -- Gives a newer request to the job that holds its key, if that job was never claimed and its window is still open: the
 -- fast form of decide-held.sql. Returns the job, or no row in any other case, which decide-held.sql then decides.
+-- The first statement waits, so that the second sees the job as it was locked. They share a round trip.
 -- Locks: the job, then its run, and waits up to :max_wait for each. Reads the clock between the two.
 -- Indexes: job_key_hash_uq, job_run_pk, job_pk.
+select true as locked
+from workhorse.job
+where job.key_hash = :key_hash
+  and job.key_mode = :key_mode
+  and (cast(:max_wait as text) is null or set_config('lock_timeout', :max_wait, true) is not null)
+for no key update;
 with request as not materialized (
   select
     cast(:id as uuid) as id, :queue as queue, :type as type, :payload as payload, cast(:priority as bigint) as priority,
@@ -19,9 +26,11 @@ holder as materialized (
     where job.key_hash = :key_hash
       and job.key_mode = :key_mode
       and job.redrive_of is null
+      -- The key may have passed to another job since the first statement began.
+      and job.xmin = (select seen.xmin from workhorse.job as seen where seen.key_hash = :key_hash limit 1)
       and (cast(:max_wait as text) is null or set_config('lock_timeout', :max_wait, true) is not null)
     limit 1
-    for no key update
+    for no key update skip locked
   ) as locked
 ),
 replacing as (

@@ -1,6 +1,7 @@
 -- Cancels those children of cancelled or superseded jobs that are to be cancelled with their parent. A running child
 -- gets a request to stop, and any other ends at once. Returns the children that ended, whose own children are next.
--- Locks: the children's runs, in the order of their ids. Skips locked ones, and requests a follow-up for their parents.
+-- Locks: the children's runs, in the order of their ids. Skips those that are locked or have just changed, and requests
+-- a follow-up for their parents.
 -- Indexes: job_child_uq, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -23,6 +24,7 @@ held as materialized (
     select job_run.state, job_run.type
     from workhorse.job_run
     where job_run.job_id = child.id
+      and job_run.xmin = (select seen.xmin from workhorse.job_run as seen where seen.job_id = child.id)
     for no key update skip locked
   ) as run
 ),

@@ -5,11 +5,11 @@
 -- Indexes: job_pk, job_outcome_pk.
 update workhorse.job
 set key_hash = null
-where job.id = any (array(
-  select expired.id
+where job.ctid = any (array(
+  select expired.ctid
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (
-    select job.id
+    select job.ctid
     from workhorse.job
     where job.id = given.id
       and case when job.key_hash is not null then job.key_expires_at <= (select workhorse.clock()) end

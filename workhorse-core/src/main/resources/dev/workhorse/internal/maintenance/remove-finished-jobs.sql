@@ -66,11 +66,11 @@ orphan as (
   update workhorse.job
   set newer_id = workhorse.successor(job.parent_id),
       abandoned = workhorse.is_abandoned(job.id)
-  where job.id = any (array(
-    select child.id
+  where job.ctid = any (array(
+    select child.ctid
     from old
     cross join lateral (
-      select child.id
+      select child.ctid
       from workhorse.job as child
       where child.parent_id = old.id
         and child.id not in (select removed.id from old as removed)

@@ -34,7 +34,13 @@ ending as materialized (
     run.job_id, 'superseded' as state, workhorse.clock() as at, outdated.newer_id,
     'the next occurrence' as superseded_by
   from outdated
-  cross join lateral (select id from workhorse.job where id = outdated.job_id for no key update skip locked) as job
+  cross join lateral (
+    select id
+    from workhorse.job
+    where id = outdated.job_id
+      and job.xmin = (select seen.xmin from workhorse.job as seen where seen.id = outdated.job_id)
+    for no key update skip locked
+  ) as job
   cross join lateral (select job_id from workhorse.job_run where job_id = job.id for update skip locked) as run
 ),
 \ir ../state/end.part.sql,

@@ -2,7 +2,8 @@
 -- A job that is not running ends at once. If it never started, its key is freed, unless that is a dedupe key or a
 -- group's. If it waited behind a started job, the key returns to that job.
 -- A running job gets a request to stop. A second request keeps the first reason, but can add the interrupt.
--- Locks: the job, then its run; waits for both. If it waits behind another job, the caller has locked the two.
+-- Locks: the caller has locked the job, its run, and the job that it waits behind. This locks the first two again,
+-- because the caller misses a row that was committed after its statement began.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at

@@ -83,9 +83,17 @@ record SqlFile(Path path, List<String> loads) {
 	 * Explain the plan that a connection keeps for any values.
 	 */
 	String genericPlan(CoreDatabase database) throws SQLException {
+		StringBuilder plans = new StringBuilder();
+		for (SqlStatement step : statement().steps()) {
+			plans.append(genericPlan(database, step));
+		}
+		return plans.toString();
+	}
+
+	private static String genericPlan(CoreDatabase database, SqlStatement step) throws SQLException {
 		AtomicInteger parameter = new AtomicInteger();
 		String text = Pattern.compile("\\?")
-			.matcher(statement().text())
+			.matcher(step.text())
 			.replaceAll((mark) -> "\\$" + parameter.incrementAndGet());
 		try (Connection connection = database.database().newConnection();
 				Statement statement = connection.createStatement()) {

@@ -60,7 +60,12 @@ class SqlFilesIntegrationTests {
 	void fileBeginsWithACommentAndKeepsToLowerCase(SqlFile file) {
 		assertThat(file.text()).startsWith("-- ").endsWith("\n").doesNotContain("\t");
 		String code = file.text().replaceAll("--[^\n]*", "").replaceAll("'[^']*'", "''");
-		assertThat(code.replace("collate \"C\"", "")).doesNotContainPattern("[A-Z;]");
+		assertThat(code.replace("collate \"C\"", "")).doesNotContainPattern("[A-Z]");
+		// only a query that locks rows may end with a semicolon
+		assertThat(SqlText.statements(code).stream().limit(code.chars().filter((c) -> c == ';').count()))
+			.allSatisfy((step) -> assertThat(step).contains("for no key update")
+				.doesNotContainPattern("(update|insert into|delete from) workhorse"));
+		assertThat(code.strip()).doesNotEndWith(";");
 		assertThat(file.text().lines()).allSatisfy((line) -> assertThat(line).hasSizeLessThanOrEqualTo(120));
 	}
 
@@ -83,8 +88,8 @@ class SqlFilesIntegrationTests {
 
 	/** Those that callers send at any time, not only where a key has expired. */
 	static List<SqlFile> ofCallers() {
-		Pattern hot = Pattern
-			.compile(".*/(accept-.*|decide-held|commit-checkpoint|replace-waiting|find-holder|emit-event)\\.sql");
+		Pattern hot = Pattern.compile(
+				".*/(accept-.*|(lock-and-)?decide-held|commit-checkpoint|replace-waiting|find-holder|emit-event)\\.sql");
 		return all().stream().filter((file) -> hot.matcher(file.path().toString()).matches()).toList();
 	}
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlText;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.PreparedStatementCallback;
@@ -50,17 +51,28 @@ final class StatementFunction {
 
 	private final List<Typed> columns = new ArrayList<>();
 
-	private final boolean returnsRows;
+	private boolean returnsRows;
 
-	private StatementFunction(SqlStatement statement, PreparedStatement prepared) throws SQLException {
+	private StatementFunction(SqlStatement statement, JdbcTemplate jdbc, String schema) {
 		this.statement = statement;
-		ParameterMetaData types = prepared.getParameterMetaData();
-		for (String name : statement.parameters()) {
-			this.placeholders.add(new Typed(name, types.getParameterTypeName(this.placeholders.size() + 1)));
+		for (SqlStatement step : statement.inSchema(schema).steps()) {
+			PreparedStatementCallback<Boolean> describe = (prepared) -> describe(step, prepared);
+			this.returnsRows = Objects.requireNonNull(jdbc.execute(step.text(), describe));
 		}
 		this.parameters = this.placeholders.stream().distinct().toList();
+	}
+
+	/**
+	 * Add the placeholders of a step, and take its columns as the result.
+	 * @return whether it returns rows
+	 */
+	private boolean describe(SqlStatement step, PreparedStatement prepared) throws SQLException {
+		ParameterMetaData types = prepared.getParameterMetaData();
+		for (int index = 0; index < step.parameters().size(); index++) {
+			this.placeholders.add(new Typed(step.parameters().get(index), types.getParameterTypeName(index + 1)));
+		}
+		this.columns.clear();
 		ResultSetMetaData result = prepared.getMetaData();
-		this.returnsRows = result != null;
 		if (result == null) {
 			this.columns.add(new Typed("changed", "int4"));
 		}
@@ -71,6 +83,7 @@ final class StatementFunction {
 		if (this.columns.isEmpty()) {
 			this.columns.add(new Typed("nothing", "bool"));
 		}
+		return result != null;
 	}
 
 	/**
@@ -80,9 +93,7 @@ final class StatementFunction {
 		String key = statement.path() + statement.text();
 		StatementFunction function = DESCRIBED.get(key);
 		if (function == null) {
-			PreparedStatementCallback<StatementFunction> describe = (prepared) -> new StatementFunction(statement,
-					prepared);
-			function = Objects.requireNonNull(jdbc.execute(statement.inSchema(schema).text(), describe));
+			function = new StatementFunction(statement, jdbc, schema);
 			DESCRIBED.put(key, function);
 		}
 		return function;
@@ -104,16 +115,22 @@ final class StatementFunction {
 
 	GeneratedFunction define(ShardNames names) {
 		Iterator<Typed> next = this.placeholders.iterator();
-		String sql = names.inStatement(Pattern.compile("\\?")
+		List<String> steps = SqlText.statements(names.inStatement(Pattern.compile("\\?")
 			.matcher(this.statement.text())
-			.replaceAll((mark) -> "\\$" + (this.parameters.indexOf(next.next()) + 2)));
+			.replaceAll((mark) -> "\\$" + (this.parameters.indexOf(next.next()) + 2))));
+		String sql = steps.get(steps.size() - 1);
+		// As calls of their own, Citus could commit these before the last step.
+		String locks = steps.subList(0, steps.size() - 1)
+			.stream()
+			.map((step) -> "declare step record; begin for step in\n" + step + "\nloop end loop; end;\n")
+			.collect(Collectors.joining());
 		// unlike "return query", a loop converts a domain to its base type
 		String run = this.returnsRows
 				? "for %s in\n%s\nloop return next; end loop;".formatted(eachColumn((column) -> ""), sql)
 				: sql + ";\nget diagnostics out_0 = row_count; return next;";
 		String settings = WORKER_PATH.matcher(this.statement.path()).find() ? WORKER_SETTINGS : "";
 		return new GeneratedFunction(names.generated(name()) + signature() + " language plpgsql " + settings,
-				"#variable_conflict use_column\nbegin\n" + run + "\nend");
+				"#variable_conflict use_column\nbegin\n" + locks + run + "\nend");
 	}
 
 	/**

@@ -23,7 +23,7 @@ record BulkRunNow(WakeUps wakeUps) implements BulkOperation {
 	public Changes apply(Session session, Slice slice) {
 		List<String> queues = slice.ids()
 			.stream()
-			.flatMap((jobId) -> DueTimes.runNow(session.jdbc(), jobId, slice.audit()).stream())
+			.flatMap((jobId) -> DueTimes.runNow(session, jobId, slice.audit()).stream())
 			.toList();
 		return new Changes(queues.size(), queues.size(),
 				() -> Set.copyOf(queues).forEach((queue) -> this.wakeUps.accepted(queue, 0)));

@@ -1,14 +1,22 @@
 package dev.workhorse.internal.operations.control;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
+import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.Audit;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Changes when a job is due.
@@ -23,9 +31,14 @@ public final class DueTimes {
 	}
 
 	// Returns the queue of the job if it was moved.
-	public static List<String> runNow(SchemaJdbc jdbc, UUID jobId, Audit audit) {
-		return jdbc.query(RUN_JOB_NOW, AuditValues.of(audit).addValue("id", jobId),
-				(row, index) -> row.getString("queue"));
+	public static List<String> runNow(Session session, UUID jobId, Audit audit) {
+		MapSqlParameterSource values = AuditValues.of(audit).addValue("id", jobId);
+		Answer answer = session.jdbc().queryOne(RUN_JOB_NOW, values, Answer::read);
+		while (answer.busy()) {
+			new JobLocks(session, false).lockAll(List.of(jobId));
+			answer = session.jdbc().queryOne(RUN_JOB_NOW, values, Answer::read);
+		}
+		return Stream.ofNullable(answer.queue()).toList();
 	}
 
 	public static boolean reschedule(SchemaJdbc jdbc, UUID jobId, Instant runAt, long rank, Audit audit) {
@@ -34,6 +47,14 @@ public final class DueTimes {
 					.addValue("id", jobId)
 					.addValue("run_at", SqlValues.utc(runAt))
 					.addValue("offset_us", rank)) > 0;
+	}
+
+	private record Answer(@Nullable String queue, boolean busy) {
+
+		static Answer read(ResultSet row, int index) throws SQLException {
+			return new Answer(row.getString("queue"), row.getBoolean("busy"));
+		}
+
 	}
 
 }

@@ -29,7 +29,7 @@ public final class JobControl {
 		String details = AuditValues.json(audit).put("interrupt", interrupt).toString();
 		CancelOutcome outcome = this.transaction.write("cancel a job", (session) -> {
 			session.begin();
-			new JobLocks(session, false).lockIfBehindAnother(jobId);
+			new JobLocks(session, false).lockOne(jobId);
 			return new JobRemoval(session.jdbc(), details).cancel(jobId);
 		});
 		if (outcome == CancelOutcome.REQUESTED) {
@@ -42,7 +42,7 @@ public final class JobControl {
 
 	public boolean runNow(UUID jobId, Audit audit) {
 		List<String> queues = this.transaction.write("run a job now",
-				(session) -> DueTimes.runNow(session.jdbc(), jobId, audit));
+				(session) -> DueTimes.runNow(session, jobId, audit));
 		queues.forEach((queue) -> this.transaction.afterCommit(() -> this.wakeUps.accepted(queue, 0)));
 		return !queues.isEmpty();
 	}

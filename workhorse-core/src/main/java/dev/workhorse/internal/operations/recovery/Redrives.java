@@ -41,6 +41,9 @@ public final class Redrives {
 	private static final SqlStatement PASS_KEYS_ON = SqlStatement.load(Redrives.class, "pass-keys-on.sql")
 		.plannedAnew();
 
+	private static final SqlStatement PASS_SCHEDULES_ON = SqlStatement.load(Redrives.class, "pass-schedules-on.sql")
+		.plannedAnew();
+
 	private static final SqlStatement COPY_LINKS = SqlStatement.load(Redrives.class, "copy-links.sql");
 
 	private static final String SCOPE = "redrive";
@@ -122,6 +125,9 @@ public final class Redrives {
 			MapSqlParameterSource pairs = JobIds.of(created.stream().map(Answer::letter).toList())
 				.addValue("new_ids", SqlArrays.uuid(jobs));
 			jdbc.update(PASS_KEYS_ON, pairs);
+			if (created.stream().anyMatch(Answer::recurs)) {
+				jdbc.query(PASS_SCHEDULES_ON, pairs, (row, index) -> true);
+			}
 			jdbc.update(COPY_LINKS, pairs);
 			this.recovered.admit(session, jobs,
 					created.stream().map((answer) -> Objects.requireNonNull(answer.queue())).toList());
@@ -135,17 +141,18 @@ public final class Redrives {
 	 * @param letter the given job
 	 * @param job the new job, or the one that the same request has made before
 	 * @param queue the queue of a new job, otherwise {@code null}
+	 * @param recurs whether a new job is an occurrence
 	 * @param redriveOf the dead letter that the job was made of
 	 * @param wanted whether nothing but a concurrent repeat could prevent a new job
 	 * @param newer the job that has taken over
 	 * @param obstacle what else prevents the redrive
 	 */
-	private record Answer(UUID letter, @Nullable UUID job, @Nullable String queue, UUID redriveOf, boolean wanted,
-			@Nullable UUID newer, @Nullable String obstacle) {
+	private record Answer(UUID letter, @Nullable UUID job, @Nullable String queue, boolean recurs, UUID redriveOf,
+			boolean wanted, @Nullable UUID newer, @Nullable String obstacle) {
 
 		static Answer read(ResultSet row, int index) throws SQLException {
 			return new Answer(JobIds.read(row, index), row.getObject("job_id", UUID.class), row.getString("queue"),
-					row.getObject("redrive_of", UUID.class), row.getBoolean("wanted"),
+					row.getBoolean("recurs"), row.getObject("redrive_of", UUID.class), row.getBoolean("wanted"),
 					row.getObject("successor_id", UUID.class), row.getString("obstacle"));
 		}
 

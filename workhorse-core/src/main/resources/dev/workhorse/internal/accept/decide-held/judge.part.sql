@@ -1,48 +1,19 @@
--- Finds the holder of each request's key, and decides the request. Expects request and moment.
--- Defines held, whose answer is set if no lock is needed, and judged, with the others. decision tells what becomes of
--- the request ('free' gives it a new job), and fate what becomes of a holder that has started.
--- Locks the holders that may change, then their runs, and reads the clock again. It does not lock the run of a started
--- job that a debounced request leaves alone, because its worker would have to wait.
-held as materialized (
-  select
-    request.ord, request.key_hash, job.id, job.key_fingerprint, job.key_mode, job.retry_fence,
-    request.key_mode = job.key_mode and request.key_mode in ('debounce', 'debounce-slot', 'dedupe') as replaceable,
-    case
-      when job.key_expires_at > moment.at then
-        case
-          when request.key_mode in ('idempotency', 'throttle') then 'held'
-          when request.key_mode = 'debounce' and job.key_mode <> 'debounce' then 'incompatible_key_mode'
-          when request.key_mode = 'throttle-slot'
-            and (select true from workhorse.job_run where job_run.job_id = job.id limit 1)
-          then 'throttled'
-        end
-    end as answer
-  from request
-  cross join moment
-  cross join lateral (
-    select * from workhorse.job where job.key_hash = request.key_hash limit 1
-  ) as job
-),
+-- Decides the requests whose holders may change. Expects request, moment and held.
+-- Defines judged: decision tells what becomes of the request ('free' gives it a new job), and fate what becomes of a
+-- holder that has started.
+-- Locks these holders, then their runs. It leaves out a request if either is locked, or has changed since the
+-- statement began.
 locked as materialized (
-  select affected.ord, affected.key_hash, affected.replaceable, job.id, job.created_at, job.key_expires_at,
-    job.retry_fence, job.options -> 'erased' is not null as erased,
-    -- An operator made this debounced job run, so the next request follows it even without follow-up.
-    job.key_mode in ('debounce', 'debounce-slot') and job.key_expires_at <= workhorse.clock() and (
-      job.retry_fence is not null
-      or job.redrive_of is not null
-      or (select true from workhorse.job_event where job_id = job.id and kind = 'run-now' limit 1) is not null
-    ) as forced
+  select affected.ord, affected.key_hash, affected.replaceable, affected.forced, affected.also_started, job.*
   from (
-    select * from held where held.answer is null order by held.key_hash
+    select * from held where held.answer is null offset 0
   ) as affected
   cross join lateral (
-    select *
+    select job.id, job.created_at, job.key_expires_at, job.retry_fence, job.options -> 'erased' is not null as erased
     from workhorse.job
     where job.id = affected.id
-      and job.key_hash = affected.key_hash
-      -- After a release or a retry during the wait, this snapshot is stale and the request asks again.
-      and (job.key_mode, job.retry_fence) is not distinct from (affected.key_mode, affected.retry_fence)
-    for no key update
+      and job.xmin = affected.version
+    for no key update skip locked
   ) as job
 ),
 run as materialized (
@@ -60,22 +31,25 @@ run as materialized (
         or (job_run.fence > 0 and (select true from workhorse.postponement(job_run.job_id)))
       then 'retried'
       else 'new'
-    end as stage
+    end as stage,
+    (
+      select true
+      from workhorse.job_run as same
+      where same.job_id = job_run.job_id
+        and same.xmin = job_run.version
+      for no key update skip locked
+    ) is null as busy
   from (
-    select
-      locked.id, locked.retry_fence, locked.forced and not request.follow_up as forced,
-      request.key_mode <> 'debounce' or request.follow_up or locked.forced as also_started
+    select locked.id, locked.retry_fence, locked.forced and not request.follow_up as forced, locked.also_started
     from locked
     join request on request.ord = locked.ord
     where locked.replaceable
-    order by locked.key_hash
+    offset 0
   ) as replaceable
   cross join lateral (
-    select *
-    from workhorse.job_run
-    where job_run.job_id = replaceable.id
-      and (replaceable.also_started or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
-    for no key update
+    select *, job_run.xmin as version
+    \ir affected-run.part.sql
+    limit 1
   ) as job_run
 ),
 judged as materialized (
@@ -135,4 +109,5 @@ judged as materialized (
   left join run on run.job_id = locked.id
   left join workhorse.job_outcome on job_outcome.job_id = locked.id and request.key_mode = 'dedupe'
   cross join lateral (select workhorse.clock() as at, locked.id, run.job_id) as seen
+  where run.busy is not true
 ),

@@ -1,7 +1,8 @@
 -- Makes a scheduled or suspended job ready, which ends its sleep, and returns its queue. A job that waits behind
 -- another becomes due but keeps waiting. A debounced job ends its window and keeps the expired key, so that the next
 -- request follows it or is known to be newer.
--- Locks: the job, then its run. Waits for both.
+-- Returns one row. If that says busy, the job is locked or has just changed, and the caller must lock it first.
+-- Locks: the job, then its run; skips locked ones.
 -- Indexes: job_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
@@ -10,13 +11,15 @@ locked as materialized (
   select job.id, job.key_mode
   from workhorse.job
   where job.id = :id
-  for no key update
+    and job.xmin = (select seen.xmin from workhorse.job as seen where seen.id = :id)
+  for no key update skip locked
 ),
 run as materialized (
   select job_run.job_id, job_run.state, job_run.run_at, locked.key_mode
   from locked
   join workhorse.job_run on job_run.job_id = locked.id
-  for no key update of job_run
+  where job_run.xmin = (select seen.xmin from workhorse.job_run as seen where seen.job_id = :id)
+  for no key update of job_run skip locked
 ),
 rescheduling as (
   select run.job_id, run.key_mode, least(run.run_at, moment.at) as run_at, moment.at
@@ -51,4 +54,6 @@ event as (
   from moved
   cross join moment
 )
-select queue from moved
+select
+  (select queue from moved) as queue,
+  not exists (select from run) and (select true from workhorse.job_run where job_id = :id) is not null as busy

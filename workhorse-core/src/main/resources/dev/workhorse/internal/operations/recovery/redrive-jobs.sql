@@ -1,11 +1,10 @@
 -- Runs dead letters again as new jobs without a deadline, and links each pair. A new job keeps a due time that lies
--- ahead, and replaces the old one as the last job of its schedule. Returns one row for each given job, in their order.
+-- ahead. Returns one row for each given job, in their order.
 -- Creates nothing if the request has already done so, or if another job has taken over the key or the work of a failed
 -- ancestor. With :in_bulk it also skips a dead letter that was redriven or dismissed. For a superseded job it only
 -- returns the one that has taken over.
--- Locks: the caller has locked the jobs and their ancestors. Waits for their recurring jobs, in name order, and for an
--- open transaction with the same request.
--- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, recurring_job_pk, job_failure_pk.
+-- Locks: the caller has locked the jobs and their ancestors. Waits for an open transaction with the same request.
+-- Indexes: job_pk, job_outcome_pk, job_redrive_request_uq, job_event_pk, job_failure_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -66,25 +65,6 @@ handled as (
   select accepted.redrive_of as id from accepted
 ),
 \ir touch-letters.part.sql,
-schedule as materialized (
-  select locked.name, occurrence.id
-  from (
-    select id, redrive_of, occurrence ->> 'name' as name from accepted where occurrence is not null order by name
-  ) as occurrence
-  cross join lateral (
-    select recurring_job.name
-    from workhorse.recurring_job
-    where recurring_job.name = occurrence.name
-      and recurring_job.last_job_id = occurrence.redrive_of
-    for no key update
-  ) as locked
-),
-recurring as (
-  update workhorse.recurring_job
-  set last_job_id = schedule.id
-  from schedule
-  where recurring_job.name = schedule.name
-),
 -- A redriven failure job takes over from the old one.
 failure as (
   update workhorse.job_failure
@@ -99,7 +79,7 @@ event as (
   from accepted
 )
 select
-  letter.id, coalesce(created.id, letter.held_id) as job_id, created.queue,
+  letter.id, coalesce(created.id, letter.held_id) as job_id, created.queue, created.occurrence is not null as recurs,
   coalesce(letter.held_for, letter.id) as redrive_of, letter.wanted, letter.successor_id, letter.obstacle
 from letter
 -- A full join is never a nested loop.

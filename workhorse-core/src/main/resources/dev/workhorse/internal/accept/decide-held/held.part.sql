@@ -1,0 +1,32 @@
+-- Finds the holder of each request's key. Expects request (ord, key_hash, key_mode, follow_up) and moment.
+-- Defines held, whose answer is set if no lock is needed. Otherwise the holder may change, and also its run if it is
+-- replaceable. also_started tells whether that goes for a run that has started, too.
+held as materialized (
+  select
+    request.ord, request.key_hash, job.id, job.version, job.key_fingerprint, operator.forced,
+    request.key_mode = job.key_mode and request.key_mode in ('debounce', 'debounce-slot', 'dedupe') as replaceable,
+    request.key_mode <> 'debounce' or request.follow_up or operator.forced as also_started,
+    case
+      when job.key_expires_at > moment.at then
+        case
+          when request.key_mode in ('idempotency', 'throttle') then 'held'
+          when request.key_mode = 'debounce' and job.key_mode <> 'debounce' then 'incompatible_key_mode'
+          when request.key_mode = 'throttle-slot'
+            and (select true from workhorse.job_run where job_run.job_id = job.id limit 1)
+          then 'throttled'
+        end
+    end as answer
+  from request
+  cross join moment
+  cross join lateral (
+    select *, job.xmin as version from workhorse.job where job.key_hash = request.key_hash limit 1
+  ) as job
+  cross join lateral (
+    -- An operator made this debounced job run, so the next request follows it even without follow-up.
+    select job.key_mode in ('debounce', 'debounce-slot') and job.key_expires_at <= moment.at and (
+      job.retry_fence is not null
+      or job.redrive_of is not null
+      or (select true from workhorse.job_event where job_id = job.id and kind = 'run-now' limit 1) is not null
+    ) as forced
+  ) as operator
+)
