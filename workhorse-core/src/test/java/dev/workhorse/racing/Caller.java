@@ -1,5 +1,6 @@
 package dev.workhorse.racing;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,8 @@ final class Caller {
 
 	private boolean racing = true;
 
+	private Duration staysOpen = Duration.ZERO;
+
 	Caller(Round round, long seed) {
 		this.round = round;
 		this.random = new Random(seed);
@@ -47,6 +50,18 @@ final class Caller {
 	Caller afterTheRace() {
 		this.racing = false;
 		return this;
+	}
+
+	/** Return a caller for this thread whose draws leave those of this one alone. */
+	Caller fork() {
+		return new Caller(this.round, this.random.nextLong());
+	}
+
+	/** Return a caller whose calls have a transaction, which stays open for this long. */
+	Caller stayingOpen(Duration time) {
+		Caller caller = fork();
+		caller.staysOpen = time;
+		return caller;
 	}
 
 	boolean oneIn(int times) {
@@ -87,6 +102,10 @@ final class Caller {
 
 	/** Draw the job of a recent request. */
 	Optional<UUID> recentJob(Predicate<Request> condition) {
+		return recentRequest(condition).map((request) -> request.job);
+	}
+
+	Optional<Request> recentRequest(Predicate<Request> condition) {
 		List<Request> requests = this.round.history.requests()
 			.stream()
 			.filter(Request::stored)
@@ -94,7 +113,7 @@ final class Caller {
 			.toList();
 		int back = this.random.nextInt(30);
 		return (requests.isEmpty()) ? Optional.empty()
-				: Optional.of(requests.get(requests.size() - 1 - back % requests.size()).job);
+				: Optional.of(requests.get(requests.size() - 1 - back % requests.size()));
 	}
 
 	void enqueue(String name, List<Request> requests, Function<Request, EnqueueRequest> form) {
@@ -136,7 +155,7 @@ final class Caller {
 		Call call = new Call(name, arguments);
 		this.round.history.add(call);
 		try {
-			if (this.racing && oneIn(2)) {
+			if (this.racing && (!this.staysOpen.isZero() || oneIn(2))) {
 				inTransaction(call, () -> call.result = action.apply(node));
 			}
 			else {
@@ -154,7 +173,7 @@ final class Caller {
 	private void inTransaction(Call call, Runnable action) {
 		Isolation isolation = pick(Transactions.LEVELS);
 		int millisBefore = pick(List.of(0, 0, 5, 40));
-		int millisAfter = pick(List.of(0, 0, 5, 40));
+		int millisAfter = pick(List.of(0, 0, 5, 40)) + (int) this.staysOpen.toMillis();
 		boolean commit = !oneIn(8);
 		call.transaction = isolation.name();
 		call.rolledBack = true;

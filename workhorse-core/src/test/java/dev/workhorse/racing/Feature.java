@@ -13,8 +13,8 @@ interface Feature {
 
 	static List<Feature> all() {
 		return List.of(new Handlers(), new DueTimes(), new Keys(), new OrderedKeys(), new Limits(), new Dependents(),
-				new Groups(), new Children(), new Signals(), new Removals(), new Recoveries(), new Pauses(),
-				new Failures(), new Outages(), new Erasures(), new Transactions(), new OldSnapshots());
+				new OpenPrerequisites(), new Groups(), new Children(), new Signals(), new Removals(), new Recoveries(),
+				new Pauses(), new Failures(), new Outages(), new Erasures(), new Transactions(), new OldSnapshots());
 	}
 
 	/** Add handlers and queues to a node. */
@@ -23,6 +23,10 @@ interface Feature {
 
 	default List<Move> moves() {
 		return List.of();
+	}
+
+	/** Make calls that depend on what another caller is doing just now. */
+	default void beforeMove(Caller caller) {
 	}
 
 	/**

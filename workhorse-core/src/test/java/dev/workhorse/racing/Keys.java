@@ -62,6 +62,11 @@ final class Keys implements Feature {
 		send(caller, mode, requests);
 	}
 
+	/** Send the key of an earlier request with new work. */
+	static void sendAgain(Caller caller, Request earlier) {
+		send(caller, earlier.key.mode(), List.of(keyed(caller.requests(1).get(0), earlier.key, earlier)));
+	}
+
 	private static void send(Caller caller, Mode mode, List<Request> requests) {
 		switch (mode) {
 			case IDEMPOTENCY, THROTTLE, DEBOUNCE, FOLLOW_UP -> caller.enqueue(mode.name(), requests, Keys::toEnqueue);
@@ -76,7 +81,10 @@ final class Keys implements Feature {
 	}
 
 	private Request keyed(Request drawn, UsedKey key) {
-		Request first = this.firsts.computeIfAbsent(key, (unused) -> drawn);
+		return keyed(drawn, key, this.firsts.computeIfAbsent(key, (unused) -> drawn));
+	}
+
+	private static Request keyed(Request drawn, UsedKey key, Request first) {
 		boolean repeat = key.mode() == Mode.IDEMPOTENCY || key.mode() == Mode.THROTTLE;
 		Request request = new Request((repeat) ? first.work : drawn.work, first.type, first.queue, first.tag);
 		request.concurrencyKey = first.concurrencyKey;

@@ -144,8 +144,10 @@ final class Round {
 		return moves;
 	}
 
-	private static void race(Caller caller, List<Move> moves) {
+	private void race(Caller caller, List<Move> moves) {
 		for (int i = 0; i < MOVES_PER_CALLER; i++) {
+			Caller reacting = caller.fork();
+			this.features.forEach((feature) -> feature.beforeMove(reacting));
 			caller.pick(moves).action().accept(caller);
 			Time.spend(caller.random.nextInt(20));
 		}
