@@ -63,6 +63,174 @@ as $$
   cross join lateral (select * from ${schema}.last_setback(of_job) where run.may_retry offset 0) as setback
 $$;
 
+create or replace function ${schema}.bridge_successors(removing uuid[]) returns uuid[]
+language plpgsql volatile strict
+as $$
+declare
+  successor record;
+  earlier uuid[];
+begin
+  for successor in
+    select distinct given.id, target.id as target_id, target.state
+    from unnest(removing) as given (id)
+    cross join lateral (
+      select job.redrive_of as id from ${schema}.job where job.id = given.id and job.redrive_of is not null
+      union all
+      select job.id from ${schema}.job where job.newer_id = given.id and job.parent_id is null
+      offset 0
+    ) as before
+    cross join lateral (select * from ${schema}.link_target(given.id) offset 0) as target
+    where case when (before.id in (select unnest(removing))) is not true then
+      (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = before.id)
+    end
+  loop
+    continue when successor.state is distinct from 'succeeded' and successor.target_id = successor.id;
+    earlier := array(select unnest(${schema}.stands_for(successor.id)) except select unnest(removing));
+    if exists (
+      select
+      from unnest(earlier) as given (id)
+      where case
+        when (select true from ${schema}.job_outcome where job_id = given.id) is null then false
+        when (select true from ${schema}.job where job.id = given.id for no key update skip locked) is null then true
+        else (select true from ${schema}.job_outcome where job_id = given.id for no key update skip locked) is null
+      end
+    ) then
+      removing := array(select unnest(removing) except select unnest(${schema}.stands_for(successor.target_id)));
+    elsif successor.state = 'succeeded' then
+      update ${schema}.job_outcome set successor_succeeded = true where job_id = any (earlier);
+    else
+      update ${schema}.job set newer_id = successor.target_id where id = any (earlier) and newer_id = successor.id;
+    end if;
+  end loop;
+  return removing;
+end
+$$;
+
+create or replace function ${schema}.check_snapshot(recovered uuid[]) returns boolean
+language plpgsql volatile strict
+as $$
+begin
+  if current_setting('transaction_isolation') in ('read committed', 'read uncommitted') then
+    return true;
+  end if;
+  begin
+    perform
+    from unnest(recovered) as given (id)
+    cross join lateral (
+      select
+      from ${schema}.job_run
+      where job_run.job_id = (select parent_id from ${schema}.job where job.id = given.id)
+      for key share skip locked
+    ) as parent;
+    perform
+    from unnest(recovered) as given (id)
+    cross join lateral ${schema}.links_to(given.id) as link
+    cross join lateral (
+      select
+      from ${schema}.job_run
+      where job_run.job_id = link.waiter_id and concat(job_run.state) = 'waiting' and link.kind <> 'after'
+      for no key update skip locked
+    ) as waiter;
+    raise sqlstate 'WH001';
+  exception when sqlstate 'WH001' then
+    return true;
+  end;
+end
+$$;
+
+create or replace function ${schema}.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
+language plpgsql
+as $$
+declare
+  own_key text;
+  cause record;
+  prerequisites uuid[];
+  joined_at timestamptz := moment;
+begin
+  select concurrency_key into own_key from ${schema}.job where id = of_waiter for no key update skip locked;
+  if found then
+    perform from ${schema}.job_run where job_id = of_waiter for update skip locked;
+  end if;
+  if not found then
+    return 'locked';
+  end if;
+  if overdue then
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'deadline-passed', 'message', 'The deadline passed while the job waited for its prerequisites'
+    ), moment);
+    return 'failed';
+  end if;
+  select ${schema}.stand_in(job_id) as job_id, ended, ${schema}.link_verdict(kind, ended) as verdict into cause
+  from ${schema}.job_link
+  where waiter_id = of_waiter and ended is not null and ${schema}.link_verdict(kind, ended) is not null
+  order by ${schema}.link_verdict(kind, ended) desc, place
+  limit 1;
+  if cause.verdict = 'cancelled' then
+    perform ${schema}.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
+      'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
+    ), moment);
+    return 'cancelled';
+  elsif found then
+    prerequisites := array(
+      select locked.id
+      from ${schema}.job_link
+      cross join lateral ${schema}.link_target(job_link.job_id) as target
+      cross join lateral (
+        select job.id
+        from ${schema}.job
+        where job.id = target.id
+          and job.xmin <> cast(pg_current_xact_id() as xid)
+        for no key update skip locked
+      ) as locked
+      where waiter_id = of_waiter and ended is not null and kind = 'after' and target.state = 'failed'
+    );
+    update ${schema}.job set retry_fence = retry_fence where id = any (prerequisites);
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'prerequisite-failed', 'message', coalesce(
+        (
+          select error ->> 'message'
+          from ${schema}.job_outcome
+          where job_id = cause.job_id and error_type = 'prerequisite-failed'
+        ),
+        format(case cause.ended
+          when 'failed' then 'Prerequisite %s failed; retry it to retry this job too. '
+            || 'If another job has taken over, retry its direct dependents'
+          else 'Prerequisite %s was removed; enqueue it and its dependents again'
+        end, cause.job_id)
+      )
+    ), moment);
+    return 'failed';
+  end if;
+  if own_key is not null then
+    select greatest(job.created_at, (
+      select max((select finished_at from ${schema}.job_outcome where job_id = target.id))
+      from ${schema}.job_link
+      cross join lateral ${schema}.link_target(job_link.job_id) as target
+      where job_link.waiter_id = of_waiter
+    ))
+    into joined_at
+    from ${schema}.job
+    where job.id = of_waiter;
+  end if;
+  with releasing as (
+    select moment as at, own_key as concurrency_key
+  )
+update ${schema}.job_run
+set state = case when job_run.run_at > releasing.at then 'scheduled' else 'ready' end,
+    after_id = null,
+    concurrency_key = releasing.concurrency_key
+,
+      run_at = greatest(job_run.run_at, joined_at),
+      placed_at = joined_at
+  from releasing
+  where job_run.job_id = of_waiter;
+  if own_key is not null then
+    update ${schema}.job set due_at = greatest(${schema}.first_due_at(job), joined_at) where id = of_waiter;
+  end if;
+  return 'released';
+end
+$$;
+
 create or replace function ${schema}.end_waiter(of_waiter uuid, ending text, cause jsonb, moment timestamptz) returns void
 language plpgsql
 as $$
@@ -147,6 +315,40 @@ end_history as (
   set due_at = greatest(${schema}.first_due_at(job), moment),
       key_hash = case when ending = 'failed' then key_hash end
   where id = of_waiter;
+end
+$$;
+
+create or replace function ${schema}.link_target(of_job uuid) returns table (id uuid, state text)
+language sql stable
+as $$
+  select target.id, coalesce(
+    case
+      when target.id = of_job then replace(linked.ended, 'superseded', 'cancelled')
+      else (select replace(state, 'superseded', 'cancelled') from ${schema}.job_outcome where job_id = target.id)
+    end,
+    (select cast(state as text) from ${schema}.job_run where job_id = target.id),
+    (select 'succeeded' from ${schema}.job_outcome where job_id = of_job and successor_succeeded)
+  )
+  from (select (select state from ${schema}.job_outcome where job_id = of_job) as ended offset 0) as linked
+  cross join lateral (
+    select case when linked.ended in ('failed', 'superseded') then ${schema}.stand_in(of_job) else of_job end as id
+    offset 0
+  ) as target
+  offset 0
+$$;
+
+create or replace function ${schema}.watch_job(of_job uuid, out watching boolean, out wake_queue text)
+language plpgsql
+as $$
+begin
+  watching := exists (select from ${schema}.job_run where job_id = of_job and watched);
+  if not watching then
+    update ${schema}.job_run
+    set watched = true
+    where ctid = (select ctid from ${schema}.job_run where job_id = of_job for no key update skip locked)
+    returning case when state = 'ready' then queue end into wake_queue;
+    watching := found;
+  end if;
 end
 $$;
 

@@ -29,7 +29,7 @@ walk (id, to_id, kind) as (
     from workhorse.links_to(walk.id) as link
     cross join lateral workhorse.link_target(link.waiter_id) as waiter
     -- The links of a removed waiter stay until its next check.
-    where waiter.state is not null
+    where (select true from workhorse.job where job.id = waiter.id)
     offset 0
   ) as edge (other_id, from_id, to_id, kind)
   cross join lateral (

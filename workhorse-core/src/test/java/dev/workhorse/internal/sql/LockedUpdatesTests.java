@@ -54,8 +54,7 @@ class LockedUpdatesTests {
 					// its callers hold these locks already
 					"cancel-job.sql job", "cancel-job.sql job_run",
 					// only steps share a run, and these runs are not running
-					"release-occurrences.sql job_run", "take-due.sql job_run", "resume-parents.sql job_run",
-					"watch_job.sql job_run");
+					"release-occurrences.sql job_run", "take-due.sql job_run", "resume-parents.sql job_run");
 	}
 
 	@ParameterizedTest

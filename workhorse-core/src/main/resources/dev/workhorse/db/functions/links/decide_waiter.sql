@@ -1,8 +1,8 @@
 -- Releases, fails or cancels a waiter that is overdue or whose prerequisites have all ended. A released job joins its
 -- queue now, or with a concurrency key, as of the end of its last prerequisite, however late this check is.
 -- Returns 'released', 'failed' or 'cancelled', or 'locked' if it changed nothing.
--- Locks: the job, then its run; skips locked ones. Indexes: job_pk, job_run_pk, job_link_pk, job_outcome_pk,
--- job_link_unsuccessful_idx.
+-- Locks: the job, then its run, then the prerequisites that make it fail; skips locked ones.
+-- Indexes: job_pk, job_run_pk, job_link_pk, job_outcome_pk, job_link_unsuccessful_idx.
 -- A function because each step depends on the one before, and check_waiters runs as one statement.
 create function workhorse.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
 language plpgsql
@@ -10,6 +10,7 @@ as $$
 declare
   own_key text;
   cause record;
+  prerequisites uuid[];
   joined_at timestamptz := moment;
 begin
   select concurrency_key into own_key from workhorse.job where id = of_waiter for no key update skip locked;
@@ -37,6 +38,22 @@ begin
     ), moment);
     return 'cancelled';
   elsif found then
+    -- A retry of these prerequisites is to revive this job, so it must not commit under an older snapshot.
+    prerequisites := array(
+      select locked.id
+      from workhorse.job_link
+      cross join lateral workhorse.link_target(job_link.job_id) as target
+      cross join lateral (
+        select job.id
+        from workhorse.job
+        where job.id = target.id
+          -- once for all waiters that fail in this transaction
+          and job.xmin <> cast(pg_current_xact_id() as xid)
+        for no key update skip locked
+      ) as locked
+      where waiter_id = of_waiter and ended is not null and kind = 'after' and target.state = 'failed'
+    );
+    update workhorse.job set retry_fence = retry_fence where id = any (prerequisites);
     perform workhorse.end_waiter(of_waiter, 'failed', jsonb_build_object(
       'type', 'prerequisite-failed', 'message', coalesce(
         -- Name the job that really failed, since one that only failed with it cannot be retried on its own.

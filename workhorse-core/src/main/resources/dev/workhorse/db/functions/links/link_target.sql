@@ -1,5 +1,6 @@
 -- Returns the job that a link to a prerequisite leads to now (see stand_in), and its state, which is null if the job
--- was removed. A superseded job that nothing took over from counts as cancelled.
+-- was removed, unless bridge_successors has noted its success. A superseded job that nothing took over from counts as
+-- cancelled.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk.
 -- A function because checks and views of links must see the same state.
 create function workhorse.link_target(of_job uuid) returns table (id uuid, state text)
@@ -10,7 +11,8 @@ as $$
       when target.id = of_job then replace(linked.ended, 'superseded', 'cancelled')
       else (select replace(state, 'superseded', 'cancelled') from workhorse.job_outcome where job_id = target.id)
     end,
-    (select cast(state as text) from workhorse.job_run where job_id = target.id)
+    (select cast(state as text) from workhorse.job_run where job_id = target.id),
+    (select 'succeeded' from workhorse.job_outcome where job_id = of_job and successor_succeeded)
   )
   from (select (select state from workhorse.job_outcome where job_id = of_job) as ended offset 0) as linked
   cross join lateral (

@@ -1,6 +1,6 @@
--- Marks a live job as watched, so that notice_end reports when it ends. watching is false if its run is locked or gone.
--- wake_queue names the queue of a ready job, whose workers need a wake-up because a claim may have skipped the locked
--- run.
+-- Marks a live job as watched, so that notice_end reports when it ends. watching is false if its run is locked, gone
+-- or has just changed. wake_queue names the queue of a ready job, whose workers need a wake-up because a claim may have
+-- skipped the locked run.
 -- Locks the run unless it is already watched, and never waits. Index: job_run_pk.
 -- A function because it names one step of check_waiters, whose lock and planner settings it relies on.
 create function workhorse.watch_job(of_job uuid, out watching boolean, out wake_queue text)
@@ -11,7 +11,7 @@ begin
   if not watching then
     update workhorse.job_run
     set watched = true
-    where job_id = (select job_id from workhorse.job_run where job_id = of_job for no key update skip locked)
+    where ctid = (select ctid from workhorse.job_run where job_id = of_job for no key update skip locked)
     returning case when state = 'ready' then queue end into wake_queue;
     watching := found;
   end if;

@@ -12,7 +12,7 @@ with dismissed as (
 handled as (
   select dismissed.job_id as id from dismissed
 ),
-\ir touch-letters.part.sql
+\ir touch-jobs.part.sql
 insert into workhorse.job_event (job_id, at, kind, details)
 select dismissed.job_id, workhorse.clock(), 'dismissed', cast(:details as jsonb)
 from dismissed

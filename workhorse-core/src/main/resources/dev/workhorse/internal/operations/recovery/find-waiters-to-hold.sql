@@ -4,7 +4,9 @@
 -- Locks: these jobs, then their runs. It skips locked ones, which are being promoted, claimed or cancelled.
 -- Indexes: job_waiter_pk, job_link_job_idx, job_link_unsuccessful_idx, job_pk, job_run_pk, job_outcome_pk.
 with candidate as materialized (
-  select given.id from unnest(cast(:ids as uuid[])) as given (id)
+  select given.id
+  from unnest(cast(:ids as uuid[])) as given (id)
+  where (select workhorse.check_snapshot(cast(:ids as uuid[])))
   union
   select link.waiter_id
   from unnest(cast(:ids as uuid[])) as given (id)

@@ -64,7 +64,7 @@ run as (
 handled as (
   select accepted.redrive_of as id from accepted
 ),
-\ir touch-letters.part.sql,
+\ir touch-jobs.part.sql,
 -- A redriven failure job takes over from the old one.
 failure as (
   update workhorse.job_failure

@@ -1,9 +1,18 @@
 -- Lets the live parents of retried children wait for them again, with a full timeout. A parent that is waiting to retry
 -- because a child failed becomes due now.
 -- Locks: the parents' runs, then their waits. It skips running and locked parents, whose next attempt finds the child
--- anyway.
+-- anyway. The caller has locked the ancestors' jobs.
 -- Indexes: job_pk, job_run_pk, job_wait_pk, job_event_pk.
-with parent as materialized (
+with recursive handled (id) as (
+  -- Cancelling one of these ancestors is to reach the children.
+  select (select parent_id from workhorse.job where job.id = given.id and cancel_with_parent)
+  from unnest(cast(:ids as uuid[])) as given (id)
+  union
+  select (select parent_id from workhorse.job where job.id = handled.id and cancel_with_parent)
+  from handled
+),
+\ir touch-jobs.part.sql,
+parent as materialized (
   select job_run.job_id, job_run.state
   from workhorse.job_run
   where job_run.job_id = any (array(

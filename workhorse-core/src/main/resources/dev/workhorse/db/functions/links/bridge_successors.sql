@@ -1,0 +1,48 @@
+-- Keeps links working that name an earlier job of the given ones, which retention deletes next. Such an earlier job
+-- learns that its work has succeeded, or else which job comes after the deleted one. Returns the given jobs, without
+-- the successors of an earlier job that is locked.
+-- The caller has locked the jobs. Locks the earlier jobs and their outcomes, and skips locked ones.
+-- Indexes: job_pk, job_newer_idx, job_outcome_pk.
+-- A function because it loops, and runs before the caller's deletes. It relies on the caller's planner settings.
+create function workhorse.bridge_successors(removing uuid[]) returns uuid[]
+language plpgsql volatile strict
+as $$
+declare
+  successor record;
+  earlier uuid[];
+begin
+  for successor in
+    select distinct given.id, target.id as target_id, target.state
+    from unnest(removing) as given (id)
+    cross join lateral (
+      select job.redrive_of as id from workhorse.job where job.id = given.id and job.redrive_of is not null
+      union all
+      select job.id from workhorse.job where job.newer_id = given.id and job.parent_id is null
+      offset 0
+    ) as before
+    cross join lateral (select * from workhorse.link_target(given.id) offset 0) as target
+    where case when (before.id in (select unnest(removing))) is not true then
+      (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = before.id)
+    end
+  loop
+    continue when successor.state is distinct from 'succeeded' and successor.target_id = successor.id;
+    earlier := array(select unnest(workhorse.stands_for(successor.id)) except select unnest(removing));
+    if exists (
+      select
+      from unnest(earlier) as given (id)
+      where case
+        when (select true from workhorse.job_outcome where job_id = given.id) is null then false
+        when (select true from workhorse.job where job.id = given.id for no key update skip locked) is null then true
+        else (select true from workhorse.job_outcome where job_id = given.id for no key update skip locked) is null
+      end
+    ) then
+      removing := array(select unnest(removing) except select unnest(workhorse.stands_for(successor.target_id)));
+    elsif successor.state = 'succeeded' then
+      update workhorse.job_outcome set successor_succeeded = true where job_id = any (earlier);
+    else
+      update workhorse.job set newer_id = successor.target_id where id = any (earlier) and newer_id = successor.id;
+    end if;
+  end loop;
+  return removing;
+end
+$$;

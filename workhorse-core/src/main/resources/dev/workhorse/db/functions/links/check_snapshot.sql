@@ -1,0 +1,35 @@
+-- Raises a serialization failure if the transaction's snapshot is too old to recover the given jobs: a parent has ended
+-- since, or a waiter has stopped waiting. The recovery would leave these behind. Otherwise it returns true.
+-- Keeps no lock, and skips locked runs. Indexes: job_pk, job_run_pk and those of links_to.
+-- A function because its block releases the locks, which would keep a running parent from ending.
+create function workhorse.check_snapshot(recovered uuid[]) returns boolean
+language plpgsql volatile strict
+as $$
+begin
+  if current_setting('transaction_isolation') in ('read committed', 'read uncommitted') then
+    return true;
+  end if;
+  begin
+    perform
+    from unnest(recovered) as given (id)
+    cross join lateral (
+      select
+      from workhorse.job_run
+      where job_run.job_id = (select parent_id from workhorse.job where job.id = given.id)
+      for key share skip locked
+    ) as parent;
+    perform
+    from unnest(recovered) as given (id)
+    cross join lateral workhorse.links_to(given.id) as link
+    cross join lateral (
+      select
+      from workhorse.job_run
+      where job_run.job_id = link.waiter_id and concat(job_run.state) = 'waiting' and link.kind <> 'after'
+      for no key update skip locked
+    ) as waiter;
+    raise sqlstate 'WH001';
+  exception when sqlstate 'WH001' then
+    return true;
+  end;
+end
+$$;
