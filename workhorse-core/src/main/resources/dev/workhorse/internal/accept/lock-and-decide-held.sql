@@ -1,7 +1,7 @@
 -- Waits for the rows that decide-held.sql may change, and then runs that statement, in one round trip. The second
 -- statement has a snapshot of its own, which shows the rows as they were locked.
 -- Locks: the holders, then their runs, each in the order of the key hashes, and waits up to :max_wait for each.
--- Indexes: job_key_hash_uq, job_pk, job_run_pk.
+-- Indexes: job_key_hash_uq, job_run_pk.
 with moment as materialized (
   select
     workhorse.clock() as at,
@@ -14,11 +14,8 @@ request as (
 ),
 \ir decide-held/held.part.sql,
 locked as materialized (
-  select affected.*
+  select affected.*, (select true from workhorse.job where job.ctid = affected.row_id for no key update) as stored
   from (select * from held where held.answer is null order by held.key_hash) as affected
-  cross join lateral (
-    select from workhorse.job where job.id = affected.id and job.key_hash = affected.key_hash for no key update
-  ) as job
 )
 select count(*)
 from (select * from locked where locked.replaceable order by locked.key_hash) as replaceable
@@ -27,4 +24,4 @@ cross join lateral (
   \ir decide-held/affected-run.part.sql
   for no key update
 ) as job_run;
-\ir decide-held.sql
+\ir decide-held/decide.part.sql

@@ -2,7 +2,7 @@
 -- fast form of decide-held.sql. Returns the job, or no row in any other case, which decide-held.sql then decides.
 -- The first statement waits, so that the second sees the job as it was locked. They share a round trip.
 -- Locks: the job, then its run, and waits up to :max_wait for each. Reads the clock between the two.
--- Indexes: job_key_hash_uq, job_run_pk, job_pk.
+-- Indexes: job_key_hash_uq, job_run_pk.
 select true as locked
 from workhorse.job
 where job.key_hash = :key_hash
@@ -21,7 +21,7 @@ with request as not materialized (
 holder as materialized (
   select locked.*, workhorse.clock() as at
   from (
-    select job.id as job_id, job.key_mode, job.created_at, job.key_expires_at
+    select job.id as job_id, job.ctid as row_id, job.key_mode, job.created_at, job.key_expires_at
     from workhorse.job
     where job.key_hash = :key_hash
       and job.key_mode = :key_mode
@@ -44,7 +44,7 @@ replaced_run as (
     -- with = 0, a plan for an empty table expects one row and reads the table
     and job_run.fence < 1
   returning
-    job_run.job_id, job_run.run_at as due_at, job_run.placed_at, job_run.place_id, job_run.after_id, replacing.at
+    replacing.row_id, job_run.run_at as due_at, job_run.placed_at, job_run.place_id, job_run.after_id, replacing.at
 ),
 replaced as (
   select request.*, replaced_run.*, 0 as attempt, false as suspended, false as keeps_position

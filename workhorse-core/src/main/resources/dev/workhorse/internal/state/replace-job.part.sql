@@ -3,7 +3,8 @@
 -- Expects replaced, with one row for each job:
 --   of the request  queue, type, payload, priority, concurrency_key, run_at, tags, options, trace_context, follow_up,
 --                   key_fingerprint, key_window_ms
---   of the new run  job_id, due_at (its run_at), placed_at, place_id
+--   row_id          the ctid of the job, which is locked and has not changed since the statement began
+--   of the new run  due_at (its run_at), placed_at, place_id
 --   at              the current time
 --   attempt         how many attempts the job has used
 --   suspended       whether the job continues the last of them
@@ -41,4 +42,4 @@ set queue = replaced.queue,
     replacements = job.replacements + 1,
     replaced_at = replaced.at
 from replaced
-where job.id = replaced.job_id
+where job.ctid = replaced.row_id

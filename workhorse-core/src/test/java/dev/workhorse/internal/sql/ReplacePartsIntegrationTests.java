@@ -119,7 +119,7 @@ class ReplacePartsIntegrationTests extends AbstractStatementTests {
 		select("""
 				with replaced as (
 				  select
-				    id as job_id, queue, type, payload, priority, concurrency_key, run_at, tags, trace_context, key_fingerprint,
+				    ctid as row_id, queue, type, payload, priority, concurrency_key, run_at, tags, trace_context, key_fingerprint,
 				    key_window_ms, '{"maxAttempts": "3"}' as options, false as follow_up, workhorse.clock() as at,
 				    workhorse.clock() as placed_at, workhorse.clock() + '9 s' as due_at, cast(? as uuid) as place_id,
 				    cast(? as integer) as attempt, cast(? as boolean) as suspended, cast(? as boolean) as keeps_position

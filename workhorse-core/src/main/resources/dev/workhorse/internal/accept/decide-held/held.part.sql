@@ -3,7 +3,7 @@
 -- replaceable. also_started tells whether that goes for a run that has started, too.
 held as materialized (
   select
-    request.ord, request.key_hash, job.id, job.version, job.key_fingerprint, operator.forced,
+    request.ord, request.key_hash, job.id, job.row_id, job.version, job.key_fingerprint, operator.forced,
     request.key_mode = job.key_mode and request.key_mode in ('debounce', 'debounce-slot', 'dedupe') as replaceable,
     request.key_mode <> 'debounce' or request.follow_up or operator.forced as also_started,
     case
@@ -19,7 +19,7 @@ held as materialized (
   from request
   cross join moment
   cross join lateral (
-    select *, job.xmin as version from workhorse.job where job.key_hash = request.key_hash limit 1
+    select *, ctid as row_id, xmin as version from workhorse.job where job.key_hash = request.key_hash limit 1
   ) as job
   cross join lateral (
     -- An operator made this debounced job run, so the next request follows it even without follow-up.

@@ -4,14 +4,16 @@
 -- Locks these holders, then their runs. It leaves out a request if either is locked, or has changed since the
 -- statement began.
 locked as materialized (
-  select affected.ord, affected.key_hash, affected.replaceable, affected.forced, affected.also_started, job.*
+  select
+    affected.ord, affected.key_hash, affected.row_id, affected.replaceable, affected.forced, affected.also_started,
+    job.*
   from (
     select * from held where held.answer is null offset 0
   ) as affected
   cross join lateral (
     select job.id, job.created_at, job.key_expires_at, job.retry_fence, job.options -> 'erased' is not null as erased
     from workhorse.job
-    where job.id = affected.id
+    where job.ctid = affected.row_id
       and job.xmin = affected.version
     for no key update skip locked
   ) as job
@@ -25,7 +27,7 @@ run as materialized (
     (
       select true
       from workhorse.job_run as same
-      where same.job_id = job_run.job_id
+      where same.ctid = job_run.row_id
         and same.xmin = job_run.version
       for no key update skip locked
     ) is null as busy
@@ -37,7 +39,7 @@ run as materialized (
     offset 0
   ) as replaceable
   cross join lateral (
-    select *, job_run.xmin as version
+    select *, ctid as row_id, xmin as version
     \ir affected-run.part.sql
     limit 1
   ) as job_run

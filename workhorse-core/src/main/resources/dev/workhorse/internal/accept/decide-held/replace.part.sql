@@ -4,7 +4,7 @@
 replacing as (
   select
     request.*, cast(cast(request.options as jsonb) ->> 'delay' as bigint) as delay_ms, judged.id as job_id,
-    judged.created_at, judged.key_expires_at, judged.at, judged.placed_at, judged.opens_at, judged.stage,
+    judged.row_id, judged.created_at, judged.key_expires_at, judged.at, judged.placed_at, judged.opens_at, judged.stage,
     judged.stage in ('started', 'retried')
       and (judged.queue, judged.concurrency_key) is not distinct from (request.queue, request.concurrency_key)
       as keeps_position
@@ -15,7 +15,7 @@ replacing as (
 replaced_run as (
   \ir ../../state/replace-run.part.sql
   returning
-    replacing.ord, job_run.job_id, job_run.run_at as due_at, job_run.placed_at, job_run.place_id, replacing.at,
+    replacing.ord, replacing.row_id, job_run.run_at as due_at, job_run.placed_at, job_run.place_id, replacing.at,
     job_run.attempt, replacing.stage = 'started' as suspended, replacing.keeps_position,
     case when job_run.after_id is null then extract(epoch from job_run.run_at - replacing.at) * 1000 end as delay_ms
 ),
@@ -32,7 +32,7 @@ retained_job as (
       replaced_at = judged.at
   from judged
   join request on request.ord = judged.ord
-  where job.id = judged.id
+  where job.ctid = judged.row_id
     and judged.decision = 'retained'
     and not judged.erased
 ),
