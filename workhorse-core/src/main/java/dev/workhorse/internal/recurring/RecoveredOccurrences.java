@@ -14,8 +14,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * They are held, and released one at a time while the schedule is idle.
  * <p>
  * A held job waits behind itself ({@code after_id} is its own id), so neither a promoter
- * of any version nor "run now" starts it. Its run has no concurrency key meanwhile: in an
- * ordered queue it would block the very job that it waits for.
+ * of any version nor "run now" starts it. It keeps its place in an ordered key, except
+ * where {@code gives_way} finds that it might block the very job that it waits for.
  */
 public final class RecoveredOccurrences {
 

@@ -4,6 +4,8 @@
 -- Indexes: job_run_pk, job_pk, job_waiter_pk.
 with held as (
   \ir ../state/hold.part.sql,
+      -- A waiter gives up its concurrency key meanwhile, so it blocks no other job of that key.
+      concurrency_key = null,
       -- A fence tells nodes of schema version 1 that a cancelled callback keeps its key.
       fence = greatest(
         job_run.fence,

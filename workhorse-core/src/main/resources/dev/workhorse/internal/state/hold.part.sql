@@ -1,7 +1,5 @@
--- Holds jobs until release.part.sql releases them. A held job waits behind itself, so no promotion makes it ready. It
--- gives up its concurrency key meanwhile, so it blocks no other job of that key.
+-- Holds jobs until release.part.sql releases them. A held job waits behind itself, so no promotion makes it ready.
 -- The statement continues with further assignments, where and returning.
 update workhorse.job_run
 set state = 'waiting',
-    after_id = job_run.job_id,
-    concurrency_key = null
+    after_id = job_run.job_id

@@ -38,7 +38,7 @@ public abstract class AbstractRecoveryTests {
 
 	protected volatile boolean down = true;
 
-	private final List<HandlerDefinition> handlers = new CopyOnWriteArrayList<>();
+	protected final List<HandlerDefinition> handlers = new CopyOnWriteArrayList<>();
 
 	private final CoreDatabase store;
 

@@ -16,12 +16,12 @@ where job_run.queue = of_queue
   -- a job must not block the one that it waits for, if that one has yet to get its turn
   and (
     job_run.after_id is null
-    or (
+    or case when job_run.after_id = job_run.job_id then workhorse.gives_way(job_run.schedule, of_queue, of_key) else (
       select before.queue = of_queue and before.concurrency_key is not null
         and not before.holds_key and before.worker is null
       from workhorse.job_run as before
       where before.job_id = job_run.after_id
-    ) is not true
+    ) end is not true
   )
 order by
   not job_run.holds_key, greatest(job_run.run_at, job_run.placed_at), coalesce(job_run.place_id, job_run.job_id)

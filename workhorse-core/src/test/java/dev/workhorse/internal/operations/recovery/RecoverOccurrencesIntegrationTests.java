@@ -16,6 +16,7 @@ import dev.workhorse.internal.recurring.Dispatchers;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,51 @@ class RecoverOccurrencesIntegrationTests extends AbstractRecoveryTests {
 		pass(60, 25, 25);
 		assertThat(this.effects).containsExactly("begin 4", "end 4");
 		assertThat(this.node.workflows().await(old, String.class, Duration.ofSeconds(30))).isEqualTo("end 4");
+	}
+
+	@Test
+	void retriedOccurrencesKeepTheirPlacesInAnOrderedKey() {
+		failThreeTimes(HOURLY.concurrencyKey("ada"));
+		this.node.queue().enqueue("work", "plain", EnqueueOptions.defaults().concurrencyKey("ada"));
+		database.clock().advance(Duration.ofHours(1));
+		new Dispatchers(database).run();
+		Recovery.RETRY.all(this.jobs);
+		runInOrder(5);
+		assertThat(this.effects).containsExactly("begin 1", "end 1", "begin 2", "end 2", "begin 3", "end 3", "plain",
+				"begin 4", "end 4");
+	}
+
+	@Test
+	void heldOccurrenceDoesNotBlockTheRunThatItWaitsFor() {
+		UUID dead = failThreeTimes(HOURLY.concurrencyKey("ada")).get(0);
+		database.transaction().executeWithoutResult((status) -> Recovery.RETRY.one(this.jobs, dead));
+		// The next run comes due before a node has released the retried one.
+		database.clock().advance(Duration.ofHours(1));
+		new Dispatchers(database).run();
+		runInOrder(3);
+		assertThat(this.effects).containsExactly("begin 4", "end 4", "begin 1", "end 1");
+	}
+
+	private void runInOrder(int rounds) {
+		this.down = false;
+		Workhorse ordered = database.builder()
+			.manual()
+			.workOn("default", 1)
+			.ordered("default")
+			.handlers(() -> this.handlers)
+			.build();
+		ordered.start();
+		try {
+			for (int round = 0; round < rounds; round++) {
+				for (int runs = 0; ordered.runNext().isPresent(); runs++) {
+					assertThat(runs).isLessThan(10);
+				}
+				database.clock().advance(Duration.ofMinutes(25));
+			}
+		}
+		finally {
+			ordered.stop(Duration.ZERO);
+		}
 	}
 
 	@Test
