@@ -609,8 +609,8 @@ public interface Jobs {
 	/**
 	 * Group the dead letters that can be run again by type and error.
 	 * @param filter the selection criteria
-	 * @return the groups, most recent failure first; the latest 10,000 dead letters are
-	 * looked at
+	 * @return the groups, most recent failure first; the latest 10,000 such dead letters
+	 * are looked at
 	 */
 	default List<DeadLetterGroup> deadLetterGroups(DeadLetterFilter filter) {
 		throw notImplemented("deadLetterGroups");

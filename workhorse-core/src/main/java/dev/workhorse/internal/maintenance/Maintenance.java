@@ -57,6 +57,8 @@ public final class Maintenance extends Loop {
 
 	private final MissedEnds missedEnds = new MissedEnds();
 
+	private final ClosedLetters closedLetters = new ClosedLetters();
+
 	private volatile boolean stopping;
 
 	public Maintenance(DataSource dataSource, String schema, RetentionSettings settings) {
@@ -117,6 +119,7 @@ public final class Maintenance extends Loop {
 		removeOldEvents();
 		this.orphanedSignals.removeSome(this.jdbc);
 		this.missedEnds.noticeSome(this.jdbc);
+		this.closedLetters.markSome(this.jdbc, () -> this.stopping);
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_EXPIRED_BULK_ACTIONS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());

@@ -8,6 +8,59 @@ drop function ${schema}.free_starts(text, text, integer, bigint);
 
 drop function ${schema}.take_turns(text, text[], integer, integer, integer, integer, bigint, boolean, text, text[], integer, integer, text);
 
+create or replace function ${schema}.gives_way(of_schedule text, of_queue text, of_key text) returns boolean
+language plpgsql stable
+set enable_seqscan = off
+as $$
+begin
+  return (
+    select true
+    from (
+select job_run.*
+from ${schema}.job_run
+where job_run.job_id = coalesce(
+    (select last_job_id from ${schema}.recurring_job where name = of_schedule),
+    (select last_job_id from ${schema}.removed_recurring_job where name = of_schedule)
+  )
+  and job_run.after_id is null
+union all
+select job_run.*
+from ${schema}.job_run
+where job_run.schedule = of_schedule
+  and job_run.after_id is null
+    ) as run
+    where (
+      (run.queue, run.concurrency_key) = (of_queue, of_key) and (run.holds_key or run.worker is not null)
+    ) is not true
+    limit 1
+  ) is not null;
+end
+$$;
+
+create or replace function ${schema}.first_in_order(of_queue text, of_key text)
+returns table (row_id tid, state text, type text)
+language sql stable
+as $$
+select job_run.ctid, cast(job_run.state as text), job_run.type
+from ${schema}.job_run
+where job_run.queue = of_queue
+  and job_run.concurrency_key = of_key
+  and octet_length(job_run.concurrency_key) > 0
+  and job_run.state <> 'running'
+  and (
+    job_run.after_id is null
+    or case when job_run.after_id = job_run.job_id then ${schema}.gives_way(job_run.schedule, of_queue, of_key) else (
+      select before.queue = of_queue and before.concurrency_key is not null
+        and not before.holds_key and before.worker is null
+      from ${schema}.job_run as before
+      where before.job_id = job_run.after_id
+    ) end is not true
+  )
+order by
+  not job_run.holds_key, greatest(job_run.run_at, job_run.placed_at), coalesce(job_run.place_id, job_run.job_id)
+limit 1
+$$;
+
 create or replace function ${schema}.last_setback(of_job uuid)
 returns table (
   event_id bigint, at timestamptz, attempt integer, error jsonb, postponements bigint, postponed_since timestamptz
@@ -349,6 +402,111 @@ begin
     returning case when state = 'ready' then queue end into wake_queue;
     watching := found;
   end if;
+end
+$$;
+
+create or replace function ${schema}.next_letters(
+  before_at timestamptz, before_id uuid, failed_from timestamptz, error_filter text
+)
+returns table (
+  id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
+  error jsonb, closed boolean
+)
+language plpgsql stable
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+#variable_conflict use_column
+begin
+  return query
+  with letter as materialized (
+    select scanned.*, job.*
+    from (
+      select job_id as id, finished_at, attempt, error_type, error
+      from ${schema}.job_outcome
+      where
+(job_outcome.state = 'failed' and not job_outcome.dismissed and not job_outcome.taken_over)
+        and (finished_at, job_id) < (before_at, before_id)
+        and finished_at >= failed_from
+        and ${schema}.error_may_match(error_type, error_filter)
+      order by finished_at desc, job_id desc
+      limit 1000
+    ) as scanned
+    left join lateral (
+      select queue, type, parent_id, redrive_of, newer_id from ${schema}.job where job.id = scanned.id limit 1
+    ) as job on true
+  )
+  select
+    id, queue, type, parent_id, finished_at, attempt, error_type, error,
+    id in (
+select unnest(alike.ids)
+from (
+  select
+    case
+      when coalesce(letter.newer_id, letter.redrive_of) is not null then letter.id
+      when (select true from ${schema}.taken_over_by(letter.id) limit 1) then letter.id
+      else letter.parent_id
+    end as deciding_id,
+    array_agg(letter.id) as ids
+  from letter
+  group by 1
+  offset 0
+) as alike
+where ${schema}.successor(alike.deciding_id) is not null
+    )
+  from letter
+  order by finished_at desc, id desc;
+end
+$$;
+
+create or replace function ${schema}.open_letters(
+  failed_from timestamptz, failed_until timestamptz, error_filter text, max_letters integer
+)
+returns table (
+  id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
+  error jsonb
+)
+language plpgsql stable
+as $$
+declare
+  before_at timestamptz := coalesce(failed_until, 'infinity');
+  before_id uuid := '00000000-0000-0000-0000-000000000000';
+  letter record;
+  opened integer := 0;
+  closed integer := 0;
+begin
+  loop
+    for letter in
+      select * from ${schema}.next_letters(before_at, before_id, coalesce(failed_from, '-infinity'), error_filter)
+    loop
+      before_at := letter.finished_at;
+      before_id := letter.id;
+      if letter.closed then
+        closed := closed + 1;
+      else
+        opened := opened + 1;
+      end if;
+      if opened > max_letters or closed > 10 * max_letters then
+        return query select
+          cast(null as uuid), cast(null as text), cast(null as text), cast(null as uuid), cast(null as timestamptz),
+          cast(null as smallint), cast(null as text), cast(null as jsonb);
+        return;
+      elsif not letter.closed then
+        id := letter.id;
+        queue := letter.queue;
+        type := letter.type;
+        parent_id := letter.parent_id;
+        finished_at := letter.finished_at;
+        attempt := letter.attempt;
+        error_type := letter.error_type;
+        error := letter.error;
+        return next;
+      end if;
+    end loop;
+    exit when not found;
+  end loop;
 end
 $$;
 

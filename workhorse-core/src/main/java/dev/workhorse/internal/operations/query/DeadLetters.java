@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
@@ -18,6 +19,7 @@ import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Page;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -51,10 +53,11 @@ public final class DeadLetters {
 		if (this.transaction.query(FIND_OPEN_LETTER, new MapSqlParameterSource(), (row, index) -> true).isEmpty()) {
 			return List.of();
 		}
-		return this.transaction.query(GROUP_DEAD_LETTERS, values,
+		return group(values,
 				(row, index) -> new DeadLetterGroup(row.getString("type"), row.getString("error_type"),
 						row.getLong("jobs"), SqlValues.instant(row, "first_at"), SqlValues.instant(row, "latest_at"),
-						row.getObject("latest_id", UUID.class), row.getString("error_message")));
+						row.getObject("latest_id", UUID.class), row.getString("error_message")))
+			.items();
 	}
 
 	public Excerpt<ErrorGroup> byError(DeadLetterFilter filter) {
@@ -69,9 +72,16 @@ public final class DeadLetters {
 	}
 
 	private Excerpt<ErrorGroup> byError(DeadLetterFilter filter, boolean onlyCauses) {
-		List<ErrorGroup> groups = this.transaction.queryMany(GROUP_DEAD_LETTERS, grouping(filter, true, onlyCauses),
-				ErrorGroups::deadLetters);
-		return new Excerpt<>(groups, groups.size() >= Bounds.MAX_PAGE || areCountsCapped(filter));
+		return group(grouping(filter, true, onlyCauses), ErrorGroups::deadLetters);
+	}
+
+	private <T> Excerpt<T> group(MapSqlParameterSource values, RowMapper<T> mapper) {
+		List<Row<T>> rows = this.transaction.queryMany(GROUP_DEAD_LETTERS, values,
+				(row, index) -> new Row<>((row.getString("type") != null)
+						? Optional.ofNullable(mapper.mapRow(row, index)) : Optional.<T>empty(),
+						row.getBoolean("capped")));
+		return new Excerpt<>(rows.stream().flatMap((row) -> row.group().stream()).toList(),
+				rows.size() >= Bounds.MAX_PAGE || rows.get(0).capped());
 	}
 
 	private static MapSqlParameterSource grouping(DeadLetterFilter filter, boolean byCause, boolean onlyCauses) {
@@ -82,8 +92,7 @@ public final class DeadLetters {
 
 	public boolean areCountsCapped(DeadLetterFilter filter) {
 		MapSqlParameterSource values = filtered(new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED), filter);
-		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> row.getString("job_id"))
-			.isEmpty();
+		return !this.transaction.query(FIND_UNCOUNTED_LETTER, values, (row, index) -> true).isEmpty();
 	}
 
 	public static MapSqlParameterSource filtered(MapSqlParameterSource values, DeadLetterFilter filter) {
@@ -104,6 +113,9 @@ public final class DeadLetters {
 
 	static List<UUID> redrivenAs(ResultSet row) throws SQLException {
 		return List.of((UUID[]) row.getArray("redriven_as").getArray());
+	}
+
+	private record Row<T>(Optional<T> group, boolean capped) {
 	}
 
 }

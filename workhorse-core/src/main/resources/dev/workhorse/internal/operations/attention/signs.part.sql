@@ -3,7 +3,8 @@ workhorse.clock() as at,
 (
   select finished_at
   from workhorse.job_outcome
-  where state = 'failed' and not dismissed
+  where
+    \ir ../query/pending-letter.part.sql
   order by finished_at desc
   limit 1
 ) as last_failed_at,

@@ -1,7 +1,7 @@
 -- Lists the next dead letters after a cursor that match a filter and are not dismissed, redriven or replaced. Leaves
 -- out those that the retry :request has retried, and with :without_descendants those whose ancestor matches too.
 -- Locks: none.
--- Indexes: job_outcome_open_idx, job_pk, job_event_pk.
+-- Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
 with letter as materialized (
   select job.id, origin.parent_id
   from workhorse.job_outcome
@@ -33,8 +33,8 @@ with letter as materialized (
     order by chain.distance desc
     limit 1
   ) as origin
-  where job_outcome.state = 'failed'
-    and not job_outcome.dismissed
+  where
+    \ir ../query/pending-letter.part.sql
     and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
     and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
     and workhorse.error_may_match(job_outcome.error_type, cast(:error_type as text))

@@ -1,8 +1,9 @@
--- Returns a row if any dead letter is not dismissed. It spares a store without one the planning of a larger statement.
+-- Returns a row if any dead letter may be open. It spares a store without one the planning of a larger statement.
 -- Locks: none.
--- Index: job_outcome_open_idx.
+-- Index: job_outcome_pending_idx.
 select true as found
 from workhorse.job_outcome
-where state = 'failed' and not dismissed
+where
+  \ir pending-letter.part.sql
 order by finished_at desc
 limit 1

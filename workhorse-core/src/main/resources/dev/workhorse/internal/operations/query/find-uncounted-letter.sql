@@ -1,13 +1,16 @@
--- Returns a row if there are more dead letters than the :max_scanned that counts and groups cover.
+-- Returns a row if counts and groups may miss a dead letter. Few letters need no look at their jobs.
 -- Locks: none.
--- Index: job_outcome_open_idx.
-select job_outcome.job_id
-from workhorse.job_outcome
-where job_outcome.state = 'failed'
-  and not job_outcome.dismissed
-  and job_outcome.finished_at >= coalesce(cast(:failed_from as timestamptz), '-infinity')
-  and job_outcome.finished_at < coalesce(cast(:failed_until as timestamptz), 'infinity')
-  and workhorse.error_may_match(job_outcome.error_type, cast(:error_type as text))
-order by job_outcome.finished_at desc, job_outcome.job_id desc
-offset :max_scanned
-limit 1
+-- Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
+select true as found
+from
+  \ir matching-letters.part.sql
+where id is null
+  and (
+    select true
+    from workhorse.job_outcome
+    where
+      \ir pending-letter.part.sql
+    order by finished_at desc
+    offset :max_scanned
+    limit 1
+  )

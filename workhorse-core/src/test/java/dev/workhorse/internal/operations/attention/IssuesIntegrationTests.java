@@ -79,23 +79,6 @@ class IssuesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void listIsCappedIfReplacedDeadLettersHideAnOpenOne() {
-		enqueueAndRun("call");
-		assertThat(this.jobs.issues().capped()).isFalse();
-		database.clock().advance(MINUTE);
-		database.jdbc().update("""
-				with replaced as (
-				  insert into workhorse.job (id, queue, type, payload, priority, options, created_at, newer_id)
-				  select gen_random_uuid(), 'default', 'sync', '1', 0, '{}', workhorse.clock(), gen_random_uuid()
-				  from generate_series(1, 10000)
-				  returning id, created_at
-				)
-				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
-				select id, 'failed', 1, created_at, '{"type": "Busy"}' from replaced""");
-		assertThat(this.jobs.issues().capped()).isTrue();
-	}
-
-	@Test
 	void queueIsLateOnlyAfterTheLingerOfItsBatches() {
 		Workhorse worker = database.builder()
 			.workOn("mail", 1)

@@ -1,0 +1,47 @@
+package dev.workhorse.internal.maintenance;
+
+import java.sql.Types;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Marks the dead letters that were redriven or replaced, so that counts and groups no
+ * longer read them. Requests do not do this, because it would slow them down.
+ */
+final class ClosedLetters {
+
+	private static final SqlStatement MARK_CLOSED_LETTERS = SqlStatement.load(ClosedLetters.class,
+			"mark-closed-letters.sql");
+
+	private static final Cursor START = new Cursor(null, new UUID(0, 0), false);
+
+	private volatile Cursor cursor = START;
+
+	/**
+	 * Look at the next slice of dead letters, and continue while there are some to mark.
+	 */
+	void markSome(SchemaJdbc jdbc, BooleanSupplier stopping) {
+		do {
+			MapSqlParameterSource values = new MapSqlParameterSource("before_id", this.cursor.id())
+				.addValue("before_at", SqlValues.utc(this.cursor.failedAt()), Types.TIMESTAMP_WITH_TIMEZONE);
+			List<Cursor> next = jdbc.query(MARK_CLOSED_LETTERS, values,
+					(row, index) -> new Cursor(SqlValues.instant(row, "finished_at"), row.getObject("id", UUID.class),
+							row.getLong("marked") > 0));
+			this.cursor = (next.isEmpty()) ? START : next.get(0);
+		}
+		while (this.cursor.marked() && !stopping.getAsBoolean());
+	}
+
+	private record Cursor(@Nullable Instant failedAt, UUID id, boolean marked) {
+	}
+
+}

@@ -1,0 +1,53 @@
+-- Returns the latest max_letters dead letters that were not dismissed, redriven or replaced. Null leaves a filter out,
+-- and error_filter only rules out what error_may_match does. It looks past ten times as many closed letters that
+-- maintenance has yet to mark. A last row of nulls says that there may be more.
+-- Locks nothing. Indexes: those of next_letters.
+-- A function because it loops, and counts, groups and issues must cover the same dead letters.
+create function workhorse.open_letters(
+  failed_from timestamptz, failed_until timestamptz, error_filter text, max_letters integer
+)
+returns table (
+  id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
+  error jsonb
+)
+language plpgsql stable
+as $$
+declare
+  before_at timestamptz := coalesce(failed_until, 'infinity');
+  before_id uuid := '00000000-0000-0000-0000-000000000000';
+  letter record;
+  opened integer := 0;
+  closed integer := 0;
+begin
+  loop
+    for letter in
+      select * from workhorse.next_letters(before_at, before_id, coalesce(failed_from, '-infinity'), error_filter)
+    loop
+      before_at := letter.finished_at;
+      before_id := letter.id;
+      if letter.closed then
+        closed := closed + 1;
+      else
+        opened := opened + 1;
+      end if;
+      if opened > max_letters or closed > 10 * max_letters then
+        return query select
+          cast(null as uuid), cast(null as text), cast(null as text), cast(null as uuid), cast(null as timestamptz),
+          cast(null as smallint), cast(null as text), cast(null as jsonb);
+        return;
+      elsif not letter.closed then
+        id := letter.id;
+        queue := letter.queue;
+        type := letter.type;
+        parent_id := letter.parent_id;
+        finished_at := letter.finished_at;
+        attempt := letter.attempt;
+        error_type := letter.error_type;
+        error := letter.error;
+        return next;
+      end if;
+    end loop;
+    exit when not found;
+  end loop;
+end
+$$;
