@@ -88,7 +88,7 @@ class OpenPrerequisiteIntegrationTests extends AbstractLinkTests {
 		Supplier<Boolean> runNow = () -> {
 			boolean moved = this.jobs.runNow(job, AUDIT);
 			// each waiter is to find a scheduled job
-			postpone.get();
+			assertThat(postpone.get()).isEqualTo(job);
 			return moved;
 		};
 		assertThat(queueFor(job, postpone, inTransaction(runNow))).containsOnly(true);

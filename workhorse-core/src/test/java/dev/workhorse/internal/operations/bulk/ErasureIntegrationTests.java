@@ -128,8 +128,8 @@ class ErasureIntegrationTests extends AbstractRecoveryTests {
 		try (Logs logs = new Logs()) {
 			withOutcome.run();
 			assertThat(logs.warnings()).isEmpty();
-			withId.get();
-			withId.get();
+			assertThat(withId.get()).isEqualTo(job);
+			assertThat(withId.get()).isEqualTo(job);
 			assertThat(logs.warnings()).singleElement()
 				.asString()
 				.contains("the erased job " + job, "releaseKeyOf", "'work'")
