@@ -12,6 +12,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.claim.ClaimCursor;
 import dev.workhorse.internal.worker.claim.PostgresClaims;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
+import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.internal.worker.recording.PostgresAttempts;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -69,7 +70,8 @@ final class BatchPlan {
 	}
 
 	private static SqlStatement load(String file) {
-		for (Class<?> owner : List.of(PostgresClaims.class, PostgresAttempts.class, PostgresLeases.class)) {
+		for (Class<?> owner : List.of(PostgresClaims.class, JobPromoter.class, PostgresAttempts.class,
+				PostgresLeases.class)) {
 			if (owner.getResource(file) != null) {
 				return SqlStatement.load(owner, file);
 			}

@@ -184,6 +184,9 @@ public final class JobClaimer {
 		if (request.types().size() == this.types.size() && (full || request.ahead() == null)) {
 			this.cursors.advance(claim, full);
 		}
+		if (claim.leftSince() != null) {
+			this.lookback.moveBack(claim.leftSince());
+		}
 		return claim;
 	}
 

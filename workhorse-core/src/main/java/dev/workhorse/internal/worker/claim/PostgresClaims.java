@@ -204,21 +204,28 @@ public final class PostgresClaims {
 	 * @param jobs the jobs, in their order
 	 * @param ranks their priorities, negated
 	 * @param last where the next claim can continue
+	 * @param leftSince the earliest due time of the jobs that a pause or a lingering
+	 * handler has kept from it, {@code null} for none
 	 */
-	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last) {
+	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last, @Nullable Instant leftSince) {
 
 		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
 			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
 			Set<Integer> ranks = new HashSet<>();
 			ClaimCursor last = request.after().get(0);
+			Instant leftSince = null;
 			while (rows.next()) {
+				leftSince = SqlValues.instantOrNull(rows, "left_since");
+				if (rows.getObject("job_id") == null) {
+					break;
+				}
 				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
 				ranks.add(rows.getInt("rank"));
 				if (rows.getObject("last_run_at") != null) {
 					last = ClaimCursor.of(rows, "last_run_at");
 				}
 			}
-			return new Claim(List.copyOf(byPosition.values()), ranks, last);
+			return new Claim(List.copyOf(byPosition.values()), ranks, last, leftSince);
 		}
 
 	}

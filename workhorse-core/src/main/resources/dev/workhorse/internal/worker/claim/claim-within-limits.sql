@@ -85,7 +85,8 @@ counted as materialized (
 select
   queue_state.capacity, (turn.stop).rank as at_rank, (turn.stop).round as at_round, (turn.stop).key as at_key,
   turn.early,
-  turn.busy or (select count(*) from claiming) < least(queue_state.capacity, cardinality(turn.row_ids)) as busy,
+  :in_turns
+    and (turn.busy or (select count(*) from claiming) < least(queue_state.capacity, cardinality(turn.row_ids))) as busy,
   ceil(date_part('epoch', least(queue_state.rate_free_at, turn.rate_free_at) - workhorse.clock()) * 1000)
     as rate_free_ms,
   claimed.*

@@ -63,10 +63,16 @@ promoted as (
   where job_run.ctid = any (array(select due.ctid from due union all select woken.ctid from woken))
   returning job_run.job_id, job_run.queue, job_run.state, job_run.run_at
 ),
--- Gives up on a queue that begins with many jobs of other types.
+-- Skips paused queues, and gives up on a queue that begins with many jobs of other types.
 polled as materialized (
   select given.queue, first.handled
-  from unnest(cast(:queues as text[])) as given (queue)
+  from (
+    select asked.queue
+    from unnest(cast(:queues as text[])) as asked (queue)
+    where
+      \ir ../claim/queue-is-open.part.sql
+    offset 0
+  ) as given
   cross join lateral (
     select ready.handled
     from (

@@ -100,7 +100,7 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		UUID probed = job();
 		UUID other = job();
 		pause("probe_at = ?", NOW);
-		assertThat(claim().run().count()).isZero();
+		assertThat(claim().run().value("job_id")).isNull();
 		assertThat(claim().with("probed", List.of(probed)).run().column("job_id")).containsExactly(other);
 	}
 
@@ -108,7 +108,14 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	void jobThatALingeringHandlerHoldsBackIsLeftOut() {
 		node(NODE, at(30));
 		lingering("key_hash = sha256('key')");
-		setJob(job(), "key_hash = sha256('key'), key_exclusive = true");
+		UUID held = job("run_at = ?", at(-9));
+		setJob(held, "key_hash = sha256('key'), key_exclusive = true");
+		assertThat(claim().run().row("job_id", "left_since")).containsExactly(null, at(-9));
+		UUID other = job();
+		assertThat(claim().run().row("job_id", "left_since")).containsExactly(other, at(-9));
+		setRun(held, "state = 'scheduled'");
+		assertThat(claim().run().count()).isZero();
+		setRun(held, "state = 'ready', queue = 'other'");
 		assertThat(claim().run().count()).isZero();
 	}
 

@@ -29,6 +29,11 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
+	void claimWithoutTurnsIsNeverBusy() {
+		assertThat(claim().with("running", 5).run().value("busy")).isEqualTo(false);
+	}
+
+	@Test
 	void queueCountsItsRunningJobsAndLingeringHandlers() {
 		node(NODE, at(30));
 		running();

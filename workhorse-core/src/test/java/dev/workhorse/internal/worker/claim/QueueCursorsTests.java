@@ -29,20 +29,20 @@ class QueueCursorsTests {
 
 	@Test
 	void fullClaimPassesHigherPrioritiesAndLeavesLowerOnes() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-2, -1), LAST), true);
+		this.cursors.advance(new Claim(List.of(), Set.of(-2, -1), LAST, null), true);
 		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
 	}
 
 	@Test
 	void shortClaimPassesEveryKnownPriorityAndTheDefaultOne() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST), false);
+		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST, null), false);
 		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-1, SINCE),
 				ClaimCursor.before(0, SINCE));
 	}
 
 	@Test
 	void cursorGoesBackToTheOverlapAndASweepResetsIt() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST), true);
+		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST, null), true);
 		assertThat(this.cursors.begin(LAST.runAt())).containsExactly(ClaimCursor.START,
 				ClaimCursor.before(-1, LAST.runAt()));
 		assertThat(this.cursors.begin(Lookback.START)).containsExactly(ClaimCursor.START);

@@ -172,6 +172,45 @@ class OldSnapshotIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void backlogOfAPauseGoesFirstOnEveryNode(boolean timed) {
+		try (Node first = new Node().withoutSweeps(); Node second = new Node().withoutSweeps()) {
+			Audit audit = new Audit("operator", "test");
+			if (timed) {
+				database.jobs().pause("default", Instant.now().plusSeconds(3_600), audit);
+			}
+			else {
+				database.jobs().pause("default", audit);
+			}
+			UUID oldest = enqueue(options().runAt(Instant.now().minusSeconds(7_200)));
+			UUID old = enqueue(options().runAt(Instant.now().minusSeconds(3_600)));
+			assertThat(List.of(first.claim(1), second.claim(1))).allMatch(List::isEmpty);
+			database.jobs().resume("default");
+			UUID newer = enqueue(options());
+			assertThat(List.of(first.claim(1), second.claim(1), first.claim(1))).containsExactly(List.of(oldest),
+					List.of(old), List.of(newer));
+		}
+	}
+
+	@Test
+	void jobThatALingeringHandlerHeldBackKeepsItsPosition() {
+		try (Node node = new Node()) {
+			UUID held = enqueue(options().runAt(Instant.now().minusSeconds(7_200)));
+			database.jdbc().update("""
+					insert into workhorse.lingering_handler (job_id, fence, worker, queue, type, cause, since, schedule)
+					select ?, 1, id, 'default', 'work', 'timed-out', now(), 'removed'
+					from workhorse.worker
+					order by alive_until desc
+					limit 1""", held);
+			node.withoutSweeps();
+			assertThat(node.claim(1)).isEmpty();
+			database.jdbc().update("delete from workhorse.lingering_handler");
+			UUID newer = enqueue(options());
+			assertThat(List.of(node.claim(1), node.claim(1))).containsExactly(List.of(held), List.of(newer));
+		}
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "1970-01-01 00:00Z", "0044-03-15 00:00Z BC" })
 	void claimsContinueBehindTheEarliestDueTimes(String runAt) {
 		try (Node node = new Node()) {
