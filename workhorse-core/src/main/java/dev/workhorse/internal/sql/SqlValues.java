@@ -53,6 +53,15 @@ public final class SqlValues {
 	}
 
 	/**
+	 * Read a text, and add an ellipsis if the column {@code <column>_cut} says that the
+	 * statement has cut it. Not every database's encoding has that character.
+	 */
+	public static @Nullable String excerpt(ResultSet row, String column) throws SQLException {
+		String text = row.getString(column);
+		return (row.getBoolean(column + "_cut")) ? text + "…" : text;
+	}
+
+	/**
 	 * Read an array of texts.
 	 * @param row the row
 	 * @param column the column

@@ -71,6 +71,12 @@ class SqlFilesIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("all")
+	void statementSuitsEveryEncoding(SqlFile file) {
+		assertThat(file.statement().text()).isASCII();
+	}
+
+	@ParameterizedTest
+	@MethodSource("all")
 	void statementIsValid(SqlFile file) throws SQLException {
 		prepare(file.statement());
 	}

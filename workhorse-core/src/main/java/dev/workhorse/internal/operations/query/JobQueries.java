@@ -82,7 +82,7 @@ public abstract class JobQueries implements Jobs {
 		// Read after the job, so that a failed job always has its last error.
 		errors.addAll(this.transaction.query(FIND_ATTEMPT_ERRORS, id.addValue("max_bytes", HeapShare.STATEMENT),
 				(row, index) -> new AttemptError(row.getInt("attempt"), SqlValues.instant(row, "at"),
-						row.getString("kind"), row.getString("type"), row.getString("message"),
+						row.getString("kind"), row.getString("type"), SqlValues.excerpt(row, "message"),
 						row.getString("stack"))));
 		return found.stream().findFirst();
 	}

@@ -80,7 +80,7 @@ final class WorkflowJobs {
 		UUID id = row.getObject("id", UUID.class);
 		return new Described(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
 				SqlValues.instant(row, "created_at"), holds.getOrDefault(id, List.of()), row.getString("error_type"),
-				row.getString("error_message"));
+				SqlValues.excerpt(row, "error_message"));
 	}
 
 	private record Described(UUID id, String queue, String type, JobState state, Instant createdAt, List<JobHold> holds,

@@ -5,8 +5,7 @@
 select
   job.id, job.queue, job.type, job.created_at, failure.error ->> 'type' as error_type,
   coalesce(outcome.state, (select cast(state as text) from workhorse.job_run where job_id = job.id)) as state,
-  case when length(reason.message) > :max_message then left(reason.message, :max_message) || '…' else reason.message end
-    as error_message
+  left(reason.message, :max_message) as error_message, length(reason.message) > :max_message as error_message_cut
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
 left join lateral (select state, error from workhorse.job_outcome where job_id = job.id limit 1) as outcome on true

@@ -4,7 +4,8 @@
 -- Index: job_event_pk.
 select
   coalesce(attempt, 0) as attempt, at, kind, type,
-  case when complete or length(message) <= 100 then message else left(message, 100) || '…' end as message,
+  case when complete then message else left(message, 100) end as message,
+  not complete and length(message) > 100 as message_cut,
   case when complete or stack is null then stack else '(not shown: the job has too many later errors)' end as stack
 from (
   select *, sum(octet_length(concat(message, stack))) over (order by id desc) <= :max_bytes as complete
