@@ -159,7 +159,7 @@ class TakeDueIntegrationTests extends AbstractStatementTests {
 		assertThat(take().run().row("waiting_id", "running")).containsExactly(last, false);
 		assertThat(select(
 				"select job_id, after_id, concurrency_key, holds_key from workhorse.job_run where state = 'waiting'")
-			.row()).containsExactly(earlier, earlier, null, false);
+			.row()).containsExactly(earlier, earlier, "a", false);
 	}
 
 	private Call take() {

@@ -7,7 +7,6 @@ import dev.workhorse.internal.worker.AbstractStatementTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,18 +25,11 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 			.isEqualTo(kinds);
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "cancelled", "superseded" })
-	void statementMayWriteTheHistoryItself(String state) {
-		end(running().jobId(), state, "false as in_history");
-		assertThat(this.database.count("job_event")).isZero();
-	}
-
 	@Test
 	void cancellationNamesAnAttemptOnlyIfOneWasRunning() {
-		end(job("attempt = 1"), "cancelled", "true as in_history");
-		end(running().jobId(), "cancelled", "true as in_history");
-		end(job("attempt = 2"), "failed", "true as in_history");
+		end(job("attempt = 1"), "cancelled");
+		end(running().jobId(), "cancelled");
+		end(job("attempt = 2"), "failed");
 		assertThat(select("select attempt from workhorse.job_event order by job_id").column()).containsExactly(null, 1,
 				2);
 	}
@@ -45,7 +37,7 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 	@ParameterizedTest
 	@CsvSource({ "superseded, 1", "cancelled, 0", "failed, 0" })
 	void onlyASupersededJobRequestsTheCancellationOfItsChildren(String state, int requests) {
-		end(job(), state, "true as in_history");
+		end(job(), state);
 		assertThat(this.database.count("follow_up where kind = 'cancel-children'")).isEqualTo(requests);
 	}
 
@@ -62,7 +54,7 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 	void jobIsSupersededByTheGivenJobOrElseByTheOneBehindIt() {
 		UUID next = newId();
 		UUID newer = newId();
-		end(job("next_id = ?", next), "superseded", "true as in_history");
+		end(job("next_id = ?", next), "superseded");
 		end(job("next_id = ?", next), "superseded", "cast(? as uuid) as newer_id", newer);
 		assertThat(select("select cast(details ->> 'as' as uuid) from workhorse.job_event order by job_id").column())
 			.containsExactly(next, newer);
@@ -114,6 +106,10 @@ class StatePartsIntegrationTests extends AbstractStatementTests {
 		end(job, "superseded", "cast('{\"type\": \"last\"}' as jsonb) as error, 'the next one' as superseded_by");
 		assertThat(outcome(job, "error ->> 'type', error ->> 'message'")).containsExactly("superseded",
 				"superseded by the next one");
+	}
+
+	private void end(UUID job, String state) {
+		end(job, state, "cast(null as jsonb) as error");
 	}
 
 	private void end(UUID job, String state, String columns, Object... values) {

@@ -107,10 +107,11 @@ class CostBudgetIntegrationTests {
 				4, 0);
 	}
 
+	// The first statement only waits for the job. Both share a round trip.
 	@Test
 	void replacement() {
-		ofEach(() -> workhorse.conductor().invoke("cost", PAYLOAD, InvokeOptions.dedupeKey("waiting"))).assertWithin(1,
-				16, 260);
+		ofEach(() -> workhorse.conductor().invoke("cost", PAYLOAD, InvokeOptions.dedupeKey("waiting"))).assertWithin(2,
+				20, 260);
 	}
 
 	@Test
@@ -124,7 +125,7 @@ class CostBudgetIntegrationTests {
 			.claim(new ClaimRequest("default", List.of("running"), null, running.size(), ClaimRequest.FROM_START));
 		Conductor other = Workhorse.builder(database.dataSource()).build().conductor();
 		Iterator<InvokeOptions> next = running.iterator();
-		assertThat(ofEach(() -> other.invoke("running", PAYLOAD, next.next())).statements()).isEqualTo(2);
+		assertThat(ofEach(() -> other.invoke("running", PAYLOAD, next.next())).statements()).isEqualTo(3);
 	}
 
 	@Test

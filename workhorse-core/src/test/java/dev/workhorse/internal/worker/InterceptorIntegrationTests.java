@@ -131,8 +131,11 @@ class InterceptorIntegrationTests {
 		UUID child = database.jdbc()
 			.queryForObject("select id from workhorse.job where parent_id = ?", UUID.class, parent);
 		assertThat(storedTrace(child)).isEqualTo("{\"traceparent\": \"00-1\"}");
-		assertThat(told).containsExactly("told parent 1", "told accepted in default", "told traced 1",
-				"told accepted in default");
+		// the parent can run before its own request has returned
+		assertThat(told).startsWith("told parent 1")
+			.containsSubsequence("told traced 1", "told accepted in default")
+			.containsExactlyInAnyOrder("told parent 1", "told accepted in default", "told traced 1",
+					"told accepted in default");
 	}
 
 	@Test
