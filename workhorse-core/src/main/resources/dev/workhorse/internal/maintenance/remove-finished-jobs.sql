@@ -5,8 +5,9 @@
 -- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
 -- - the last job of a recurring job;
 -- - a job that a dependent or a callback still needs;
--- - a dead letter whose failure job is open.
--- Locks: the jobs, then the children that outlive them; skips locked ones.
+-- - a dead letter whose failure job is open;
+-- - a job that took over from one that is locked, which must first learn what became of its work.
+-- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
 -- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, and the primary keys of
 -- the other tables.
 with moment as materialized (
@@ -59,7 +60,11 @@ locked as materialized (
 old as materialized (
   select *
   from locked
-  where locked.id not in (select workhorse.needed_by_waiters(array(select id from locked)))
+  where locked.id in (
+    select unnest(workhorse.bridge_successors(array(
+      select id from locked except select workhorse.needed_by_waiters(array(select id from locked))
+    )))
+  )
 ),
 -- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
 orphan as (
