@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.Debounce;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,8 +105,8 @@ public interface Jobs {
 
 	/**
 	 * Group the jobs whose last attempt failed or was postponed, and that have attempts
-	 * left. A job that has failed is grouped by that error. Looks at the 10,000 of each
-	 * kind that are due first.
+	 * left. A job that has failed is grouped by that error. Looks at the 10,000 that are
+	 * due first.
 	 * @return the groups, the largest first
 	 */
 	default Excerpt<ErrorGroup> retryingByError() {
@@ -308,23 +307,14 @@ public interface Jobs {
 	Page<LiveKey> liveKeys(@Nullable String scope, @Nullable String after, int most);
 
 	/**
-	 * Return who holds an enqueue key, and what each kind of request would get now. For a
-	 * request with {@link Debounce#followUp()}, use {@link #explain(Debounce)}.
+	 * Return who holds an enqueue key, and what each kind of request would get now. The
+	 * forecast for a debounce assumes {@link dev.workhorse.Debounce#followUp()} if the
+	 * holder's last request had it.
 	 * @param scope the scope
 	 * @param key the raw key, which is hashed and not kept
 	 * @return the explanation, even for a key that is free
 	 */
 	KeyExplanation explain(String scope, String key);
-
-	/**
-	 * Explain the key of a debounce. The forecast for {@code DEBOUNCE} follows its rule,
-	 * which differs with {@link Debounce#followUp()}.
-	 * @param debounce the debounce of the request that you would make
-	 * @return the explanation, even for a key that is free
-	 */
-	default KeyExplanation explain(Debounce debounce) {
-		throw notImplemented("explain");
-	}
 
 	/**
 	 * Return whether a job holds a key.

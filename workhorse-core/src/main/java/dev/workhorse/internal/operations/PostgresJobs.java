@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.internal.activity.PostgresActivity;
 import dev.workhorse.internal.key.KeyHasher;
@@ -173,12 +172,7 @@ public final class PostgresJobs extends JobQueries {
 
 	@Override
 	public KeyExplanation explain(String scope, String key) {
-		return this.keys.explain(new EnqueueKey(scope, key), false);
-	}
-
-	@Override
-	public KeyExplanation explain(Debounce debounce) {
-		return this.keys.explain(debounce.key(), debounce.isFollowUp());
+		return this.keys.explain(new EnqueueKey(scope, key));
 	}
 
 	@Override

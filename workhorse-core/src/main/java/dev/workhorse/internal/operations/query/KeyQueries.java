@@ -56,21 +56,22 @@ public final class KeyQueries {
 		this.hasher = hasher;
 	}
 
-	public KeyExplanation explain(EnqueueKey key, boolean followUp) {
+	public KeyExplanation explain(EnqueueKey key) {
 		KeyDigest digest = this.hasher.digest(KeySpace.ENQUEUE, key);
 		return this.transaction
-			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()).addValue("follow_up", followUp),
+			.query(EXPLAIN_KEY, new MapSqlParameterSource("key_hash", digest.bytes()),
 					(row, index) -> explain(key, digest,
-							new Held(holder(row), row.getBoolean("unstarted"), row.getBoolean("erased")), followUp))
+							new Held(holder(row), row.getBoolean("unstarted"), row.getBoolean("erased"),
+									row.getBoolean("follow_up"))))
 			.stream()
 			.findFirst()
-			.orElseGet(() -> explain(key, digest, null, followUp));
+			.orElseGet(() -> explain(key, digest, null));
 	}
 
-	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Held held, boolean followUp) {
+	private static KeyExplanation explain(EnqueueKey key, KeyDigest digest, @Nullable Held held) {
 		Map<KeyMode, Forecast> forecasts = new EnumMap<>(KeyMode.class);
 		for (KeyMode mode : KeyMode.values()) {
-			forecasts.put(mode, (held != null) ? forecast(mode, held, followUp) : FREE);
+			forecasts.put(mode, (held != null) ? forecast(mode, held) : FREE);
 		}
 		return new KeyExplanation(key.scope(), key.preview(), digest.text(), (held != null) ? held.holder() : null,
 				forecasts);
@@ -82,15 +83,14 @@ public final class KeyQueries {
 				SqlValues.instant(row, "key_expires_at"), row.getBoolean("live"));
 	}
 
-	private static Forecast forecast(KeyMode mode, Held held, boolean followUp) {
+	private static Forecast forecast(KeyMode mode, Held held) {
 		boolean sameMode = mode.label().equals(held.holder().mode());
 		boolean pending = sameMode && mode == KeyMode.DEBOUNCE && held.unstarted();
 		if (!held.holder().live() && !pending) {
 			return FREE;
 		}
 		if (mode == KeyMode.DEBOUNCE) {
-			String answer = (sameMode) ? debounced(held, followUp)
-					: nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
+			String answer = (sameMode) ? debounced(held) : nonReplaceable(NonReplaceableReason.INCOMPATIBLE_KEY_MODE);
 			return new Forecast(answer, answer);
 		}
 		if (!sameMode) {
@@ -101,12 +101,12 @@ public final class KeyQueries {
 		return new Forecast(repeat, (held.erased()) ? repeat : "conflict");
 	}
 
-	private static String debounced(Held held, boolean followUp) {
+	private static String debounced(Held held) {
 		if (held.unstarted()) {
-			return (followUp || held.holder().live()) ? EnqueueOutcome.REPLACED.label()
+			return (held.followUp() || held.holder().live()) ? EnqueueOutcome.REPLACED.label()
 					: nonReplaceable(NonReplaceableReason.WINDOW_ELAPSED_PENDING);
 		}
-		return (followUp && !held.erased()) ? EnqueueOutcome.ACCEPTED.label()
+		return (held.followUp() && !held.erased()) ? EnqueueOutcome.ACCEPTED.label()
 				: nonReplaceable(NonReplaceableReason.NOT_PENDING);
 	}
 
@@ -153,7 +153,7 @@ public final class KeyQueries {
 				SqlValues.instantOrNull(row, "key_expires_at"));
 	}
 
-	private record Held(Holder holder, boolean unstarted, boolean erased) {
+	private record Held(Holder holder, boolean unstarted, boolean erased, boolean followUp) {
 	}
 
 }

@@ -1,13 +1,13 @@
--- Reads the job that holds a key, whether the key is still live, and whether a debounced request, with or without
--- :follow_up, takes the job for pending. That includes one that waits behind another.
+-- Reads the job that holds a key, whether the key is still live, and whether a debounced request like the holder's
+-- last one takes the job for pending. That includes one that waits behind another.
 -- Locks: none.
 -- Indexes: job_key_hash_uq, job_run_pk, job_outcome_pk, checkpoint_pk, job_event_pk.
 select
   job.id, job.key_mode, job.created_at, job.key_expires_at,
   job.key_expires_at > (select workhorse.clock()) as live, job.options -> 'erased' is not null as erased,
-  coalesce(job_run.state, job_outcome.state) as state,
+  coalesce(job_run.state, job_outcome.state) as state, job.key_exclusive is true as follow_up,
   job_run.job_id is not null
-    and (:follow_up or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
+    and (job.key_exclusive is true or job_run.fence = 0 or (job_run.ahead and job_run.attempt = 0))
     and
     \ir ../../accept/decide-held/stage.part.sql
     in ('new', 'behind') as unstarted
