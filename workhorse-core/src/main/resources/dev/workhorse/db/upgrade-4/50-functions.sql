@@ -105,9 +105,7 @@ as $$
   select setback.error
   from (
     select
-(attempt > case when state = 'running' then 1 else 0 end and not suspended)
-      or
-(attempt = 0 and fence > 0)
+(not suspended and (attempt > case when state = 'running' then 1 else 0 end or (state = 'scheduled' and fence > 0)))
       as may_retry
     from ${schema}.job_run
     where job_run.job_id = of_job

@@ -74,8 +74,8 @@ final class StuckJobs {
 	private static boolean needsHelp(JobHold hold, Instant now) {
 		boolean farAway = Objects.requireNonNullElse(hold.until(), now).isAfter(now.plus(LONG_BACKOFF));
 		return switch (hold.kind()) {
-			case "retry" -> farAway || Objects.requireNonNullElse(hold.count(), 0L) >= JobHolds.MANY_ATTEMPTS;
-			case "postponed" -> farAway;
+			case "retry", "postponed" ->
+				farAway || Objects.requireNonNullElse(hold.count(), 0L) >= JobHolds.MANY_ATTEMPTS;
 			default -> NEED_HELP.contains(hold.kind());
 		};
 	}

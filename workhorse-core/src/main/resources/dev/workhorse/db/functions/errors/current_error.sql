@@ -13,9 +13,7 @@ as $$
   select setback.error
   from (
     select
-      \ir ../../../internal/operations/query/used-attempt.part.sql
-      or
-      \ir ../../../internal/operations/query/maybe-postponed.part.sql
+      \ir ../../../internal/operations/query/may-retry.part.sql
       as may_retry
     from workhorse.job_run
     where job_run.job_id = of_job

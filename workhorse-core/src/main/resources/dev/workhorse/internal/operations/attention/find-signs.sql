@@ -1,6 +1,6 @@
 -- Says where an issue is possible at all, so that a quiet store needs no further statement. It reads one row for each.
 -- Locks: none.
--- Indexes: job_outcome_pending_idx, job_run_retrying_idx, job_run_postponed_idx, job_run_ready_idx, activity_pk.
+-- Indexes: job_outcome_pending_idx, job_run_setback_idx, job_run_ready_idx, activity_pk.
 select
   -- The views over these functions take 5 ms to plan. This session's own snapshot covers prepared transactions.
   greatest(

@@ -8,23 +8,13 @@ workhorse.clock() as at,
   order by finished_at desc
   limit 1
 ) as last_failed_at,
-coalesce(
-  (
-    select true
-    from workhorse.job_run
-    where
-      \ir ../query/used-attempt.part.sql
-    order by run_at desc
-    limit 1
-  ),
-  (
-    select true
-    from workhorse.job_run
-    where
-      \ir ../query/maybe-postponed.part.sql
-    order by state <> 'scheduled', run_at
-    limit 1
-  )
+(
+  select true
+  from workhorse.job_run
+  where
+    \ir ../query/may-retry.part.sql
+  order by run_at desc
+  limit 1
 ) as retrying,
 (select true from workhorse.job_run where state = 'ready' order by queue limit 1) as ready,
 (select true from workhorse.queue_control limit 1) as pauses,

@@ -1,7 +1,7 @@
 -- Counts the live jobs whose last attempt failed or was postponed, by type, within the bounds of
 -- retrying-runs.part.sql. A job that only lost its node does not count.
 -- Locks: none.
--- Indexes: job_run_retrying_idx, job_run_postponed_idx, job_event_pk.
+-- Indexes: job_run_setback_idx, job_event_pk.
 select type, count(*) as jobs
 from (
   \ir retrying-runs.part.sql

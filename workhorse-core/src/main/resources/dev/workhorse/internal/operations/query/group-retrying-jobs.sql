@@ -2,7 +2,7 @@
 -- largest group first, within the bounds of retrying-runs.part.sql. Each group's failures per minute come from the
 -- latest 25 failures of each job.
 -- Locks: none.
--- Indexes: job_run_retrying_idx, job_run_postponed_idx, job_event_pk.
+-- Indexes: job_run_setback_idx, job_event_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -33,7 +33,7 @@ select
   next_attempt_at, postponements, ids[1] as latest_id, least(curve.first_at, postponed_since) as first_at,
   coalesce(curve.minutes_ago, '{}') as minutes_ago, coalesce(curve.failures, '{}') as failures,
   (select details ->> 'message' from workhorse.job_event where job_id = ids[1] and id = latest_event) as error_message,
-  groups > 1000 or (select bool_or(capped) from scanned) as capped
+  groups > 1000 or (select count(*) from scanned) = :max_scanned as capped
 from grouped
 cross join lateral (
   select min(first_at) as first_at, array_agg(minutes_ago) as minutes_ago, array_agg(failures) as failures

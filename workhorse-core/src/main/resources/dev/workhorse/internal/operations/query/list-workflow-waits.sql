@@ -4,7 +4,7 @@
 -- Each scan stops at :max_scanned rows. A row without a waiter says whether that may have left a wait out, or whether
 -- there were :max_rows rows. The state is null for a job that has ended and needs no attention.
 -- Locks: none.
--- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_retrying_idx, job_outcome_open_idx, job_waiter_pk,
+-- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_setback_idx, job_outcome_pending_idx, job_waiter_pk,
 -- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
 with held as materialized (
   select job_id, after_id, schedule
@@ -39,14 +39,16 @@ suspended as (
 letter as materialized (
   select job_id
   from workhorse.job_outcome
-  where state = 'failed' and not dismissed
+  where
+    \ir pending-letter.part.sql
   order by finished_at desc, job_id desc
   limit :max_scanned
 ),
 retrying as materialized (
   select job_id
   from workhorse.job_run
-  where attempt > case when state = 'running' then 1 else 0 end and not suspended
+  where
+    \ir may-retry.part.sql
   order by run_at
   limit :max_scanned
 ),

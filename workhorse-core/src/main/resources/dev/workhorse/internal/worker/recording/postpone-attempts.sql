@@ -64,6 +64,8 @@ event as (
     job_id, at, 'postponed', attempt,
     jsonb_build_object(
       'times', coalesce(times, 0) + 1, 'since', since, 'fence', fence, 'message', cast(error as jsonb) -> 'message'
+    ) || jsonb_strip_nulls(
+      jsonb_build_object('type', cast(error as jsonb) -> 'type', 'cause', cast(error as jsonb) -> 'cause')
     )
   from postponed
 )
