@@ -1,0 +1,86 @@
+package dev.workhorse.states;
+
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobState;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The jobs that a bulk action retries, redrives or dismisses.
+ */
+class RecoveryByStateIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(Scene.START);
+
+	@AutoClose
+	private final Scene scene = new Scene(database, UnaryOperator.identity());
+
+	@ParameterizedTest
+	@EnumSource
+	void retry(Situation situation) {
+		boolean applies = switch (situation) {
+			case DEAD_LETTER, FAILED_FAILURE_JOB, FAILED_OCCURRENCE -> true;
+			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, AWAITING_RETRY, POSTPONED, POSTPONED_AFTER_A_FAILURE,
+					PROBING, FAILED_PROBE, LEASE_LOST, SUCCEEDED, CANCELLED, CANCELLED_WITH_LOST_LEASE, DISMISSED,
+					ERASED_WHILE_POSTPONED, ERASED_SUCCESS, ERASED_LETTER, RETRIED, REDRIVE, REDRIVEN_LETTER,
+					REPLACED_LETTER, SUPERSEDED, SUPERSEDED_WITH_LOST_LEASE, LETTER_WITH_FAILURE_JOB, FAILURE_JOB,
+					OCCURRENCE, HELD_OCCURRENCE, SUPERSEDED_OCCURRENCE ->
+				false;
+		};
+		UUID job = situation.arrange(this.scene);
+		if (this.scene.expect(applies, BulkAction.retry(), job)) {
+			assertSucceeds(job);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void redrive(Situation situation) {
+		boolean applies = switch (situation) {
+			case DEAD_LETTER, FAILED_FAILURE_JOB, FAILED_OCCURRENCE -> true;
+			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, AWAITING_RETRY, POSTPONED, POSTPONED_AFTER_A_FAILURE,
+					PROBING, FAILED_PROBE, LEASE_LOST, SUCCEEDED, CANCELLED, CANCELLED_WITH_LOST_LEASE, DISMISSED,
+					ERASED_WHILE_POSTPONED, ERASED_SUCCESS, ERASED_LETTER, RETRIED, REDRIVE, REDRIVEN_LETTER,
+					REPLACED_LETTER, SUPERSEDED, SUPERSEDED_WITH_LOST_LEASE, LETTER_WITH_FAILURE_JOB, FAILURE_JOB,
+					OCCURRENCE, HELD_OCCURRENCE, SUPERSEDED_OCCURRENCE ->
+				false;
+		};
+		UUID job = situation.arrange(this.scene);
+		if (this.scene.expect(applies, BulkAction.redrive(), job)) {
+			assertThat(this.scene.job(job).redrivenAs()).singleElement().satisfies(this::assertSucceeds);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void dismiss(Situation situation) {
+		boolean applies = switch (situation) {
+			case DEAD_LETTER, LETTER_WITH_FAILURE_JOB, FAILED_FAILURE_JOB, FAILED_OCCURRENCE -> true;
+			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, AWAITING_RETRY, POSTPONED, POSTPONED_AFTER_A_FAILURE,
+					PROBING, FAILED_PROBE, LEASE_LOST, SUCCEEDED, CANCELLED, CANCELLED_WITH_LOST_LEASE, DISMISSED,
+					ERASED_WHILE_POSTPONED, ERASED_SUCCESS, ERASED_LETTER, RETRIED, REDRIVE, REDRIVEN_LETTER,
+					REPLACED_LETTER, SUPERSEDED, SUPERSEDED_WITH_LOST_LEASE, FAILURE_JOB, OCCURRENCE, HELD_OCCURRENCE,
+					SUPERSEDED_OCCURRENCE ->
+				false;
+		};
+		UUID job = situation.arrange(this.scene);
+		if (this.scene.expect(applies, BulkAction.dismiss(), job)) {
+			assertThat(this.scene.job(job).isDismissed()).isTrue();
+		}
+	}
+
+	private void assertSucceeds(UUID job) {
+		this.scene.finish();
+		assertThat(this.scene.job(job).state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
+}
