@@ -17,8 +17,11 @@ final class SchemaFunctions {
 
 	static final List<String> OWN_NAMES = SharedSchema.reservedNames();
 
-	/** Writes, locks and settings, none of which may be left behind by a move. */
-	private static final String WRITES = "\\b(insert|update|delete|merge|share|set_config|pg_\\w*advisory_\\w+)\\b";
+	/**
+	 * Writes and locks, which a move must not leave behind. A setting is neither, and
+	 * reads change settings in read-only transactions.
+	 */
+	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_\\w+)\\b";
 
 	private static final String FIND_FUNCTIONS = """
 			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger
