@@ -5,9 +5,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
@@ -17,6 +19,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +77,41 @@ class RevokedCatalogsIntegrationTests {
 				assertThat(jobs.issues().items()).extracting(Issue::kind).containsExactly("paused");
 				assertThat(jobs.vacuumBlocker()).isEmpty();
 			});
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "pg_locks", "function pg_lock_status", "function pg_blocking_pids" })
+	void handlerGivesWayToACallerThatHasItsRunWithout(String object) {
+		this.admin.execute("revoke all on " + object + " from public");
+		CompletableFuture<Void> started = new CompletableFuture<>();
+		CompletableFuture<Void> callerHasRun = new CompletableFuture<>();
+		this.admin.execute("create table account as select 0 as balance; grant all on account to public");
+		Workhorse node = Workhorse.builder(this.restricted)
+			.manual()
+			.handler(HandlerDefinition.of("credit", String.class, (payload, job) -> {
+				new JdbcTemplate(this.restricted).update("update account set balance = 1");
+				started.complete(null);
+				return callerHasRun.get();
+			}).inTransaction())
+			.build();
+		node.start();
+		try {
+			UUID job = node.queue().enqueue("credit", "x");
+			CompletableFuture<?> attempt = CompletableFuture.supplyAsync(node::runNext);
+			assertThat(started).succeedsWithin(Polling.TIMEOUT);
+			new TransactionTemplate(new JdbcTransactionManager(this.database.dataSource()))
+				.executeWithoutResult((status) -> {
+					this.admin.queryForList("select from workhorse.job_run for update");
+					callerHasRun.complete(null);
+					assertThat(this.admin.update("update account set balance = 10 where balance = 0")).isOne();
+				});
+			assertThat(attempt).succeedsWithin(Polling.TIMEOUT);
+			assertThat(node.jobs().find(job).orElseThrow().errors()).singleElement()
+				.satisfies((entry) -> assertThat(entry.kind()).isEqualTo("attempt-released"));
+		}
+		finally {
+			node.stop(Duration.ZERO);
 		}
 	}
 

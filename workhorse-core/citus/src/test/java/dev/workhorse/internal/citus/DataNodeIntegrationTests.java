@@ -12,6 +12,7 @@ import dev.workhorse.EnqueueKeyBusyException;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.SchemaException;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -98,6 +99,35 @@ class DataNodeIntegrationTests extends AbstractClusterTests {
 				.pollInterval(Duration.ofMillis(200))
 				.until(() -> shop.find("north", job).orElseThrow().state(), JobState.SUCCEEDED::equals);
 			thaw.release();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "north", "south" })
+	void handlerGivesWayToACallerThatCancelsItsJobAndWaitsForItsRowIn(String schema) {
+		UUID row = UUID.randomUUID();
+		String update = "update " + schema + ".invoice set purchase = ? where id = ?";
+		CompletableFuture<Void> handlerHasRow = new CompletableFuture<>();
+		CompletableFuture<Void> callerHasRun = new CompletableFuture<>();
+		AtomicReference<JdbcTemplate> jdbc = new AtomicReference<>();
+		HandlerDefinition handler = HandlerDefinition.of("hold", UUID.class, (payload, job) -> {
+			jdbc.get().update(update, job.jobId(), row);
+			handlerHasRow.complete(null);
+			return callerHasRun.get();
+		}).inTransaction();
+		try (Shop shop = open((builder) -> builder.lease(Duration.ofMinutes(5)).handler(handler))) {
+			jdbc.set(shop.jdbc);
+			shop.jdbc.update("insert into " + schema + ".invoice values (?, ?)", row, row);
+			UUID job = shop.enqueue("north", "hold", row);
+			assertThat(handlerHasRow).succeedsWithin(Polling.TIMEOUT);
+			shop.transaction.executeWithoutResult((status) -> {
+				shop.jdbc.execute("set local statement_timeout = '20s'");
+				shop.workhorse.inStore("north", () -> shop.workhorse.jobs().cancel(job, new Audit("ada", "refund")));
+				callerHasRun.complete(null);
+				assertThat(shop.jdbc.update(update + " and purchase = id", UUID.randomUUID(), row)).isOne();
+			});
+			Polling.await("the cancellation")
+				.until(() -> shop.find("north", job).orElseThrow().state(), JobState.CANCELLED::equals);
 		}
 	}
 

@@ -17,12 +17,22 @@ final class RunLocks {
 
 	private static final SqlStatement TRY_LOCK_RUNS = SqlStatement.load(RunLocks.class, "try-lock-runs.sql");
 
-	/** Not an SQL file, since Citus would run that in another session. */
+	/**
+	 * With Citus, the handler's rows and their waiters can be on any data node, even if
+	 * the job tables are local. Reading a revoked view would abort the transaction.
+	 */
+	private static final String SEES_WAITERS = """
+			select not exists (select from pg_catalog.pg_extension where extname = 'citus')
+			  and has_table_privilege('pg_catalog.pg_locks', 'SELECT')
+			  and has_function_privilege('pg_catalog.pg_lock_status()', 'EXECUTE')
+			  and has_function_privilege('pg_catalog.pg_blocking_pids(integer)', 'EXECUTE')
+			""";
+
 	private static final String BLOCKS_OTHERS = """
 			select exists (select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))
 			""";
 
-	/** How long to try before giving way to a session that waits for the handler. */
+	/** How long to try before giving way to a session that may wait for the handler. */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private static final long MAX_PAUSE_MILLIS = 100;
@@ -49,7 +59,7 @@ final class RunLocks {
 			// first, or a caller that waits for a run of this try would count as blocked
 			this.jdbc.template().execute("rollback to savepoint workhorse_runs");
 			List<Lease> lost = missed.stream().filter(Missed::lost).map(Missed::lease).toList();
-			if (!lost.isEmpty() || (System.nanoTime() - start > PATIENCE.toNanos() && blocksOthers())) {
+			if (!lost.isEmpty() || (System.nanoTime() - start > PATIENCE.toNanos() && mayBlockOthers())) {
 				throw new AttemptsRollback(lost);
 			}
 			TimeUnit.MILLISECONDS.sleep(pause);
@@ -61,8 +71,16 @@ final class RunLocks {
 				(row, index) -> new Missed(Lease.of(row, index), row.getBoolean("lost")));
 	}
 
-	private boolean blocksOthers() {
-		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(BLOCKS_OTHERS, Boolean.class));
+	/**
+	 * Giving way repeats the handler, so it keeps trying if it knows that nobody waits.
+	 */
+	private boolean mayBlockOthers() {
+		return !ask(SEES_WAITERS) || ask(BLOCKS_OTHERS);
+	}
+
+	// Not from an SQL file, since Citus would run that in another session.
+	private boolean ask(String question) {
+		return Boolean.TRUE.equals(this.jdbc.template().queryForObject(question, Boolean.class));
 	}
 
 	private record Missed(Lease lease, boolean lost) {
