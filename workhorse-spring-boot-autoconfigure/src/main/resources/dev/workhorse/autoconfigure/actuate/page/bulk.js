@@ -1,10 +1,10 @@
 // Acts on the jobs of a filter: counts them, asks, then shows the progress.
 
-import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { html, useEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
 import { Consequences } from './consequences.js';
-import { AuditFields, Failure, openDialog, submitted } from './dialog.js';
-import { ErasureDetails, ErasureResult, Lookalikes, finishErasure, removeSelectedSchedules } from './erase.js';
+import { AuditFields, Failure, openDialog, submitted, useStopOnEscape } from './dialog.js';
+import { ErasureDetails, ErasureNotes, ErasureResult, HiddenPayloads, Lookalikes, erasedJobs, finishErasure, removeSelectedSchedules } from './erase.js';
 import { many, time } from './format.js';
 import { TimeField } from './parts.js';
 import { Progress } from './progress.js';
@@ -13,10 +13,10 @@ import { store } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {import('./dialog.js').Submit} Submit */
-/** @typedef {{ id: string, total: number, applied: number, skipped: number, ineligible: number, done: boolean, consequences: import('./consequences.js').Consequence[] }} Count */
+/** @typedef {{ id: string, total: number, relatives: number, applied: number, skipped: number, ineligible: number, done: boolean, consequences: import('./consequences.js').Consequence[] }} Count */
 
 /** @type {Record<string, { label: string, command: string, result: string, states: string[], text: string, warning?: string, danger?: boolean }>} */
-const ACTIONS = {
+export const ACTIONS = {
   'run-now': {
     label: 'Run now…', command: 'Run # now', result: '# queued to run now.', states: ['scheduled'],
     text: 'Applies to scheduled jobs, including those waiting to retry. Limits and ordering still apply.',
@@ -91,7 +91,7 @@ export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) 
 export const failedWithPrerequisite = ({ errorType }) => errorType?.split(' ')[0] === 'prerequisite-failed';
 
 /** @param {{ criteria: Criteria }} props */
-const Scope = ({ criteria }) => html`
+export const Scope = ({ criteria }) => html`
   <p class="job-facts bulk-scope">
     ${Object.keys(criteria).length === 0 && html`<b>No filter: all queues and types</b>`}
     ${Object.entries(criteria).map(([name, value]) => (
@@ -175,7 +175,7 @@ function useBulkAction(request, running) {
 }
 
 /** @param {{ count: Count, result: string, busy: boolean }} props */
-const Outcome = ({ count, result, busy }) => html`
+export const Outcome = ({ count, result, busy }) => html`
   <${Progress} done=${count.applied + count.skipped} total=${count.total} label="Jobs handled" />
   <p role="status">
     ${busy ? 'Keep this page open.' : result.replace('#', many(count.applied, 'job'))}
@@ -191,7 +191,7 @@ function BulkDialog({ request, running, close, onDone }) {
   const needsTime = action === 'reschedule' && !count;
   const erases = action === 'erase';
   const onlySchedules = count?.total === 0 && count.recurringJobs?.length > 0;
-  const jobs = count ? many(count.total, 'job') + (erases && count.relatives > 0 ? ` and ${many(count.relatives, 'related job')}` : '') : 'jobs';
+  const jobs = count ? (erases ? erasedJobs(count) : many(count.total, 'job')) : 'jobs';
   const phrase = onlySchedules ? 'Remove recurring jobs' : command.replace('#', jobs);
   const asks = (count?.total > 0 || onlySchedules) && !audit;
   useEffect(() => {
@@ -201,19 +201,7 @@ function BulkDialog({ request, running, close, onDone }) {
       prepare();
     }
   }, []);
-
-  // Escape stops a running action but keeps the dialog open, so that you see how far it got.
-  useLayoutEffect(() => {
-    /** @param {KeyboardEvent} event */
-    function stopOnEscape(event) {
-      if (event.key === 'Escape' && busy && audit) {
-        event.preventDefault();
-        stop();
-      }
-    }
-    addEventListener('keydown', stopOnEscape);
-    return () => removeEventListener('keydown', stopOnEscape);
-  }, [busy, audit]);
+  useStopOnEscape(busy && audit, stop);
 
   /** @param {Submit} event */
   function submit(event) {
@@ -244,7 +232,10 @@ function BulkDialog({ request, running, close, onDone }) {
         ${action !== 'dismiss' && failedWithPrerequisite(criteria) && html`
           <p class="warning">These jobs fail again at once while their prerequisite is still failed. Run the prerequisite again, and they run with it.</p>`}
         <${Consequences} items=${count.consequences} />
-        ${erases && html`<${ErasureDetails} count=${count} criteria=${criteria} />`}
+        ${erases && html`
+          <${ErasureDetails} count=${count} criteria=${criteria} />
+          ${criteria.q && !count.payloadsSearched && html`<${HiddenPayloads} />`}
+          <${ErasureNotes} criteria=${criteria} />`}
         <${AuditFields} focus />
         <p class="hint">Recorded in each job’s timeline. ${erases ? 'Other jobs' : 'Jobs'} that arrive after this count are left alone.</p>`}
       <${Failure} error=${error} />

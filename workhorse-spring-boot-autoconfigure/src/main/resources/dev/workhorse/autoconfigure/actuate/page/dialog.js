@@ -21,6 +21,25 @@ export function openDialog(content) {
   dialog.showModal();
 }
 
+/**
+ * Lets Escape stop a running action but keep the dialog open, so that you see how far it got.
+ * @param {unknown} running
+ * @param {() => void} stop
+ */
+export function useStopOnEscape(running, stop) {
+  useLayoutEffect(() => {
+    /** @param {KeyboardEvent} event */
+    function stopOnEscape(event) {
+      if (event.key === 'Escape' && running) {
+        event.preventDefault();
+        stop();
+      }
+    }
+    addEventListener('keydown', stopOnEscape);
+    return () => removeEventListener('keydown', stopOnEscape);
+  }, [running]);
+}
+
 /** @param {{ focus?: boolean }} props Set `focus` if the fields appear after the dialog has opened. */
 export function AuditFields({ focus }) {
   const reason = useRef();

@@ -45,9 +45,34 @@ export const Lookalikes = ({ count: { lookalikes } }) => lookalikes > 0 && html`
     This <strong>leaves out ${many(lookalikes, 'job')}</strong> that the search lists. An erasure takes the text only as a whole tag, key, id, value or word.
   </p>`;
 
-/** @param {{ count: ErasureCount, criteria: Criteria }} props */
+/** @param {{ total: number, relatives: number }} count */
+export const erasedJobs = ({ total, relatives }) => many(total, 'job') + (relatives > 0 ? ` and ${many(relatives, 'related job')}` : '');
+
+/**
+ * Shows what an erasure reaches in one store.
+ * @param {{ count: ErasureCount, criteria: Criteria }} props
+ */
 export function ErasureDetails({ count, criteria: { q } }) {
-  const { total, recurringJobs, recurringJobsCapped, payloadsSearched } = count;
+  const { total, recurringJobs, recurringJobsCapped } = count;
+  return html`
+    ${total > 0 && html`<${Examples} count=${count} q=${q} />`}
+    <${Lookalikes} count=${count} />
+    ${recurringJobs.length > 0 && html`
+      <fieldset class="erase-schedules">
+        <legend>Recurring jobs with this data</legend>
+        ${recurringJobs.map((name) => html`<label key=${name}><input type="checkbox" name=${REMOVE + name} /> Remove ${name}</label>`)}
+        ${recurringJobsCapped && html`<p class="hint">Showing the first ${recurringJobs.length}.</p>`}
+        <p class="hint">Matching jobs that they make before their removal are erased, too.</p>
+      </fieldset>`}`;
+}
+
+export const HiddenPayloads = () => html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`;
+
+/**
+ * Says what holds for every erasure, and keeps the text out of the form's reason.
+ * @param {{ criteria: Criteria }} props
+ */
+export function ErasureNotes({ criteria: { q } }) {
   const hint = useRef();
   useLayoutEffect(() => {
     const { reason } = hint.current.closest('form').elements;
@@ -57,16 +82,6 @@ export function ErasureDetails({ count, criteria: { q } }) {
     return () => reason.removeEventListener('input', check);
   }, [q]);
   return html`
-    ${total > 0 && html`<${Examples} count=${count} q=${q} />`}
-    <${Lookalikes} count=${count} />
-    ${q && !payloadsSearched && html`<p class="warning">Payloads are hidden from you, so jobs that have the text only there are not erased.</p>`}
-    ${recurringJobs.length > 0 && html`
-      <fieldset class="erase-schedules">
-        <legend>Recurring jobs with this data</legend>
-        ${recurringJobs.map((name) => html`<label key=${name}><input type="checkbox" name=${REMOVE + name} /> Remove ${name}</label>`)}
-        ${recurringJobsCapped && html`<p class="hint">Showing the first ${recurringJobs.length}.</p>`}
-        <p class="hint">Matching jobs that they make before their removal are erased, too.</p>
-      </fieldset>`}
     <p class="hint" ref=${hint}>
       Data that a handler copied into another job, such as a parent’s log or result, stays there.
       The reason is kept, so give a ticket number and no personal data.

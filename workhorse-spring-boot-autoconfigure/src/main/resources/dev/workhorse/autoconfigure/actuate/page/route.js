@@ -3,7 +3,7 @@
 
 import { showsAllStores, store, storeQuery } from './store.js';
 
-export const jobAddress = (id) => `${store ? `${storeQuery(store)}&` : '?'}job=${encodeURIComponent(id)}`;
+export const jobAddress = (id, inStore = store) => `${inStore ? `${storeQuery(inStore)}&` : '?'}job=${encodeURIComponent(id)}`;
 
 /** Shows the address of a route in the form that is best to share. */
 export function showAddress({ view, name }) {

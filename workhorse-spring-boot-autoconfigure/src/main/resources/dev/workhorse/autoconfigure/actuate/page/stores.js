@@ -9,6 +9,7 @@ import { Table, Time } from './parts.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
 import { store, storeQuery } from './store.js';
+import { StoreSearch } from './store-search.js';
 
 /**
  * @typedef {import('./retrying.js').Counts} Counts
@@ -69,6 +70,7 @@ export function View({ data: { items, totals, retrying, worstFirst } }) {
   const ranked = [...items].sort((first, second) => worstFirst.indexOf(first.name) - worstFirst.indexOf(second.name));
   return html`
     <h1 aria-live="polite">${verdict(items)}</h1>
+    ${items.length > 0 && html`<${StoreSearch} />`}
     <div class="stores">
       <${Table} label="Stores" columns=${columns} rows=${(items.length ? [total, ...ranked] : []).map((row) => ({ key: row.name, ...row }))}
         empty="The application has no stores yet." />

@@ -13,6 +13,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Jobs;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares bulk actions and works through them.
@@ -39,7 +40,7 @@ public final class BulkRoutes {
 				preparing("retry").to((request) -> prepare(BulkAction.retry(), request)),
 				preparing("redrive").to((request) -> prepare(BulkAction.redrive(), request)),
 				preparing("dismiss").to((request) -> prepare(BulkAction.dismiss(), request)),
-				preparing("erase").to(this::prepareErasure),
+				preparing("erase").inEachStore(this::prepareErasureIfFound).to(this::prepareErasure),
 				Route.action("bulk-actions/{id}", "proceed").httpOnly().to(this::proceed),
 				Route.action("bulk-actions/{id}", "discard").httpOnly().to(this::discard));
 	}
@@ -54,6 +55,15 @@ public final class BulkRoutes {
 
 	private Extended prepareErasure(RouteRequest request) {
 		return describeErasure(this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request)), request);
+	}
+
+	private @Nullable Extended prepareErasureIfFound(RouteRequest request) {
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), JobCriteria.search(request));
+		if (count.total() + count.relatives() + count.lookalikes() == 0 && count.recurringJobs().items().isEmpty()) {
+			this.jobs.discardBulk(count.id());
+			return null;
+		}
+		return describeErasure(count, request);
 	}
 
 	static Extended describeErasure(BulkProgress count, RouteRequest request) {

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.endpoint.job;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
@@ -40,7 +41,7 @@ public final class JobRoutes {
 				Route.get("jobs").reading(JobCriteria.FILTER).reading(Parameters.AFTER, Parameters.SIZE).to(this::list),
 				Route.get("diagnoses/{id}").lenient().to(this::diagnose)));
 		for (String job : List.of("jobs/{id}", "dead-letters/{id}")) {
-			routes.add(Route.get(job).lenient().to(this::show));
+			routes.add(Route.get(job).lenient().inEachStore(this::locate).to(this::show));
 			routes.add(Route.action(job, "cancel").reading(INTERRUPT).lenient().to(existing(this::cancel)));
 			routes.add(Route.action(job, "run-now").lenient().to(existing(this::runNow)));
 			routes.add(Route.action(job, "release-key").lenient().to(existing(this::releaseKey)));
@@ -68,6 +69,10 @@ public final class JobRoutes {
 		}).orElse(null);
 	}
 
+	private @Nullable Extended locate(RouteRequest request) {
+		return this.jobs.find(request.id()).map((job) -> new Extended(new Found(job.id()))).orElse(null);
+	}
+
 	private @Nullable Extended diagnose(RouteRequest request) {
 		return DiagnosisView.find(this.jobs, request.id(), request.values());
 	}
@@ -85,6 +90,14 @@ public final class JobRoutes {
 
 	private ActionDescriptor releaseKey(RouteRequest request) {
 		return Outcomes.of(request, this.jobs.releaseKeyOf(request.id(), request.audit()), "released");
+	}
+
+	/**
+	 * A job that one of several stores has.
+	 *
+	 * @param id the job
+	 */
+	record Found(UUID id) {
 	}
 
 }

@@ -22,9 +22,12 @@ import org.springframework.util.StringUtils;
  * @param isLenient whether it accepts any unknown parameter
  * @param isHttpOnly whether it is hidden from JMX and Java callers
  * @param handler answers a request
+ * @param inEachStore answers for one job store if a request names all, or {@code null} if
+ * it must name one
  */
 public record Route(OperationType type, String path, @Nullable String action, List<Parameter<?>> parameters,
-		List<Parameter<?>> ignored, boolean isLenient, boolean isHttpOnly, Handler handler) {
+		List<Parameter<?>> ignored, boolean isLenient, boolean isHttpOnly, Handler handler,
+		@Nullable StoreQuestion inEachStore) {
 
 	/**
 	 * Declare a read. Lists without pages accept the paging parameters, too.
@@ -85,6 +88,20 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 	}
 
 	/**
+	 * Answers a request to all job stores for the current one. It changes no job and
+	 * shows no content, because the application's access rules see no store's name.
+	 */
+	public interface StoreQuestion {
+
+		/**
+		 * Ask the current store.
+		 * @return what it has, or {@code null} for nothing
+		 */
+		@Nullable Extended ask(RouteRequest request);
+
+	}
+
+	/**
 	 * Collects the declaration of a route.
 	 */
 	public static final class Builder {
@@ -102,6 +119,8 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 		private boolean lenient;
 
 		private boolean httpOnly;
+
+		private @Nullable StoreQuestion inEachStore;
 
 		private Builder(OperationType type, String path, @Nullable String action) {
 			this.type = type;
@@ -141,9 +160,17 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 			return this;
 		}
 
+		/**
+		 * Accept {@code store=*}.
+		 */
+		public Builder inEachStore(StoreQuestion question) {
+			this.inEachStore = question;
+			return this;
+		}
+
 		public Route to(Handler handler) {
 			return new Route(this.type, this.path, this.action, List.copyOf(this.parameters), List.copyOf(this.ignored),
-					this.lenient, this.httpOnly, handler);
+					this.lenient, this.httpOnly, handler, this.inEachStore);
 		}
 
 	}

@@ -29,11 +29,14 @@ public final class Router {
 
 	private final StoreSelection stores;
 
+	private final AllStores allStores;
+
 	private final Function<SecurityContext, Values> values;
 
 	public Router(RouteTable table, Workhorse workhorse, Function<SecurityContext, Values> values) {
 		this.table = table;
 		this.stores = new StoreSelection(workhorse);
+		this.allStores = new AllStores(workhorse);
 		this.values = values;
 	}
 
@@ -43,7 +46,12 @@ public final class Router {
 	 * @throws InvalidEndpointRequestException if the input is refused
 	 */
 	public @Nullable OperationResponseBody answer(Call call) {
-		return this.stores.run(call, this::route);
+		try {
+			return this.stores.run(call, this::route, this::routeToAll);
+		}
+		catch (InvalidRequestException ex) {
+			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), describe(ex), ex);
+		}
 	}
 
 	private @Nullable OperationResponseBody route(Call call) {
@@ -51,14 +59,30 @@ public final class Router {
 		if (route == null) {
 			return null;
 		}
-		try {
-			RouteRequest request = new RequestReader(route, call).read(this.values.apply(call.security()));
-			return withWarnings(route.handler().handle(request), request.warnings());
+		RouteRequest request = read(route, call);
+		return withWarnings(route.handler().handle(request), request.warnings());
+	}
+
+	private OperationResponseBody routeToAll(Call call) {
+		Route route = this.table.find(call);
+		Route.StoreQuestion question = (route != null) ? route.inEachStore() : null;
+		if (route == null || question == null) {
+			throw StoreSelection.unknownStore();
 		}
-		catch (InvalidRequestException ex) {
-			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()),
-					"'%s' must be %s".formatted(PARAMETER_NAMES.getOrDefault(ex.field(), ex.field()), ex.bound()), ex);
-		}
+		// refuses bad input even if no store answers
+		RouteRequest request = read(route, call);
+		Extended answers = new Extended(this.allStores.ask(() -> question.ask(read(route, call))));
+		// a search that finds nothing must still say how far it looked
+		boolean searches = route.parameters().stream().anyMatch(Parameter::isFilter);
+		return answers.with("payloadsSearched", (searches) ? request.values().areShown() : null);
+	}
+
+	private RouteRequest read(Route route, Call call) {
+		return new RequestReader(route, call).read(this.values.apply(call.security()));
+	}
+
+	static String describe(InvalidRequestException ex) {
+		return "'%s' must be %s".formatted(PARAMETER_NAMES.getOrDefault(ex.field(), ex.field()), ex.bound());
 	}
 
 	private static @Nullable OperationResponseBody withWarnings(@Nullable OperationResponseBody body,

@@ -9,14 +9,18 @@ import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Runs a call in the job store that its parameter {@code store} names.
+ * Runs a call in the job store that its parameter {@code store} names, or in all of them.
  */
 final class StoreSelection {
 
 	private static final String PARAMETER = "store";
+
+	/** No store can have this name. */
+	private static final String ALL = "*";
 
 	private static final List<String> STORES = List.of("stores");
 
@@ -26,7 +30,8 @@ final class StoreSelection {
 		this.workhorse = workhorse;
 	}
 
-	@Nullable OperationResponseBody run(Call call, Function<Call, @Nullable OperationResponseBody> route) {
+	@Nullable OperationResponseBody run(Call call, Function<Call, @Nullable OperationResponseBody> route,
+			Function<Call, OperationResponseBody> routeToAll) {
 		if (!this.workhorse.hasStores() || call.channel() == Call.Channel.JAVA) {
 			return route.apply(call);
 		}
@@ -35,17 +40,24 @@ final class StoreSelection {
 		if (call.path().equals(STORES) || (call.path().isEmpty() && name == null)) {
 			return route.apply(rest.at(STORES));
 		}
+		if (ALL.equals(name)) {
+			return routeToAll.apply(rest);
+		}
 		StoreStatus store = this.workhorse.stores()
 			.stream()
 			.filter((known) -> known.name().equals(name))
 			.findFirst()
-			.orElseThrow(() -> Refusal.of(PARAMETER, "must name one of the job stores that /stores lists"));
+			.orElseThrow(StoreSelection::unknownStore);
 		try {
 			return this.workhorse.inStore(store.name(), () -> Optional.ofNullable(route.apply(rest))).orElse(null);
 		}
 		catch (JobStoreException ex) {
 			throw Refusal.of(PARAMETER, "cannot be used. " + ex.getMessage());
 		}
+	}
+
+	static InvalidEndpointRequestException unknownStore() {
+		return Refusal.of(PARAMETER, "must name one of the job stores that /stores lists");
 	}
 
 }

@@ -1,0 +1,114 @@
+package dev.workhorse.autoconfigure.internal.endpoint.route;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.JobStoreException;
+import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.autoconfigure.internal.StoreSurvey.Answer;
+import dev.workhorse.runtime.StoreStatus;
+import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+
+/**
+ * Asks every declared job store, and names those that could not answer. The question runs
+ * on the caller's thread, because masking and {@code JobStores.callIn} may depend on its
+ * user. A quick read on other threads first finds the stores that hang.
+ */
+final class AllStores {
+
+	private static final Logger logger = LoggerFactory.getLogger(AllStores.class);
+
+	private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+	private final Workhorse workhorse;
+
+	private final StoreSurvey<Boolean> probe;
+
+	AllStores(Workhorse workhorse) {
+		this.workhorse = workhorse;
+		this.probe = new StoreSurvey<>(workhorse, new StoreSurvey.Timing(PATIENCE, Duration.ZERO, Duration.ZERO),
+				() -> workhorse.jobs().find(new UUID(0, 0)).isPresent());
+	}
+
+	/**
+	 * Ask the stores one after the other.
+	 * @param question returns {@code null} if the current store has nothing
+	 * @throws InvalidRequestException if every store that was asked refuses the request
+	 */
+	Answers ask(Supplier<@Nullable Extended> question) {
+		Map<String, Answer<Boolean>> probed = this.probe.answers();
+		Answers answers = new Answers(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+		InvalidRequestException refusal = null;
+		for (StoreStatus store : this.workhorse.stores()) {
+			String name = store.name();
+			Answer<Boolean> sign = probed.get(name);
+			if (sign == null || sign.superseded()) {
+				answers.missed(name, Objects.requireNonNullElse(store.problem(),
+						(store.isStarting()) ? "It is starting" : "It did not answer"));
+				continue;
+			}
+			try {
+				this.workhorse.inStore(name, () -> Optional.ofNullable(question.get()))
+					.ifPresent((item) -> answers.items().add(item.with("store", name)));
+				answers.searched().add(name);
+			}
+			catch (InvalidRequestException ex) {
+				// may concern this store alone, such as a node of an old release
+				refusal = ex;
+				answers.missed(name, Router.describe(ex));
+			}
+			catch (InvalidEndpointRequestException ex) {
+				throw ex;
+			}
+			catch (JobStoreException ex) {
+				answers.missed(name, String.valueOf(ex.getMessage()));
+			}
+			catch (RuntimeException ex) {
+				// its message could quote values that the caller may not see
+				logger.warn("Could not search job store '{}'", name, ex);
+				answers.missed(name, "It failed with %s; see the log".formatted(ex.getClass().getSimpleName()));
+			}
+		}
+		if (refusal != null && answers.searched().isEmpty()) {
+			throw refusal;
+		}
+		return answers;
+	}
+
+	/**
+	 * The answers of all stores. Each store is either searched or unavailable.
+	 *
+	 * @param items the answer of each store that has something, with its {@code store}
+	 * @param searched the names of the stores that answered
+	 * @param unavailable the other stores
+	 */
+	record Answers(List<Extended> items, List<String> searched, List<Unavailable> unavailable) {
+
+		private void missed(String store, String problem) {
+			this.unavailable.add(new Unavailable(store, problem));
+		}
+
+	}
+
+	/**
+	 * A store that was not searched.
+	 *
+	 * @param store its name
+	 * @param problem why not
+	 */
+	record Unavailable(String store, String problem) {
+	}
+
+}
