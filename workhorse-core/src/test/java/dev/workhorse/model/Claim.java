@@ -51,6 +51,9 @@ final class Claim {
 
 	boolean failedAtChild;
 
+	/** Whether its handler has done the work of a checkpoint or an effect. */
+	boolean storedValue;
+
 	int nextInstruction;
 
 	final Map<String, Object> uncommittedSteps = new HashMap<>();

@@ -83,6 +83,7 @@ final class DurableSteps {
 			}
 			else {
 				Violation.expect(claim.name, answer, "new checkpoint", claim);
+				claim.storedValue = true;
 				if (!transactional) {
 					claim.job.steps.put("pay", answer);
 					claim.ahead = false;
@@ -115,6 +116,7 @@ final class DurableSteps {
 			}
 			else {
 				Violation.expect(claim.name, answer, "new effect", claim);
+				claim.storedValue = true;
 				claim.job.steps.put("call", answer);
 				claim.ahead = false;
 			}

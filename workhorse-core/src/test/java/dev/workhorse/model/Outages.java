@@ -89,7 +89,9 @@ final class Outages {
 		String queue = claim.options.queue();
 		if (this.open.contains(queue) && !claim.handler.isRunning()) {
 			boolean closed = this.world.store.nextProbe(queue) == null;
-			boolean succeeded = claim.probe && claim.result == Claim.Result.SUCCEEDED && claim.job.failureOf == null;
+			boolean didWork = claim.result == Claim.Result.SUCCEEDED
+					|| (claim.result == Claim.Result.SUSPENDED && claim.storedValue);
+			boolean succeeded = claim.probe && didWork && claim.job.failureOf == null;
 			// a transactional handler that has lost its lease cannot succeed
 			boolean certain = claim.hasLease() || claim.job.program != Program.TRANSACTIONAL;
 			Violation.require(closed == succeeded || (succeeded && !certain),

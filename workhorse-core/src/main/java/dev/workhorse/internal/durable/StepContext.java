@@ -58,6 +58,8 @@ public abstract class StepContext implements JobContext {
 
 	private boolean hasUsedEffects;
 
+	private boolean hasStoredValue;
+
 	private boolean working;
 
 	/** Whether the database has refused a write, because the lease is lost. */
@@ -139,6 +141,13 @@ public abstract class StepContext implements JobContext {
 	}
 
 	/**
+	 * Whether this call of the handler has done the work of a checkpoint or an effect.
+	 */
+	public final boolean hasStoredValue() {
+		return this.hasStoredValue;
+	}
+
+	/**
 	 * Note that the handler is about to be called, in the current transaction if there is
 	 * one.
 	 */
@@ -217,6 +226,7 @@ public abstract class StepContext implements JobContext {
 			return checkpoint;
 		});
 		this.record.add(checkpoint);
+		this.hasStoredValue = true;
 		if (warns) {
 			this.durable.warnings().afterCheckpoint(type(), name);
 		}
@@ -260,6 +270,7 @@ public abstract class StepContext implements JobContext {
 					ex);
 		}
 		this.record.addEffect(effect, underLease(() -> this.effects.store(effect, type)));
+		this.hasStoredValue = true;
 		if (check != null) {
 			check.afterEffect(type(), name, before);
 		}

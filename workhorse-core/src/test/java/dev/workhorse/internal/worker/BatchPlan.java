@@ -88,7 +88,6 @@ final class BatchPlan {
 			.addValue("unknown_zones", SqlArrays.text(List.of()))
 			.addValue("declared", SqlArrays.text(List.of()))
 			.addValue("types", SqlArrays.text(List.of("type-1", "type-3", "type-5")), Types.ARRAY)
-			.addValue("probed", null, Types.ARRAY)
 			.addValue("ahead_types", SqlArrays.text(List.of("type-1")), Types.ARRAY)
 			.addValue("longest_payload", 10_000)
 			.addValue("begun", SqlArrays.bool(Collections.nCopies(batch.size(), true)), Types.ARRAY)

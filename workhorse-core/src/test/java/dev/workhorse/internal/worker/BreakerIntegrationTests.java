@@ -154,10 +154,9 @@ class BreakerIntegrationTests {
 		database.queue().enqueue(this.queue, -2, options().priority(9).concurrencyKey("b"));
 		UUID good = database.queue().enqueue(this.queue, 7, options().concurrencyKey("c"));
 		failProbe(4);
-		failProbe(5);
 		advanceToProbe();
 		this.nodes.await(good, JobState.SUCCEEDED);
-		assertThat(List.copyOf(this.calls).subList(3, 6)).containsExactlyInAnyOrder(-1, -2, 7);
+		assertThat(List.copyOf(this.calls).subList(3, 5)).containsExactly(-1, 7);
 	}
 
 	@Test

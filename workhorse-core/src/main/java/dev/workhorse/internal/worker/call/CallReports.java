@@ -16,7 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells a queue how the calls of its handlers ended, before their results are recorded.
- * One call of a batch handler counts once, and as a success if any item succeeded.
+ * One call of a batch handler counts once, and as a success if any item succeeded. So
+ * does a call that stores a step and then waits. A step before a failure does not count,
+ * because it may only have prepared the call that failed.
  */
 final class CallReports {
 
@@ -60,11 +62,16 @@ final class CallReports {
 
 	private static boolean anySucceeded(List<Attempt> attempts, List<AttemptResult> results) {
 		for (AttemptResult result : results) {
-			if (result.outcome() == AttemptOutcome.SUCCEEDED) {
+			boolean waits = result.outcome() == AttemptOutcome.SUSPENDED;
+			if ((waits || result.outcome() == AttemptOutcome.SUCCEEDED) && didWork(result.attempt())) {
 				return true;
 			}
 		}
-		return attempts.stream().anyMatch((attempt) -> attempt.stage().isCommitted() && attempt.suspension() == null);
+		return attempts.stream().anyMatch((attempt) -> attempt.stage().isCommitted() && didWork(attempt));
+	}
+
+	private static boolean didWork(Attempt attempt) {
+		return attempt.suspension() == null || attempt.hasStoredValue();
 	}
 
 	private static boolean showedNothing(Attempt probe, List<AttemptResult> results) {

@@ -2,7 +2,6 @@ package dev.workhorse.internal.worker.claim;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxJobs how many jobs to claim at most
  * @param after the positions after which to begin, in order; each holds up to the
  * priority of the next one
- * @param probed for the probe of a paused queue, the jobs to leave out; otherwise
- * {@code null}
  */
 public record ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
-		List<ClaimCursor> after, @Nullable List<UUID> probed) {
+		List<ClaimCursor> after) {
 
 	/** The cursors of a claim that reads the whole queue. */
 	public static final List<ClaimCursor> FROM_START = List.of(ClaimCursor.START);
-
-	public ClaimRequest(String queue, Collection<String> types, @Nullable Collection<String> ahead, int maxJobs,
-			List<ClaimCursor> after) {
-		this(queue, types, ahead, maxJobs, after, null);
-	}
 
 }

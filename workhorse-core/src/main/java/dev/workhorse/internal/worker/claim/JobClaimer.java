@@ -54,6 +54,8 @@ public final class JobClaimer {
 
 	private final BatchLinger linger;
 
+	private final Probes probes;
+
 	private final OldSnapshot snapshot;
 
 	private final Lookback lookback;
@@ -75,6 +77,7 @@ public final class JobClaimer {
 		this.types = handlers.keySet();
 		this.batches = new BatchClaims(queue, settings, claims, this.types);
 		this.linger = new BatchLinger(claims.jdbc(), queue, handlers);
+		this.probes = new Probes(claims, queue, this.types, settings);
 		this.repeatable = handlers.values()
 			.stream()
 			.filter((handler) -> handler.batching() == null)
@@ -170,11 +173,7 @@ public final class JobClaimer {
 	 * Claim the probe of the open breaker.
 	 */
 	public Optional<ClaimedJob> probe(Breaker breaker) {
-		return Probes.claim(this.claims.jdbc(), this.queue, breaker, (probed) -> {
-			ClaimRequest request = new ClaimRequest(this.queue, this.types, null, 1, ClaimRequest.FROM_START, probed);
-			return ((this.limited != null) ? this.limited.probe(request) : this.claims.claim(request).jobs()).stream()
-				.findFirst();
-		});
+		return this.probes.claim(breaker);
 	}
 
 	private Claim claimAndAdvance(ClaimRequest request) {

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.PostgresClaims.LimitedClaim;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +23,6 @@ final class LimitedClaims {
 	private static final int MAX_KEYS = 100;
 
 	private static final int MAX_FREED = 100;
-
-	/** Enough to pass the last 100 probes, which {@code start-probe.sql} keeps. */
-	private static final int MAX_PROBE_CLAIMS = 128;
 
 	/** Between claims that find too few jobs, so that many full keys cost little. */
 	private static final Duration PAUSE = Duration.ofMillis(5);
@@ -105,19 +101,6 @@ final class LimitedClaims {
 		}
 		OpenKeys open = trackOpenKeys(request);
 		return (open != null) ? claimFrom(open, request) : claimInTurns(request);
-	}
-
-	/**
-	 * Claim the probe of a paused queue. The turns stop at each key whose job has probed
-	 * before, so it continues them until it has a job or has seen every key.
-	 */
-	List<ClaimedJob> probe(ClaimRequest request) {
-		SlotClaim claim = claimInTurns(request);
-		for (int i = 1; i < MAX_PROBE_CLAIMS && claim.jobs().isEmpty() && this.resumes
-				&& claim.untilNext().equals(PAUSE); i++) {
-			claim = claimInTurns(request);
-		}
-		return claim.jobs();
 	}
 
 	private @Nullable OpenKeys trackOpenKeys(ClaimRequest request) {

@@ -26,7 +26,6 @@ import dev.workhorse.internal.worker.scan.Lookback;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-import org.springframework.jdbc.support.SqlArrayValue;
 
 /**
  * The statements with which a node claims jobs.
@@ -100,41 +99,36 @@ public final class PostgresClaims {
 	 */
 	public Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
 			@Nullable UUID jobId) {
-		return claimNext(types, queues, new MapSqlParameterSource("queue", "").addValue("job_id", jobId, Types.OTHER),
-				null);
-	}
-
-	/**
-	 * Claim the next job of a paused queue as its probe, whatever its rates.
-	 */
-	public Optional<ClaimedJob> claimNextProbe(Collection<String> types, Map<String, QueueSettings> queues,
-			String queue, Breaker breaker) {
-		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue).addValue("job_id", null, Types.OTHER);
-		return Probes.claim(this.jdbc, queue, breaker, (probed) -> claimNext(types, queues, values, probed));
-	}
-
-	private Optional<ClaimedJob> claimNext(Collection<String> types, Map<String, QueueSettings> queues,
-			MapSqlParameterSource values, @Nullable List<UUID> probed) {
 		List<String> ordered = queues.entrySet()
 			.stream()
 			.filter((queue) -> queue.getValue().ordered())
 			.map(Map.Entry::getKey)
 			.toList();
-		values.addValue("types", SqlArrays.text(types))
-			.addValue("ordered_queues", SqlArrays.text(ordered))
-			.addValue("probed", uuidsOrNull(probed), Types.ARRAY);
+		MapSqlParameterSource values = new MapSqlParameterSource("types", SqlArrays.text(types))
+			.addValue("job_id", jobId, Types.OTHER)
+			.addValue("ordered_queues", SqlArrays.text(ordered));
 		Optional<ClaimedJob> claimed = this.jdbc.query(FIND_NEXT_JOB, values, (row, index) -> {
 			// exactly that one: begin just before it
 			UUID id = row.getObject("job_id", UUID.class);
 			UUID before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
-					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)), probed);
+					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)));
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
 		claimed.ifPresent(
 				(job) -> this.unlimitedKeys.check(job, queues.getOrDefault(job.queue(), QueueSettings.DEFAULTS)));
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
 		return claimed;
+	}
+
+	/**
+	 * Claim the probe of a paused queue. As for any next job, only its order applies.
+	 */
+	public Optional<ClaimedJob> claimNextProbe(Collection<String> types, Map<String, QueueSettings> queues,
+			String queue, Breaker breaker) {
+		boolean ordered = queues.getOrDefault(queue, QueueSettings.DEFAULTS).ordered();
+		return new Probes(this, queue, types, (ordered) ? QueueSettings.DEFAULTS.inOrder() : QueueSettings.DEFAULTS)
+			.claim(breaker);
 	}
 
 	/**
@@ -145,18 +139,8 @@ public final class PostgresClaims {
 	 */
 	LimitedClaim claimWithinLimits(ClaimRequest request, QueueSettings settings, Turn turn,
 			Collection<String> freedKeys) {
-		Limits ofQueue = (request.ahead() != null) ? settings.ofQueue().ahead() : settings.ofQueue();
-		MapSqlParameterSource values = settings.ofKey()
-			.addTo(ofQueue.addTo(values(request), ""), "_per_key")
-			.addValue("in_turns", settings.ofKey().exist())
-			.addValue("ordered", settings.ordered())
-			.addValue("first_key", turn.firstKey())
-			.addValue("rank", turn.rank())
-			.addValue("round", turn.round())
-			.addValue("key", turn.key())
-			.addValue("freed_keys", SqlArrays.text(freedKeys))
-			.addValue("max_skipped_keys", turn.equals(Turn.NONE) ? 0 : MAX_SKIPPED_KEYS)
-			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
+		MapSqlParameterSource values = values(request, settings, turn).addValue("freed_keys", SqlArrays.text(freedKeys))
+			.addValue("max_skipped_keys", turn.equals(Turn.NONE) ? 0 : MAX_SKIPPED_KEYS);
 		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
 				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
 	}
@@ -187,15 +171,39 @@ public final class PostgresClaims {
 		Collection<String> ahead = request.ahead();
 		return new MapSqlParameterSource("queue", request.queue()).addValue("types", SqlArrays.text(request.types()))
 			.addValue("ahead_types", (ahead != null) ? SqlArrays.text(ahead) : null, Types.ARRAY)
-			.addValue("probed", uuidsOrNull(request.probed()), Types.ARRAY)
 			.addValue("max_jobs", request.maxJobs())
 			.addValue("worker", this.worker)
 			.addValue("lease_ms", this.lease.toMillis())
 			.addValue("longest_payload", this.longestPayload);
 	}
 
-	private static @Nullable SqlArrayValue uuidsOrNull(@Nullable List<UUID> ids) {
-		return (ids != null) ? SqlArrays.uuid(ids) : null;
+	/**
+	 * The parameters of a claim that keeps the limits of its queue.
+	 */
+	MapSqlParameterSource values(ClaimRequest request, QueueSettings settings, Turn turn) {
+		Limits ofQueue = (request.ahead() != null) ? settings.ofQueue().ahead() : settings.ofQueue();
+		return settings.ofKey()
+			.addTo(ofQueue.addTo(values(request), ""), "_per_key")
+			.addValue("in_turns", settings.ofKey().exist())
+			.addValue("ordered", settings.ordered())
+			.addValue("first_key", turn.firstKey())
+			.addValue("rank", turn.rank())
+			.addValue("round", turn.round())
+			.addValue("key", turn.key())
+			.addValue("max_crashes", ClaimedJob.MAX_CRASHES);
+	}
+
+	/**
+	 * Read a row of {@code claim-and-count.part.sql}.
+	 */
+	static ClaimedJob readJob(ResultSet row, String queue, QueueSettings settings) throws SQLException {
+		ClaimedJob job = ClaimedJob.of(row, queue);
+		if (!settings.hasLimits()) {
+			return job;
+		}
+		String key = row.getString("limited_key");
+		boolean holdsBack = key != null || settings.ofQueue().running() != null;
+		return job.limitedBy(new ClaimedJob.Limited(key, holdsBack, SqlValues.instant(row, "started_at")));
 	}
 
 	/**
@@ -267,11 +275,8 @@ public final class PostgresClaims {
 				throws SQLException {
 			List<ClaimedJob> jobs = new ArrayList<>();
 			if (rows.getObject("job_id") != null) {
-				Instant claimedAt = SqlValues.instant(rows, "started_at");
 				do {
-					String key = rows.getString("limited_key");
-					boolean holdsBack = key != null || settings.ofQueue().running() != null;
-					jobs.add(ClaimedJob.of(rows, queue).limitedBy(new ClaimedJob.Limited(key, holdsBack, claimedAt)));
+					jobs.add(readJob(rows, queue, settings));
 				}
 				while (rows.next());
 			}

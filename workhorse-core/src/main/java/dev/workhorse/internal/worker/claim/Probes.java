@@ -1,57 +1,72 @@
 package dev.workhorse.internal.worker.claim;
 
-import java.util.List;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
 
 import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.pause.Breaker;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Claims the one job that probes a queue whose breaker is open. The claim is an ordinary
- * one, so a probe keeps the order and the limits of its queue.
+ * Claims the one job that probes a queue whose breaker is open. {@code claim-probe.sql}
+ * chooses it, within the limits of the queue and the order of each key. Used by the
+ * dispatcher's thread only.
  */
 final class Probes {
 
+	/** How many jobs a probe compares at each end of the queue. */
+	static final int MAX_JOBS = 1_000;
+
+	/** How many keys a probe visits. The next one continues from there. */
+	static final int MAX_KEYS = 200;
+
 	private static final SqlStatement LOCK_PROBE = SqlStatement.load(Probes.class, "lock-probe.sql");
+
+	private static final SqlStatement CLAIM_PROBE = SqlStatement.load(Probes.class, "claim-probe.sql");
 
 	private static final SqlStatement START_PROBE = SqlStatement.load(Probes.class, "start-probe.sql");
 
-	private Probes() {
+	private final PostgresClaims claims;
+
+	private final ClaimRequest request;
+
+	private final QueueSettings settings;
+
+	private Turn turn = Turn.FIRST;
+
+	Probes(PostgresClaims claims, String queue, Collection<String> types, QueueSettings settings) {
+		this.claims = claims;
+		this.request = new ClaimRequest(queue, types, null, MAX_JOBS, ClaimRequest.FROM_START);
+		this.settings = settings;
 	}
 
 	/**
 	 * Claim a probe, unless another node has been faster.
-	 * @param claim claims one job other than the given ones
 	 */
-	static Optional<ClaimedJob> claim(SchemaJdbc jdbc, String queue, Breaker breaker,
-			Function<List<UUID>, Optional<ClaimedJob>> claim) {
+	Optional<ClaimedJob> claim(Breaker breaker) {
 		breaker.onProbeTaken();
-		return jdbc.inTransaction(() -> jdbc
-			.query(LOCK_PROBE, new MapSqlParameterSource("queue", queue),
-					(row, index) -> SqlValues.texts(row, "probed").stream().map(UUID::fromString).toList())
-			.stream()
-			.findFirst()
-			.flatMap((probed) -> {
-				Optional<ClaimedJob> other = start(jdbc, probed, claim);
-				// once every job has had its turn, they begin again
-				return (other.isPresent() || probed.isEmpty()) ? other : start(jdbc, List.of(), claim);
-			}));
+		SchemaJdbc jdbc = this.claims.jdbc();
+		MapSqlParameterSource values = this.claims.values(this.request, this.settings, this.turn)
+			.addValue("max_keys", MAX_KEYS);
+		return jdbc.inTransaction(() -> {
+			boolean locked = jdbc.extract(LOCK_PROBE, values, ResultSet::next);
+			Optional<ClaimedJob> job = (locked) ? jdbc.queryOne(CLAIM_PROBE, values, (row, index) -> read(row))
+					: Optional.empty();
+			job.ifPresent((probe) -> jdbc.update(START_PROBE, probe.lease().values().addValue("queue", probe.queue())));
+			return job;
+		});
 	}
 
-	private static Optional<ClaimedJob> start(SchemaJdbc jdbc, List<UUID> probed,
-			Function<List<UUID>, Optional<ClaimedJob>> claim) {
-		Optional<ClaimedJob> job = claim.apply(probed);
-		job.ifPresent((probe) -> jdbc.update(START_PROBE,
-				probe.lease().values().addValue("queue", probe.queue()).addValue("probed", SqlArrays.uuid(probed))));
-		return job;
+	private Optional<ClaimedJob> read(ResultSet row) throws SQLException {
+		String key = row.getString("at_key");
+		this.turn = (key != null) ? new Turn(Turn.BEFORE_ALL_KEYS, row.getInt("at_rank"), 1, key) : Turn.FIRST;
+		return (row.getObject("job_id") != null)
+				? Optional.of(PostgresClaims.readJob(row, this.request.queue(), this.settings)) : Optional.empty();
 	}
 
 }

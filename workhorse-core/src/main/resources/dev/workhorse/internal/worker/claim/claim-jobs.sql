@@ -12,8 +12,9 @@ queue_state as materialized (
   select
     \ir held-back.part.sql
     as held_back,
-    \ir may-claim.part.sql
+    \ir queue-is-open.part.sql
     as is_open
+  from (select cast(:queue as text) as queue) as asked
 ),
 stretch as materialized (
   select *

@@ -1,5 +1,4 @@
--- Claims ready jobs of a queue that has limits, no more than may run and start. A job that the node will end without
--- calling its handler uses up no rate.
+-- Claims ready jobs of a queue that has limits, no more than may run and start.
 -- With limits per concurrency key, the keys of one priority take turns, beginning where the last claim stopped; then
 -- the next priority follows. The turns stop when they have found enough jobs or skipped many full keys. If there are
 -- more jobs than capacity, those with and without a key have the same chance.
@@ -19,8 +18,9 @@ with queue_state as materialized (
       end as limits,
       \ir held-back.part.sql
       as held_back
+    from (select cast(:queue as text) as queue) as asked
     where
-      \ir may-claim.part.sql
+      \ir queue-is-open.part.sql
     offset 0
   ) as queue
 ),
@@ -62,26 +62,7 @@ claiming as materialized (
   order by -job_run.priority, case when :in_turns then random() end, job_run.run_at, job_run.job_id
   limit coalesce((select queue_state.capacity from queue_state), 0)
 ),
--- The clock is read after the queue and the keys are locked.
-moment as materialized (
-  select workhorse.clock() as at from claiming limit 1
-),
-claimed as (
-  \ir ../../state/claim.part.sql,
-    job_run.run_at, job_run.started_at, case when :in_turns then job_run.concurrency_key end as limited_key
-),
-counted as materialized (
-  select workhorse.count_starts(:queue, starts.keys, :starts, :period_ms, :starts_per_key, :period_ms_per_key)
-  from (
-    select array(
-      select claimed.limited_key
-      from claimed
-      where claimed.crashes < :max_crashes and coalesce(claimed.deadline_ms > 0, true)
-    ) as keys
-  ) as starts
-  where cast(:starts as integer) is not null
-    or cast(:starts_per_key as integer) is not null
-)
+\ir claim-and-count.part.sql
 select
   queue_state.capacity, (turn.stop).rank as at_rank, (turn.stop).round as at_round, (turn.stop).key as at_key,
   turn.early,

@@ -1,7 +1,6 @@
 -- Finds the next ready job of all queues that are not paused, or the given job if it is ready, for a test that runs
 -- jobs one by one. Returns what a cursor needs to claim exactly that job. In an ordered queue only the first job of a
 -- key can be next, and only while no job of that key runs.
--- A probe looks only at its :queue, and leaves out the jobs that have :probed before it.
 -- Locks: none; the claim that follows locks the run.
 -- Reads the whole table, which is small in a test.
 select job_run.queue, -job_run.priority as rank, job_run.run_at, job_run.job_id
@@ -10,11 +9,8 @@ cross join lateral (select job_run.queue) as asked
 where job_run.state = 'ready'
   and job_run.type = any (:types)
   and (cast(:job_id as uuid) is null or job_run.job_id = :job_id)
-  and case
-    when cast(:probed as uuid[]) is not null then job_run.queue = :queue and job_run.job_id <> all (:probed)
-    else
-      \ir queue-is-open.part.sql
-  end
+  and
+    \ir queue-is-open.part.sql
   and (
     cast(:job_id as uuid) is not null
     or job_run.queue <> all (:ordered_queues)

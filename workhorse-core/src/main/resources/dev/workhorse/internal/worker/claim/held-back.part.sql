@@ -1,4 +1,2 @@
 -- Returns an array with the ids of the jobs that must wait for a lingering handler. Skips the function if none lingers.
--- A probe also leaves out the jobs that have :probed before it.
 case when exists (select from workhorse.lingering_handler) then workhorse.held_back_jobs() else '{}' end
-  || cast(:probed as uuid[])

@@ -1,10 +1,10 @@
--- Locks the breaker of a queue if a job may probe now, and returns the jobs that probed last.
+-- Locks the breaker of a queue if a job may probe now, and returns a row if it did.
 -- Locks: the queue's row in queue_control; skips it if it is locked.
 -- Indexes: queue_control_pk, job_run_pk.
 with moment as materialized (
   select workhorse.clock() as at
 )
-select cast(queue_control.probed as text[]) as probed
+select queue_control.queue
 from workhorse.queue_control
 cross join moment
 where queue_control.queue = :queue

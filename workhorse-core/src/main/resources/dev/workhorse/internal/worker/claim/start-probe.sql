@@ -5,6 +5,6 @@
 update workhorse.queue_control
 set probes = queue_control.probes + 1,
     probe_at = workhorse.clock() + least(2 << least(queue_control.probes, 5), 60) * interval '1 second',
-    probed = (cast(:job_id as uuid) || cast(:probed as uuid[]))[1 : 100],
+    probed = (cast(:job_id as uuid) || array_remove(queue_control.probed, cast(:job_id as uuid)))[1 : 100],
     probe_fence = :fence
 where queue_control.queue = :queue

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -119,6 +121,50 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		pause("probe_at = ?, probed = ?, probe_fence = ?", at(9), List.of(probe.jobId()), probe.lease().fence());
 		this.runner.run(probe);
 		assertThat(probeAt()).isEqualTo(at(9));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "checkpoint, false", "checkpoint, true", "effect, false", "effect, true" })
+	void waitAfterAStoredStepEndsTheRowOfFailuresAndClosesTheBreaker(String step, boolean transactional) {
+		HandlerDefinition workflow = work((payload, job) -> {
+			int sent = (step.equals("effect")) ? job.effect("send", Integer.class, () -> 1)
+					: job.checkpoint("send", Integer.class, () -> 1);
+			job.sleep("rest", MINUTE);
+			return sent;
+		});
+		handle((transactional) ? workflow.inTransaction() : workflow);
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		this.runner.run(attempt());
+		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		assertThat(opens()).isFalse();
+		Attempt probe = probe();
+		pause("probe_at = ?", at(9));
+		this.runner.run(probe);
+		assertThat(probeAt()).isNull();
+	}
+
+	@Test
+	void waitAfterAStepOfAnEarlierCallShowsNothing() {
+		handle(work((payload, job) -> {
+			job.checkpoint("step", Integer.class, () -> 1);
+			job.sleep("rest", MINUTE);
+			return null;
+		}));
+		Attempt probe = probe();
+		step(probe.jobId(), at(-9));
+		pause("probe_at = ?, probed = ?, probe_fence = ?", at(9), List.of(probe.jobId()), probe.lease().fence());
+		this.runner.run(probe);
+		assertThat(probeAt()).isEqualTo(NOW);
+	}
+
+	@Test
+	void failureAfterAStoredStepCounts() {
+		handle(work((payload, job) -> {
+			job.checkpoint("prepare", Integer.class, () -> 1);
+			throw new IOException();
+		}));
+		IntStream.range(0, THRESHOLD).forEach((i) -> this.runner.run(attempt()));
+		assertThat(opens()).isTrue();
 	}
 
 	@Test

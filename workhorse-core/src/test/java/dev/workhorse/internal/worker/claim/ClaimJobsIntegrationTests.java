@@ -1,5 +1,6 @@
 package dev.workhorse.internal.worker.claim;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -96,12 +97,11 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void onlyAProbeClaimsFromAPausedQueueAndNotAJobThatHasProbed() {
-		UUID probed = job();
-		UUID other = job();
+	void pausedQueueLeavesAllItsJobs() {
+		job();
 		pause("probe_at = ?", NOW);
-		assertThat(claim().run().value("job_id")).isNull();
-		assertThat(claim().with("probed", List.of(probed)).run().column("job_id")).containsExactly(other);
+		assertThat(claim().run().row("job_id", "left_since")).satisfiesExactly((job) -> assertThat(job).isNull(),
+				(since) -> assertThat((Instant) since).isBefore(Instant.EPOCH));
 	}
 
 	@Test

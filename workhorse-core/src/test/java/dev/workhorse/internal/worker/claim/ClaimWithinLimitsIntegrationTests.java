@@ -135,13 +135,6 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 		assertThat(select("select job_id from workhorse.job_run where holds_key").column()).containsExactly(ordered);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void probeLeavesOutAKeyedJobThatHasProbed(boolean ordered) {
-		assertThat(perKey(1).with("ordered", ordered).with("probed", List.of(keyed("a"))).run().value("job_id"))
-			.isNull();
-	}
-
 	@Test
 	void keysBeginAfterTheLastTurnAndWrapAroundOnce() {
 		Stream.of("a", "b", "c", "d").forEach(this::keyed);

@@ -64,15 +64,6 @@ class FirstInOrderIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
-	void nextProbeIsAnotherJobOfThePausedQueue() {
-		job("queue = 'open'");
-		UUID probed = job();
-		pause("probe_at = ?", NOW);
-		UUID expected = job();
-		assertThat(next().with("queue", "q").with("probed", List.of(probed)).run().value("job_id")).isEqualTo(expected);
-	}
-
-	@Test
 	void nextJobOfAnOrderedQueueIsTheFirstOfAnIdleKeyUnlessItIsNamed() {
 		job("concurrency_key = 'a', state = 'scheduled'");
 		UUID second = job("concurrency_key = 'a'");

@@ -139,14 +139,6 @@ class JobClaimerIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void probesBeginAgainOnceEveryJobHasHadItsTurn() {
-		UUID job = job();
-		pause("until = ?, probe_at = ?, probed = ?", NOW, NOW, List.of(newId(), job));
-		assertThat(claimer(QueueSettings.DEFAULTS).probe(this.pauses.breaker("q"))).isPresent();
-		assertThat(select("select probed from workhorse.queue_control").value()).isEqualTo(List.of(job));
-	}
-
-	@Test
 	void startIsLateBeyondTheSmallestMarginButAtLeastTwentyMilliseconds() {
 		ClaimedJob.Limited job = new ClaimedJob.Limited(null, false, NOW);
 		LateStarts twoRates = claimer(RATE.withKeyLimits(new Limits(null, new Rate(1, Duration.ofSeconds(2)))))
@@ -186,25 +178,6 @@ class JobClaimerIntegrationTests extends AbstractPartsTests {
 		UUID next = job("priority = 1, run_at = ?", at(-700));
 		UUID newPriority = job("priority = 3, run_at = ?", at(-900));
 		assertThat(ids(claimer.forFreeSlots(5).jobs())).containsExactly(newPriority, next);
-	}
-
-	@Test
-	void probeIsOneJobThatHasNotProbed() {
-		UUID probed = job();
-		UUID next = job();
-		pause("until = ?, probe_at = ?, probed = ?", NOW, NOW, List.of(probed));
-		claimer(QueueSettings.DEFAULTS).probe(this.pauses.breaker("q"));
-		assertThat(select("select job_id from workhorse.job_run where state = 'running'").column())
-			.containsExactly(next);
-	}
-
-	@Test
-	void probeKeepsTheLimitsOfItsQueue() {
-		running();
-		job();
-		pause("until = ?, probe_at = ?", NOW, NOW);
-		assertThat(claimer(QueueSettings.DEFAULTS.withQueueLimits(new Limits(1, null))).probe(this.pauses.breaker("q")))
-			.isEmpty();
 	}
 
 	@Test

@@ -118,15 +118,6 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofMillis(20_500));
 	}
 
-	@Test
-	void probeContinuesTheTurnsPastKeysThatHaveProbed() {
-		List<UUID> probed = List.of(job("concurrency_key = 'a'"), job("concurrency_key = 'b'"));
-		UUID next = job("concurrency_key = 'c'");
-		assertThat(ids(
-				this.limited.probe(new ClaimRequest("q", List.of("work"), null, 1, ClaimRequest.FROM_START, probed))))
-			.containsExactly(next);
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "198, 0, false", "200, 50, true", "200, 51, false" })
 	void openKeysAreTrackedOnlyAmongManyKeysOfWhichFewAreOpen(int keys, int open, boolean pays) {
@@ -197,16 +188,6 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		job("concurrency_key = 'a'");
 		pause("source = 'operator'");
 		assertThat(claim(5)).isEqualTo(SlotClaim.NOTHING);
-	}
-
-	@Test
-	void probeTakesOneJob() {
-		fullKeys();
-		job("concurrency_key = 'y'");
-		job("concurrency_key = 'z'");
-		assertThat(
-				this.limited.probe(new ClaimRequest("q", List.of("work"), null, 1, ClaimRequest.FROM_START, List.of())))
-			.hasSize(1);
 	}
 
 	@Test

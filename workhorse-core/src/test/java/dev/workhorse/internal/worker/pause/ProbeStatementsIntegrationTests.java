@@ -59,16 +59,16 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 	@CsvSource({ "0, 2", "4, 32", "5, 60", "31, 60" })
 	void waitDoublesUpToAMinute(int probes, int seconds) {
 		pause("probe_at = ?, probes = ?", NOW, probes);
-		statement("worker/claim/start-probe").with("queue", "q").with(running()).with("probed", List.of()).run();
+		statement("worker/claim/start-probe").with("queue", "q").with(running()).run();
 		assertThat(breaker()).containsExactly(at(seconds), probes + 1);
 	}
 
 	@Test
 	void breakerRemembersTheLastHundredProbes() {
-		pause("probe_at = ?", NOW);
 		List<UUID> earlier = Stream.generate(this::newId).limit(100).toList();
+		pause("probe_at = ?, probed = ?", NOW, earlier);
 		Lease probe = running();
-		statement("worker/claim/start-probe").with("queue", "q").with(probe).with("probed", earlier).run();
+		statement("worker/claim/start-probe").with("queue", "q").with(probe).run();
 		assertThat(
 				select("select cardinality(probed), probed[1], probed[100], probe_fence from workhorse.queue_control")
 					.row())
@@ -106,7 +106,7 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 	void probeLeavesTheBreakersOfOtherQueuesAlone() {
 		Lease probe = running();
 		probing(probe);
-		statement("worker/claim/start-probe").with("queue", "other").with(probe).with("probed", List.of()).run();
+		statement("worker/claim/start-probe").with("queue", "other").with(probe).run();
 		statement("worker/pause/end-probe").with("queue", "other").with(probe).with("succeeded", true).run();
 		assertThat(breaker()).containsExactly(at(-1), 3);
 	}

@@ -1,0 +1,100 @@
+-- Claims the job that probes a queue whose breaker is open, within the queue's limits. Bad jobs tend to be alike and to
+-- lie together, so the probes of an opening take turns:
+--
+--   0, the first   the next job in line
+--   1, 3, 5, ...   the newest job
+--   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had; among equals, one of the
+--                  rarest kind, and of another age each time, which steps of the golden ratio spread evenly
+--
+-- After the first turn, a job that has failed goes after its equals. One that has probed goes after all others.
+-- Returns where the walk over the keys stopped, or null if it has seen all, with the job if there is one.
+-- Locks: the caller has locked the queue's row in queue_control. The queue's advisory lock if the whole queue has a
+-- limit, and waits for it; then the run and its key's advisory lock, and skips those that are locked.
+-- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_order_idx, job_run_running_idx, job_run_pk, queue_control_pk,
+-- start_log_pk, job_pk.
+with recursive queue_state as materialized (
+  select
+    breaker.probes as turn, breaker.probed,
+    \ir held-back.part.sql
+    as held_back
+  from (select probes, probed from workhorse.queue_control where queue = :queue offset 0) as breaker
+  where case
+    when cast(:running as integer) is null and cast(:starts as integer) is null then true
+    else (workhorse.lock_queue(:queue, :running, :starts, :period_ms)).jobs > 0
+  end
+),
+\ir probe-candidates.part.sql,
+earlier as materialized (
+  select array_agg(run.type) as types, array_agg(run.priority) as priorities, array_agg(run.concurrency_key) as keys
+  from queue_state
+  cross join unnest(queue_state.probed) as probe (job_id)
+  cross join lateral (
+    select job_run.type, job_run.priority, job_run.concurrency_key
+    from workhorse.job_run
+    where job_run.job_id = probe.job_id
+    limit 1
+  ) as run
+),
+ranked as materialized (
+  select candidate.row_id, candidate.key
+  from candidate
+  cross join earlier
+  cross join queue_state
+  order by
+    array_position(queue_state.probed, candidate.job_id) desc nulls first,
+    case
+      when queue_state.turn = 0
+      then row_number() over (order by -candidate.priority, candidate.run_at, candidate.job_id)
+      when queue_state.turn % 2 = 0
+      then cardinality(
+        array_positions(earlier.types, candidate.type) || array_positions(earlier.priorities, candidate.priority)
+          || array_positions(earlier.keys, candidate.key)
+      )
+    end,
+    candidate.has_failed,
+    case
+      when queue_state.turn % 2 = 0 then count(*) over (partition by candidate.type, candidate.priority, candidate.key)
+    end,
+    abs(
+      percent_rank() over (partition by candidate.has_failed order by candidate.run_at, candidate.job_id)
+        - case when queue_state.turn % 2 = 0 then (0.5 + (queue_state.turn / 2 - 1) * 0.618) % 1 else 1 end
+    ),
+    candidate.job_id
+),
+chosen as materialized (
+  select run.row_id, run.job_id, ranked.key
+  from ranked
+  cross join lateral (
+    select job_run.ctid as row_id, job_run.job_id
+    from workhorse.job_run
+    where job_run.ctid = ranked.row_id
+      and concat(job_run.state) = 'ready'
+    for no key update skip locked
+  ) as run
+  where case when ranked.key is null or not :in_turns then true else (
+    select capacity.jobs > 0
+    from workhorse.key_capacity(
+      (:queue, :types, 1, :running_per_key, :starts_per_key, :period_ms_per_key, :ordered), ranked.key,
+      (select workhorse.clock())
+    ) as capacity
+  ) end
+  limit 1
+),
+-- A claim that began before the pause may have taken the key's capacity, so it is counted again under the key's lock.
+claiming as materialized (
+  select chosen.row_id, chosen.job_id, nullif(cast(:ordered as boolean), false) as ordered
+  from chosen
+  where case when chosen.key is null or not :in_turns then true else (
+    select case when :ordered then chosen.row_id = any (turn.row_ids) else cardinality(turn.row_ids) > 0 end
+    from workhorse.lock_jobs_in_turns(
+      (:queue, :types, 1, :running_per_key, :starts_per_key, :period_ms_per_key, :ordered), ('', 32767, 2, ''), 0,
+      array[chosen.key], (select queue_state.held_back from queue_state)
+    ) as turn
+  ) end
+),
+\ir claim-and-count.part.sql
+select stop.rank as at_rank, stop.key as at_key, claimed.*
+from (select) as always
+left join walk as stop on stop.step = :max_keys
+left join counted on true
+left join claimed on true
