@@ -93,7 +93,8 @@ public final class BulkAction {
 	 * <p>
 	 * The search needs a criterion. Its text must be a whole id, key, tag or value, or
 	 * whole words of one, ignoring case. Characters such as {@code . - + : @ _} within a
-	 * word do not end it.
+	 * word do not end it. A job that was removed or replaced still leads to its
+	 * relatives, by its id, key, concurrency key or a whole tag.
 	 * @return the action
 	 * @see Jobs#erase
 	 */

@@ -81,13 +81,34 @@ public interface BulkProgress {
 	}
 
 	/**
-	 * Count the jobs that {@link Jobs#search} lists for the text of an erasure, and that
-	 * keep their data, such as those of {@code customer:77-2} for {@code customer:77}.
+	 * Count the jobs that may have the text of an erasure, and that keep their data, such
+	 * as those of {@code customer:77-2} for {@code customer:77}, or those with a name
+	 * inside Chinese text.
 	 * @return the count from {@link Jobs#erase} or from preparing an erasure, and
 	 * otherwise 0
 	 */
 	default long lookalikes() {
 		return 0;
+	}
+
+	/**
+	 * Name the {@link #lookalikes()}. Check them, and erase the person's with
+	 * {@link JobSearch#among}.
+	 * @return the newest 100 ids from {@link Jobs#erase} or from preparing an erasure,
+	 * and otherwise none
+	 */
+	default Excerpt<UUID> lookalikeJobs() {
+		return new Excerpt<>(List.of(), false);
+	}
+
+	/**
+	 * List the keys under which requests store nothing after an erasure. Free those that
+	 * other people's requests share.
+	 * @return the first 100 keys from {@link Jobs#erase} or from preparing an erasure,
+	 * with idempotency keys last, and otherwise none
+	 */
+	default Excerpt<HeldKey> heldKeys() {
+		return new Excerpt<>(List.of(), false);
 	}
 
 	/**

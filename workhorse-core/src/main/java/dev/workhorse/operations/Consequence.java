@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Other jobs that an action will start or end, as of the time when it was prepared. Do
- * not implement this interface: later versions may add methods.
+ * Jobs that an action will start, end or otherwise affect, as of the time when it was
+ * prepared. Do not implement this interface: later versions may add methods.
  */
 public interface Consequence {
 
@@ -17,7 +17,11 @@ public interface Consequence {
 	 * jobs are {@code erased}. Selected or retried jobs that still lack a prerequisite
 	 * are {@code failed-again}. Failing jobs whose failure handler will run are also
 	 * {@code failure-handled}. A dependent ends only once all of its prerequisites have.
-	 * Later releases may add other kinds.
+	 * <p>
+	 * An erasure also counts the selected jobs that it cancels as {@code unfinished}, and
+	 * the jobs whose keys go on dropping requests as {@code key-held}. Unfinished parents
+	 * and dependents that get an exception if they read an erased job are
+	 * {@code may-fail}. Later releases may add other kinds.
 	 * @return what happens to the jobs
 	 */
 	String kind();

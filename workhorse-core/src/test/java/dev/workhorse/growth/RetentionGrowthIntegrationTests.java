@@ -37,6 +37,16 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 		assertThat(maintain().jobs() + maintain().jobs()).isEqualTo(2_496);
 	}
 
+	@Test
+	void jobsWithoutRelativesCostNoLookupForAnErasure() {
+		seedKeptJobs(1_000);
+		String ids = "array(select id from workhorse.job order by id)";
+		long listing = blocks(() -> sql("do $$ begin perform " + ids + "; end $$"));
+		assertThat(blocks(() -> sql(
+				"do $$ begin perform workhorse.pass_on_origins(workhorse.remember_keys(" + ids + ")); end $$")))
+			.isLessThan(listing + 200);
+	}
+
 	private void seedKeptJobs(int count) {
 		start((payload, job) -> null);
 		seedJobs("kept", count);

@@ -53,13 +53,17 @@ final class TestJobStore implements DisposableBean {
 			  and cast(obj_description(oid, 'pg_namespace') as timestamptz) < now() - interval '1 day'
 			""".formatted(OwnSchema.PREFIX);
 
-	/** What the application has written at its start stays. */
+	/**
+	 * What the application has written at its start stays. Origins come last, because
+	 * deleting an event can add some.
+	 */
 	private static final String FIND_TABLES = """
 			select relname
 			from pg_class
 			where relnamespace = to_regnamespace(?)
 			  and relkind = 'r'
 			  and relname not in ('key_secret', 'subscription', 'failure_handler', 'recurring_job', 'test_clock')
+			order by relname = 'job_origin'
 			""";
 
 	private static final String MOVE_CLOCK = """
@@ -218,6 +222,7 @@ final class TestJobStore implements DisposableBean {
 				"test_start")) {
 			this.jdbc.update("delete from %s.%s where job_id = ?".formatted(this.schema, table), jobId);
 		}
+		this.jdbc.update(in("delete from ${schema}.job_origin where ? in (origin_id, heir_id)"), jobId);
 		this.jdbc.update(in("delete from ${schema}.job where id = ?"), jobId);
 	}
 

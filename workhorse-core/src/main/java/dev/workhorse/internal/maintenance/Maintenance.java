@@ -53,7 +53,9 @@ public final class Maintenance extends Loop {
 
 	private final Runnable check;
 
-	private final OrphanedSignals orphanedSignals = new OrphanedSignals();
+	private final OrphanedRows orphanedSignals = OrphanedRows.signals();
+
+	private final OrphanedRows orphanedOrigins = OrphanedRows.origins();
 
 	private final MissedEnds missedEnds = new MissedEnds();
 
@@ -118,6 +120,7 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
 		removeOldEvents();
 		this.orphanedSignals.removeSome(this.jdbc);
+		this.orphanedOrigins.removeSome(this.jdbc);
 		this.missedEnds.noticeSome(this.jdbc);
 		this.closedLetters.markSome(this.jdbc, () -> this.stopping);
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());

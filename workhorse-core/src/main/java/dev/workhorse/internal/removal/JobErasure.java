@@ -2,6 +2,7 @@ package dev.workhorse.internal.removal;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.sql.AuditValues;
@@ -54,10 +55,18 @@ public final class JobErasure {
 
 	/**
 	 * Lock, cancel and erase jobs and their relatives.
+	 * @param selection returns the jobs; it is asked again once they are locked, and may
+	 * then leave some out
 	 */
-	public Erased erase(List<UUID> jobIds, Audit audit) {
+	public Erased erase(Supplier<List<UUID>> selection, Audit audit) {
 		requirePossible();
-		FamilyLocks.Family family = new FamilyLocks(this.session).lock(jobIds);
+		FamilyLocks locks = new FamilyLocks(this.session);
+		List<UUID> jobIds = selection.get();
+		FamilyLocks.Family family = locks.lock(jobIds);
+		List<UUID> current = selection.get();
+		if (!current.equals(jobIds)) {
+			family = locks.lock(current);
+		}
 		for (FamilyLocks.Ancestor ancestor : family.ancestors()) {
 			this.session.jdbc()
 				.update(ERASE_QUOTED_ERRORS, new MapSqlParameterSource("id", ancestor.id()).addValue("child_names",

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Compares a job's own fields with the text of a search.
  */
 final class JobMatcher {
+
+	/** The fields that stay when a request replaces the job. */
+	static final Set<String> LASTING_FIELDS = Set.of("id", "event", "key");
 
 	private final KeyHasher hasher;
 
@@ -74,18 +78,25 @@ final class JobMatcher {
 		if (held == null) {
 			return false;
 		}
+		return this.text.isDigestOf(held)
+				|| keyHashes(row, row.getInt("key_length")).stream().anyMatch((hash) -> Arrays.equals(hash, held));
+	}
+
+	/**
+	 * Hash the text as a key of the row's scope, type and queue.
+	 * @param keyLength the length of the key, if it is known
+	 */
+	List<byte[]> keyHashes(ResultSet row, @Nullable Integer keyLength) throws SQLException {
 		KeyContext context = new KeyContext(
 				Objects.requireNonNullElse(row.getString("key_scope"), EnqueueKey.DEFAULT_SCOPE), row.getString("type"),
-				row.getString("queue"), row.getInt("key_length"));
-		return this.text.isDigestOf(held) || this.hashes.computeIfAbsent(context, this::hash)
-			.stream()
-			.anyMatch((hash) -> Arrays.equals(hash, held));
+				row.getString("queue"), keyLength);
+		return this.hashes.computeIfAbsent(context, this::hash);
 	}
 
 	private List<byte[]> hash(KeyContext context) {
 		List<byte[]> hashes = new ArrayList<>();
 		for (EnqueueKey text : this.text.keys()) {
-			if (text.length() == context.keyLength()) {
+			if (context.keyLength() == null || text.length() == context.keyLength()) {
 				EnqueueKey key = new EnqueueKey(context.scope(), text.value());
 				hashes.add(this.hasher.digest(KeySpace.ENQUEUE, key).bytes());
 				hashes.add(this.hasher.dedupe(context.type(), context.queue(), key).bytes());
@@ -98,7 +109,7 @@ final class JobMatcher {
 		return hashes;
 	}
 
-	private record KeyContext(String scope, String type, String queue, int keyLength) {
+	private record KeyContext(String scope, String type, String queue, @Nullable Integer keyLength) {
 	}
 
 }

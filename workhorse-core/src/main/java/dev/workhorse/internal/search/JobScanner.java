@@ -51,11 +51,18 @@ public final class JobScanner {
 
 	private final int maxWalked;
 
+	private final WordBounds bounds;
+
 	public JobScanner(CallerTransaction transaction, KeyHasher hasher) {
 		this(transaction, hasher, LinkQueries.MAX_WALKED);
 	}
 
 	public JobScanner(CallerTransaction transaction, KeyHasher hasher, int maxWalked) {
+		this(transaction, hasher, maxWalked, WordBounds.LOOSE);
+	}
+
+	JobScanner(CallerTransaction transaction, KeyHasher hasher, int maxWalked, WordBounds bounds) {
+		this.bounds = bounds;
 		this.maxWalked = maxWalked;
 		this.transaction = transaction;
 		this.hasher = hasher;
@@ -92,14 +99,6 @@ public final class JobScanner {
 			after = scan.lastId();
 		}
 		while (after != null);
-	}
-
-	/**
-	 * Narrow the matches of a step to those that have exactly the text themselves.
-	 */
-	public List<UUID> exactMatches(JobSearch search, List<UUID> found) {
-		String text = search.text();
-		return (text != null) ? matcher(search, text, WordBounds.EXACT).ownMatches(found) : found;
 	}
 
 	// Reads all ids at once, because each step would follow all links again.
@@ -142,10 +141,10 @@ public final class JobScanner {
 	}
 
 	private TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
-		return matcher(search, text, WordBounds.LOOSE).match(ids);
+		return matcher(search, text, this.bounds).match(ids);
 	}
 
-	private TextMatcher matcher(JobSearch search, String text, WordBounds bounds) {
+	TextMatcher matcher(JobSearch search, String text, WordBounds bounds) {
 		JobMatcher matcher = new JobMatcher(this.hasher, text, bounds, search);
 		return new TextMatcher(this.transaction, matcher, search.searchableValues() != null);
 	}
@@ -203,7 +202,7 @@ public final class JobScanner {
 	}
 
 	// Ids begin with the time of acceptance.
-	private static UUID firstId(@Nullable Instant at, UUID unbounded) {
+	static UUID firstId(@Nullable Instant at, UUID unbounded) {
 		return (at != null) ? new UUID(Math.max(0, at.toEpochMilli()) << 16, 0) : unbounded;
 	}
 

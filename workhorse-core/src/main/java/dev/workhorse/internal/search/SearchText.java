@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -58,7 +59,7 @@ final class SearchText {
 	 * Compose accents, drop invisible characters, and turn each run of white space,
 	 * including no-break spaces, into one space.
 	 */
-	private static String fold(String text, boolean ignoreCase) {
+	static String fold(String text, boolean ignoreCase) {
 		String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
 		StringBuilder folded = new StringBuilder(composed.length());
 		boolean afterSpace = false;
@@ -91,6 +92,13 @@ final class SearchText {
 		return this.keys;
 	}
 
+	/**
+	 * The text without the differences that a search ignores.
+	 */
+	String words() {
+		return this.words;
+	}
+
 	boolean isId(UUID id) {
 		String text = id.toString();
 		return text.equals(this.words)
@@ -110,7 +118,7 @@ final class SearchText {
 	}
 
 	private boolean mayBeShortened() {
-		return this.bounds == WordBounds.LOOSE;
+		return this.bounds != WordBounds.EXACT;
 	}
 
 	boolean isIn(String value) {
@@ -127,13 +135,20 @@ final class SearchText {
 	}
 
 	/**
-	 * Find the first searchable value of a payload that contains the text.
+	 * Find the first searchable value or map key of a payload that contains the text.
 	 * @return its path, or {@code null} if there is none
 	 */
 	@Nullable String pathIn(String payload, BiPredicate<String, Object> searchable) {
+		return pathIn(payload, searchable, this.bounds, this::isIn);
+	}
+
+	static @Nullable String pathIn(String payload, BiPredicate<String, Object> searchable, WordBounds bounds,
+			Predicate<String> hasText) {
 		try (JsonParser parser = json.createParser(payload)) {
 			for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-				if (token.isScalarValue() && token != JsonToken.VALUE_NULL && isIn(parser.getText())) {
+				boolean compared = (token == JsonToken.FIELD_NAME) ? bounds.searchesName(parser.getText())
+						: token.isScalarValue() && token != JsonToken.VALUE_NULL;
+				if (compared && hasText.test(parser.getText())) {
 					String path = path(parser.getParsingContext());
 					if (searchable.test(path, value(parser, token))) {
 						return path;

@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 
+import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -79,14 +81,17 @@ final class TextMatcher {
 	}
 
 	/**
-	 * Return the jobs that have the text themselves, whatever it takes to read them.
+	 * Return the jobs that have the text themselves, each with its field, whatever it
+	 * takes to read them.
 	 */
-	List<UUID> ownMatches(List<UUID> ids) {
+	Map<UUID, String> ownMatches(List<UUID> ids) {
 		Set<UUID> wanted = new LinkedHashSet<>(ids);
 		while (!this.read.keySet().containsAll(wanted)) {
 			read(wanted);
 		}
-		return ids.stream().filter((id) -> ownMatch(id).isPresent()).toList();
+		Map<UUID, String> matches = new LinkedHashMap<>();
+		ids.forEach((id) -> ownMatch(id).ifPresent((field) -> matches.put(id, field)));
+		return matches;
 	}
 
 	private Map<UUID, Link> links(List<UUID> ids) {
@@ -114,19 +119,25 @@ final class TextMatcher {
 	// Reads as many of the unread jobs as one statement may return.
 	private void read(Set<UUID> wanted) {
 		List<UUID> ids = wanted.stream().filter((id) -> !this.read.containsKey(id)).toList();
+		this.bytes += this.transaction.execute((session) -> readJobs(session.jdbc(), ids, this.withPayloads, (rows) -> {
+			long total = 0;
+			while (rows.next()) {
+				UUID id = ids.get(rows.getInt("row_no") - 1);
+				this.read.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
+				total = Math.max(total, rows.getLong("total_bytes"));
+			}
+			return total;
+		}));
+	}
+
+	/**
+	 * Run {@code read-searched-jobs.sql}.
+	 */
+	static <T> T readJobs(SchemaJdbc jdbc, List<UUID> ids, boolean withPayloads, ResultSetExtractor<T> rows) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
-			.addValue("with_payloads", this.withPayloads)
+			.addValue("with_payloads", withPayloads)
 			.addValue("max_bytes", HeapShare.STATEMENT);
-		this.bytes += this.transaction
-			.execute((session) -> session.jdbc().extract(READ_SEARCHED_JOBS, values, (rows) -> {
-				long total = 0;
-				while (rows.next()) {
-					UUID id = ids.get(rows.getInt("row_no") - 1);
-					this.read.put(id, Optional.ofNullable(this.matcher.match(id, rows)));
-					total = Math.max(total, rows.getLong("total_bytes"));
-				}
-				return total;
-			}));
+		return jdbc.extract(READ_SEARCHED_JOBS, values, rows);
 	}
 
 	private Optional<String> matchOf(UUID id, Map<UUID, Link> links) {

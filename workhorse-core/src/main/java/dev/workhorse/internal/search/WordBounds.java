@@ -1,5 +1,10 @@
 package dev.workhorse.internal.search;
 
+import java.lang.Character.UnicodeScript;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
 /**
  * Decides whether a text that was found in a longer one stands on its own there. White
  * space has been folded to single spaces.
@@ -12,6 +17,29 @@ enum WordBounds {
 		@Override
 		boolean enclose(String text, int start, int end) {
 			return !splitsWord(text, start) && !splitsWord(text, end);
+		}
+
+		@Override
+		boolean searchesName(String name) {
+			return false;
+		}
+
+	},
+
+	/**
+	 * For the lookalikes of an erasure: like {@link #LOOSE}, but a word may end anywhere
+	 * in a script without spaces.
+	 */
+	WIDE {
+
+		@Override
+		boolean enclose(String text, int start, int end) {
+			return mayEndWord(text, start) && mayEndWord(text, end);
+		}
+
+		@Override
+		boolean searchesName(String name) {
+			return true;
 		}
 
 	},
@@ -33,16 +61,50 @@ enum WordBounds {
 					&& (isQuote(text.charAt(after)) || FINAL_MARKS.indexOf(text.charAt(after)) >= 0)) {
 				after++;
 			}
-			return separates(text, before) && separates(text, after);
+			return (separates(text, before) || changesScript(text, before, start))
+					&& (separates(text, after) || changesScript(text, after, end - 1));
+		}
+
+		// Erasing "Max" must not select every job with a field "max".
+		@Override
+		boolean searchesName(String name) {
+			return !FIELD_NAME.matcher(name).matches();
 		}
 
 	};
 
-	private static final String SEPARATORS = " \",;<>|，、；。";
+	private static final String SEPARATORS = " \",;<>|，、；。：！？";
 
-	private static final String FINAL_MARKS = ".!?:…！？";
+	private static final String FINAL_MARKS = ".!?:…";
+
+	private static final Pattern FIELD_NAME = Pattern.compile("[\\p{L}\\p{M}_$-]+");
+
+	/** Korean has spaces, but attaches particles to a name. */
+	private static final Set<UnicodeScript> UNSPACED = EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA,
+			UnicodeScript.KATAKANA, UnicodeScript.HANGUL, UnicodeScript.THAI, UnicodeScript.LAO, UnicodeScript.KHMER,
+			UnicodeScript.MYANMAR, UnicodeScript.TIBETAN);
 
 	abstract boolean enclose(String text, int start, int end);
+
+	/**
+	 * Whether the name of a JSON member is compared too, since it may be the key of a
+	 * map.
+	 */
+	abstract boolean searchesName(String name);
+
+	private static boolean mayEndWord(String text, int index) {
+		return !splitsWord(text, index) || isUnspaced(text.codePointBefore(index))
+				|| isUnspaced(text.codePointAt(index));
+	}
+
+	// An address or a number needs no space around it in Chinese text.
+	private static boolean changesScript(String text, int outside, int inside) {
+		return isUnspaced(text.charAt(outside)) && text.charAt(inside) <= '~';
+	}
+
+	private static boolean isUnspaced(int character) {
+		return UNSPACED.contains(UnicodeScript.of(character));
+	}
 
 	private static boolean splitsWord(String text, int index) {
 		return index > 0 && index < text.length() && Character.isLetterOrDigit(text.codePointBefore(index))

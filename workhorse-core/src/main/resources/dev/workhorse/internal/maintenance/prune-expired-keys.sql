@@ -3,13 +3,11 @@
 -- recorded as newer.
 -- Locks: the jobs; skips locked ones.
 -- Indexes: job_pk, job_outcome_pk.
-update workhorse.job
-set key_hash = null
-where job.ctid = any (array(
-  select expired.ctid
+with expired as materialized (
+  select expired.id, expired.row_id
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (
-    select job.ctid
+    select job.id, job.ctid as row_id
     from workhorse.job
     where job.id = given.id
       and case when job.key_hash is not null then job.key_expires_at <= (select workhorse.clock()) end
@@ -19,4 +17,8 @@ where job.ctid = any (array(
       )
     for no key update skip locked
   ) as expired
-))
+)
+update workhorse.job
+set key_hash = null
+where job.ctid = any (array(select row_id from expired))
+  and (select workhorse.remember_keys(array_agg(id)) from expired) is not null

@@ -8,8 +8,8 @@
 -- - a dead letter whose failure job is open;
 -- - a job that took over from one that is locked, which must first learn what became of its work.
 -- Locks: the jobs, then those that they took over from and the children that outlive them; skips locked ones.
--- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, and the primary keys of
--- the other tables.
+-- Indexes: job_outcome_pk, job_pk, job_run_pk, job_child_uq, recurring_job_pk, event_job_idx, job_origin_heir_idx,
+-- and the primary keys of the other tables.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -61,9 +61,9 @@ old as materialized (
   select *
   from locked
   where locked.id in (
-    select unnest(workhorse.bridge_successors(array(
-      select id from locked except select workhorse.needed_by_waiters(array(select id from locked))
-    )))
+    select unnest(workhorse.pass_on_origins(workhorse.bridge_successors(array(
+      select id from locked except select workhorse.kept_for_waiters(array(select id from locked))
+    ))))
   )
 ),
 -- Children that outlive a replaced or cancelled parent must still know that they are not to be recovered.
@@ -108,6 +108,10 @@ failure as (
 event as (
   delete from workhorse.job_event
   where job_event.job_id = any (array(select old.id from old))
+),
+origin as (
+  delete from workhorse.job_origin
+  where job_origin.heir_id = any (array(select old.id from old))
 ),
 outcome as (
   delete from workhorse.job_outcome

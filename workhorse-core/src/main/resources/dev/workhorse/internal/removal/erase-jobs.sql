@@ -1,9 +1,9 @@
--- Erases the data of those of the given jobs that still have it, and returns how many. All of them have ended.
+-- Erases the data of those of the given jobs and events that still have it, and returns how many jobs. All have ended.
 -- job.options marks a job as erased, with who did it, when and why. An outcome whose result or error is gone gets the
 -- error type "erased", so that its readers need no second lookup. An event gets a reserved name, which no subscription
 -- and no wait matches, and keeps its key.
 -- Locks: the caller has locked the jobs, their waits and their events. Skips locked rows that it merely tidies up.
--- Indexes: the primary keys, event_job_idx, event_emitter_idx, job_run_order_idx, job_run_running_idx. It scans
+-- Indexes: the primary keys, event_job_idx, job_origin_heir_idx, job_run_order_idx, job_run_running_idx. It scans
 -- removed_recurring_job, which is small.
 with erasing as materialized (
   select job.*
@@ -92,11 +92,14 @@ erased_event as (
       key_preview = left(event.key_preview, 0)
   where event.id = any (array(
     select own.id
-    from erasing as given
+    from unnest(cast(:ids as uuid[])) as given (id)
     cross join lateral (
       \ir signals-and-events.part.sql
     ) as own
   ))
+),
+origin as (
+  delete from workhorse.job_origin where job_origin.heir_id = any (cast(:ids as uuid[]))
 ),
 -- A key that a live job still has is stored anyway, and its rate limit must hold.
 unused_key as materialized (

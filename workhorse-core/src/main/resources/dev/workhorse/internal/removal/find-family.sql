@@ -1,7 +1,7 @@
--- Lists the given jobs and the relatives that are erased with them.
+-- Lists the given jobs and the jobs and events that are erased with them.
 -- Locks: none.
 -- Indexes: job_pk, job_child_uq, job_run_pk, checkpoint_pk, job_event_pk, job_failure_pk, job_link_pk,
--- event_emitter_idx.
+-- event_emitter_idx, job_origin_pk.
 with recursive root as (
   select unnest(cast(:ids as uuid[])) as id
 ),

@@ -2,16 +2,25 @@
 -- purged each and why, and returns how many it removed. Requests follow-ups for their
 -- parents, their children and the jobs behind them. If a job waited behind a started one, its key returns to that job.
 -- Locks: the jobs, skipping locked ones; then their runs. The caller has locked any job that they wait behind.
--- Indexes: job_pk, job_run_pk.
+-- Indexes: job_pk, job_run_pk, job_origin_heir_idx.
 with moment as materialized (
   select workhorse.clock() as at
 ),
-purging as materialized (
+locked as materialized (
   select job.id, job.parent_id
   from unnest(cast(:ids as uuid[])) as waiting (job_id)
   cross join lateral (
     select job.id, job.parent_id from workhorse.job where job.id = waiting.job_id for update skip locked
   ) as job
+),
+purging as materialized (
+  select *
+  from locked
+  where (
+    select workhorse.pass_on_origins(array_agg(waiting.id))
+    from locked as waiting
+    where (select state <> 'running' from workhorse.job_run where job_id = waiting.id)
+  ) is not null
 ),
 \ir ../state/purge.part.sql,
 before as (
@@ -53,6 +62,10 @@ progress as (
 failure as (
   delete from workhorse.job_failure
   where job_failure.job_id = any (array(select removed.job_id from removed))
+),
+origin as (
+  delete from workhorse.job_origin
+  where job_origin.heir_id = any (array(select removed.job_id from removed))
 ),
 follow_up as (
   insert into workhorse.follow_up (job_id, kind)

@@ -1,7 +1,7 @@
 -- Tries to lock the rows that an erasure changes besides the given jobs. Returns the first that another transaction
 -- holds: an event, a wait, or else the run, which a handler's step locks more weakly than JobLocks does.
--- Locks: each job's run for update, its waits, its signals and its events. Never waits.
--- Indexes: job_pk, job_run_pk, job_wait_pk, event_pk, event_job_idx, event_emitter_idx.
+-- Locks: each job's run for update, its waits and its signals, and the given events. Never waits.
+-- Indexes: job_pk, job_run_pk, job_wait_pk, event_pk, event_job_idx.
 select given.id as job_id, busy.event_id, busy.wait_name
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join lateral (

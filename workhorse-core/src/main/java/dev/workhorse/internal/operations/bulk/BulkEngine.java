@@ -50,6 +50,8 @@ public final class BulkEngine {
 
 	private final BulkSelection selection;
 
+	private final ErasureSelection erasures;
+
 	private final BulkSteps steps;
 
 	public BulkEngine(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps) {
@@ -70,21 +72,20 @@ public final class BulkEngine {
 		};
 		this.letters = new OpenLetters(transaction);
 		this.selection = new BulkSelection(transaction, this.operations);
+		this.erasures = new ErasureSelection(transaction, hasher, this.selection);
 		this.steps = new BulkSteps(transaction, this.operations);
 	}
 
 	public BulkProgress prepare(BulkAction action, JobSearch search) {
 		if (action.kind() == BulkAction.Kind.ERASE) {
-			return new ErasureSelection(this.transaction, this.scanner, this.selection).prepare(search,
-					found(action, search));
+			return this.erasures.prepare(search);
 		}
 		return prepare(action, found(action, search));
 	}
 
 	public BulkProgress erase(JobSearch search, Audit audit) {
-		BulkProgress count = prepare(BulkAction.erase(), search);
-		return ErasureSelection.Count.of(complete(count.id(), audit), count.recurringJobs(), count.lookalikes(),
-				count.examples());
+		ErasureCount count = this.erasures.prepare(search);
+		return count.after(complete(count.id(), audit));
 	}
 
 	public BulkProgress prepare(BulkAction action, DeadLetterFilter filter) {
@@ -165,11 +166,7 @@ public final class BulkEngine {
 	}
 
 	private JobSource found(BulkAction action, JobSearch search) {
-		JobScanner.Source source = switch (this.operations.apply(action.kind()).effect()) {
-			case RECOVERS -> JobScanner.Source.DEAD_LETTERS;
-			case ERASES -> JobScanner.Source.ALL;
-			default -> JobScanner.Source.LIVE;
-		};
+		JobScanner.Source source = (isOnDeadLetters(action)) ? JobScanner.Source.DEAD_LETTERS : JobScanner.Source.LIVE;
 		return (pages) -> this.scanner.forEachStep(search, source, pages);
 	}
 

@@ -22,8 +22,9 @@ record BulkErase(WakeUps wakeUps) implements BulkOperation {
 
 	@Override
 	public Changes apply(Session session, Slice slice) {
-		JobErasure.Erased erased = new JobErasure(session).erase(slice.ids(), slice.audit());
-		return new Changes(slice.jobs().size(), erased.jobs(), () -> announce(erased.claimed()));
+		ErasedSlice jobs = new ErasedSlice(session.jdbc(), slice);
+		JobErasure.Erased erased = new JobErasure(session).erase(jobs::stillMatching, slice.audit());
+		return new Changes(jobs.applied(), erased.jobs(), () -> announce(erased.claimed()));
 	}
 
 	private void announce(List<UUID> claimed) {

@@ -101,8 +101,16 @@ final class BulkSelection {
 	 * Count the other jobs that change with the selected ones, or continue without them.
 	 */
 	PreparedAction withRelatives(PreparedAction action) {
+		return withRelatives(action, UUID.randomUUID());
+	}
+
+	/**
+	 * Count them, including those of a list.
+	 * @param notesId the list of the relatives that are already known; it is deleted
+	 */
+	PreparedAction withRelatives(PreparedAction action, UUID notesId) {
 		BulkOperation operation = this.operations.apply(action.kind());
-		MapSqlParameterSource values = values(action).addValue("notes_id", UUID.randomUUID())
+		MapSqlParameterSource values = values(action).addValue("notes_id", notesId)
 			.addValue("ending", (operation.effect() == BulkOperation.Effect.DELETES) ? "removed" : "cancelled")
 			.addValue("reruns", action.kind() == BulkAction.Kind.RETRY || action.kind() == BulkAction.Kind.REDRIVE)
 			.addValue("max_types", MAX_TYPES);
@@ -122,7 +130,7 @@ final class BulkSelection {
 		});
 	}
 
-	private static Consequence consequence(ResultSet row, int index) throws SQLException {
+	static Consequence consequence(ResultSet row, int index) throws SQLException {
 		return new CountedConsequence(row.getString("kind"), row.getLong("jobs"), SqlValues.texts(row, "types"),
 				row.getObject("job_id", UUID.class));
 	}

@@ -3,40 +3,57 @@ package dev.workhorse.internal.operations.bulk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.removal.JobErasure;
-import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.search.ErasureCriteria;
+import dev.workhorse.internal.search.ErasureScanner;
+import dev.workhorse.internal.search.OriginScanner;
 import dev.workhorse.internal.search.ScheduleScanner;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.BulkAction;
-import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.HeldKey;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Prepares an erasure: selects the jobs that match exactly, counts their relatives, and
- * names the recurring jobs that would store the data again.
+ * Prepares an erasure: selects the jobs that match exactly and the heirs of those that
+ * did, and counts what erasing them does.
  */
 final class ErasureSelection {
+
+	private static final SqlStatement STORE_ERASURE_CRITERIA = SqlStatement.load(ErasureSelection.class,
+			"store-erasure-criteria.sql");
+
+	private static final SqlStatement FIND_HEIRS = SqlStatement.load(ErasureSelection.class, "find-heirs.sql")
+		.plannedAnew();
 
 	private static final SqlStatement FIND_DISTANT_RELATIVES = SqlStatement
 		.load(ErasureSelection.class, "find-distant-relatives.sql")
 		.plannedAnew();
 
+	private static final SqlStatement COUNT_ERASED_WORK = SqlStatement
+		.load(ErasureSelection.class, "count-erased-work.sql")
+		.plannedAnew();
+
 	private static final SqlStatement COUNT_ERASED_RELATIVES = SqlStatement
 		.load(ErasureSelection.class, "count-erased-relatives.sql")
+		.plannedAnew();
+
+	private static final SqlStatement LIST_ERASED_KEYS = SqlStatement
+		.load(ErasureSelection.class, "list-erased-keys.sql")
 		.plannedAnew();
 
 	private static final SqlStatement LIST_EXAMPLES = SqlStatement.load(ErasureSelection.class, "list-examples.sql");
@@ -51,21 +68,17 @@ final class ErasureSelection {
 
 	private final CallerTransaction transaction;
 
-	private final JobScanner scanner;
+	private final KeyHasher hasher;
 
 	private final BulkSelection selection;
 
-	ErasureSelection(CallerTransaction transaction, JobScanner scanner, BulkSelection selection) {
+	ErasureSelection(CallerTransaction transaction, KeyHasher hasher, BulkSelection selection) {
 		this.transaction = transaction;
-		this.scanner = scanner;
+		this.hasher = hasher;
 		this.selection = selection;
 	}
 
-	/**
-	 * Select and count.
-	 * @param listed the jobs that the search lists
-	 */
-	Count prepare(JobSearch search, JobSource listed) {
+	ErasureCount prepare(JobSearch search) {
 		requireCriterion(search);
 		this.transaction.execute((session) -> {
 			new JobErasure(session).requirePossible();
@@ -74,18 +87,14 @@ final class ErasureSelection {
 		// Only a list, since there may be many. Maintenance removes it if the count
 		// fails.
 		PreparedAction unselected = this.selection.create(BulkAction.erase(), NAME);
-		PreparedAction action = this.selection.store(BulkAction.erase(), (pages) -> listed.forEachPage((ids) -> {
-			List<UUID> exact = this.scanner.exactMatches(search, ids);
-			pages.accept(exact);
-			if (exact.size() < ids.size()) {
-				Set<UUID> selected = Set.copyOf(exact);
-				this.selection.add(unselected, ids.stream().filter((id) -> !selected.contains(id)).toList(), NAME);
-			}
-		}), NAME);
+		PreparedAction action = selectMatches(search, unselected);
+		addHeirs(search, action);
 		List<UUID> examples = this.transaction.query(LIST_EXAMPLES, action.values().addValue("max_jobs", MAX_EXAMPLES),
 				BulkSteps::id);
-		addDistantRelatives(action);
-		Count count = count(search, action, unselected, examples);
+		if (!examples.isEmpty()) {
+			addDistantRelatives(action);
+		}
+		ErasureCount count = count(search, action, unselected, examples);
 		this.selection.discard(unselected.id());
 		return count;
 	}
@@ -101,24 +110,45 @@ final class ErasureSelection {
 		}
 	}
 
+	private PreparedAction selectMatches(JobSearch search, PreparedAction unselected) {
+		ErasureScanner scanner = new ErasureScanner(this.transaction, this.hasher);
+		List<UUID> named = new ArrayList<>();
+		PreparedAction action = this.selection.store(BulkAction.erase(), (pages) -> named
+			.addAll(scanner.scan(search, pages, (ids) -> this.selection.add(unselected, ids, NAME))), NAME);
+		MapSqlParameterSource values = action.values()
+			.addValue("criteria", ErasureCriteria.toJson(action.id(), search, named));
+		this.transaction.write(NAME, (session) -> session.jdbc().update(STORE_ERASURE_CRITERIA, values));
+		return action;
+	}
+
+	// After the stored jobs, because retention may meanwhile turn one into an origin.
+	private void addHeirs(JobSearch search, PreparedAction action) {
+		new OriginScanner(this.transaction, this.hasher, search).forEachPage((origins) -> {
+			MapSqlParameterSource values = action.values()
+				.addValue("origin_ids", SqlArrays.of("uuid", origins, OriginScanner.Origin::id))
+				.addValue("marks", SqlArrays.of("text", origins,
+						(origin) -> SqlArrays.literal(origin.marks().stream().map(String::valueOf).toList())));
+			this.selection.add(action, this.transaction.queryMany(FIND_HEIRS, values, BulkSteps::id), NAME);
+		});
+	}
+
 	private void addDistantRelatives(PreparedAction action) {
 		MapSqlParameterSource values = action.values().addValue("max_jobs", JOBS_AT_ONCE);
-		boolean added = action.total() > 0;
-		while (added) {
-			List<UUID> distant = this.transaction.queryMany(FIND_DISTANT_RELATIVES, values, BulkSteps::id);
-			added = !distant.isEmpty();
-			if (added) {
-				this.selection.add(action, distant, NAME);
-			}
+		List<UUID> distant = this.transaction.queryMany(FIND_DISTANT_RELATIVES, values, BulkSteps::id);
+		while (!distant.isEmpty()) {
+			this.selection.add(action, distant, NAME);
+			distant = this.transaction.queryMany(FIND_DISTANT_RELATIVES, values, BulkSteps::id);
 		}
 	}
 
-	private Count count(JobSearch search, PreparedAction action, PreparedAction unselected, List<UUID> examples) {
+	private ErasureCount count(JobSearch search, PreparedAction action, PreparedAction unselected,
+			List<UUID> examples) {
 		MapSqlParameterSource values = action.values()
 			.addValue("unselected_id", unselected.id())
 			.addValue("max_types", BulkSelection.MAX_TYPES)
 			.addValue("max_names", MAX_NAMES + 1);
-		List<Consequence> consequences = new ArrayList<>(this.selection.withRelatives(action).consequences());
+		List<Consequence> consequences = consequences(action);
+		Excerpt<HeldKey> keys = heldKeys(action, consequences);
 		SortedSet<String> names = new TreeSet<>(new ScheduleScanner(this.transaction).find(search, MAX_NAMES + 1));
 		return this.transaction.writeMany(NAME,
 				(session) -> session.jdbc().queryOne(COUNT_ERASED_RELATIVES, values, (row, index) -> {
@@ -128,36 +158,35 @@ final class ErasureSelection {
 						consequences.add(0, new CountedConsequence("erased", counted.relatives(),
 								SqlValues.texts(row, "types"), row.getObject("job_id", UUID.class)));
 					}
-					return Count.of(counted.with(consequences),
-							new Excerpt<>(names.stream().limit(MAX_NAMES).toList(), names.size() > MAX_NAMES),
-							row.getLong("lookalikes"), examples);
+					return new ErasureCount(counted.with(consequences), excerpt(List.copyOf(names)),
+							row.getLong("lookalikes"),
+							excerpt(List.of((UUID[]) row.getArray("lookalike_ids").getArray())), examples, keys);
 				}));
 	}
 
-	/**
-	 * An erasure with the names of its recurring jobs. They may be personal data, so they
-	 * are not stored.
-	 *
-	 * @param id the id
-	 * @param kind the kind of action
-	 * @param total the number of selected jobs
-	 * @param relatives the number of jobs that are erased with them
-	 * @param applied the number of selected jobs that were erased
-	 * @param skipped the number of selected jobs that were no longer stored
-	 * @param consequences what happens to other jobs
-	 * @param recurringJobs the recurring jobs
-	 * @param lookalikes the number of listed jobs that stay
-	 * @param examples a few of the selected jobs
-	 */
-	record Count(UUID id, BulkAction.Kind kind, long total, long relatives, long applied, long skipped,
-			List<Consequence> consequences, Excerpt<String> recurringJobs, long lookalikes,
-			List<UUID> examples) implements BulkProgress {
+	private List<Consequence> consequences(PreparedAction action) {
+		// An action of its own, so that maintenance removes the list if the count fails.
+		UUID notesId = this.selection.create(BulkAction.erase(), NAME).id();
+		MapSqlParameterSource values = action.values()
+			.addValue("notes_id", notesId)
+			.addValue("max_types", BulkSelection.MAX_TYPES);
+		List<Consequence> consequences = new ArrayList<>(this.transaction.writeMany(NAME,
+				(session) -> session.jdbc().query(COUNT_ERASED_WORK, values, BulkSelection::consequence)));
+		consequences.addAll(this.selection.withRelatives(action, notesId).consequences());
+		this.selection.discard(notesId);
+		return consequences;
+	}
 
-		static Count of(BulkProgress action, Excerpt<String> recurringJobs, long lookalikes, List<UUID> examples) {
-			return new Count(action.id(), action.kind(), action.total(), action.relatives(), action.applied(),
-					action.skipped(), action.consequences(), recurringJobs, lookalikes, examples);
+	private Excerpt<HeldKey> heldKeys(PreparedAction action, List<Consequence> consequences) {
+		if (consequences.stream().noneMatch((consequence) -> consequence.kind().equals("key-held"))) {
+			return excerpt(List.of());
 		}
+		return excerpt(this.transaction.queryMany(LIST_ERASED_KEYS, action.values().addValue("max_keys", MAX_NAMES + 1),
+				ErasureCount.Key::read));
+	}
 
+	private static <T> Excerpt<T> excerpt(List<T> items) {
+		return new Excerpt<>(items.stream().limit(MAX_NAMES).toList(), items.size() > MAX_NAMES);
 	}
 
 }

@@ -1,6 +1,6 @@
 -- Returns whether a bulk action of some kind applies to a job in its current state. new_run_at is the target time of a
 -- reschedule, the kind that the last branch handles.
--- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk.
+-- Locks nothing. Indexes: job_pk, job_run_pk, job_outcome_pk, event_pk.
 -- A function because the same rule selects the jobs, and checks them again once they are locked.
 create function workhorse.bulk_action_applies(kind text, of_job uuid, new_run_at timestamptz) returns boolean
 language plpgsql stable
@@ -15,7 +15,12 @@ begin
       and (kind = 'dismiss' or workhorse.recovery_obstacle(of_job, true) is null)
       and (kind <> 'retry' or workhorse.child_obstacle(of_job, of_job, false) is null);
   elsif kind = 'erase' then
-    return (select options -> 'erased' is null from workhorse.job where id = of_job) is true;
+    -- An event is selected if it has outlived its emitter and has no job.
+    return coalesce(
+      (select options -> 'erased' is null from workhorse.job where id = of_job),
+      (select name <> 'workhorse.signal/erased' from workhorse.event where id = of_job),
+      false
+    );
   end if;
   select * into run from workhorse.job_run where job_id = of_job;
   if not found then

@@ -11,6 +11,15 @@ replacing as (
   from judged
   join request on request.ord = judged.ord
   where judged.decision = 'replaced'
+    -- The children and events of a job that has run belong to the request that it gives up.
+    and (
+      judged.stage in ('new', 'behind')
+      or (
+        select workhorse.pass_on_origins(array_agg(id))
+        from judged
+        where decision = 'replaced' and stage not in ('new', 'behind')
+      ) is not null
+    )
 ),
 replaced_run as (
   \ir ../../state/replace-run.part.sql

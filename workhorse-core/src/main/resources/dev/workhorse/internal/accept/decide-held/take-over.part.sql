@@ -18,6 +18,7 @@ freed as (
   join request on request.ord = judged.ord
   where job.id = judged.id
     and judged.decision = 'free'
+    and (select workhorse.remember_keys(array_agg(id)) from judged where decision = 'free') is not null
   returning
     judged.ord, request.id as request_id, judged.at, judged.placed_at, judged.opens_at,
     case when judged.fate = 'followed' then judged.id end as followed_id

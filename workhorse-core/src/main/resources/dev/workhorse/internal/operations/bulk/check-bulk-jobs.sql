@@ -1,12 +1,12 @@
 -- Returns those of the given jobs that a bulk action should still count as its own: it applies to them, or it may
 -- already have removed them together with a relative. A retry decides that by itself, once it has locked the jobs.
 -- Omits jobs that a request has replaced since they were selected, and in a redrive those that start over with an
--- ancestor. An erasure keeps replaced jobs, because it would have refused that request.
+-- ancestor. An erasure keeps all, and checks them with check-erased-jobs.sql.
 -- Locks: none. The caller has locked the jobs.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk.
 select given.id
 from unnest(cast(:ids as uuid[]), cast(:replacements as integer[])) as given (id, replacements)
-where (select job.replacements = given.replacements or :kind = 'erase' from workhorse.job where job.id = given.id)
+where (:kind = 'erase' or (select job.replacements = given.replacements from workhorse.job where job.id = given.id))
   and (
     :kind <> 'redrive'
     or not exists (

@@ -1,6 +1,6 @@
 -- Stores how many unselected jobs an erasure will erase. Returns the action, a few types of those relatives and the
--- oldest of them, how many jobs of the list :unselected_id stay, and the first :max_names recurring jobs that made any
--- of the erased jobs.
+-- oldest of them, how many jobs of the list :unselected_id stay and the first :max_names of those, and the first
+-- :max_names recurring jobs that made any of the erased jobs.
 -- Locks: the action.
 -- Indexes: bulk_action_pk, bulk_action_job_pk, recurring_job_pk and those of find-family.sql.
 with recursive
@@ -21,17 +21,18 @@ relative as (
     cast(min(cast(id as text) collate "C") as uuid) as job_id
   from (select id from member except select id from root) as unselected
   cross join lateral (select job.type from workhorse.job where job.id = unselected.id limit 1) as job
+),
+kept as materialized (
+  select job_id from workhorse.bulk_action_job where action_id = :unselected_id except select id from member
 )
 update workhorse.bulk_action
-set relatives = relative.jobs
+set relatives = relative.jobs,
+  criteria = case when total > 0 then criteria end
 from relative
 where id = :id
-returning bulk_action.*, relative.types, relative.job_id, (
-  select count(*)
-  from (
-    select job_id from workhorse.bulk_action_job where action_id = :unselected_id except select id from member
-  ) as kept
-) as lookalikes, array(
+returning bulk_action.*, relative.types, relative.job_id, (select count(*) from kept) as lookalikes, array(
+  select job_id from kept order by job_id desc limit :max_names
+) as lookalike_ids, array(
   select made.schedule
   from (select distinct schedule from member where schedule is not null) as made
   where (select true from workhorse.recurring_job where recurring_job.name = made.schedule)

@@ -1,15 +1,15 @@
 -- Counts the unselected jobs that a bulk action will end or start, by kind, with a few of their types and one of the
 -- jobs. If the action :removes its jobs, they end in the state :ending, which spreads to children and dependents. A
--- waiter or parent that is left with nothing to wait for continues. The relatives of a retry are in the list :notes_id,
--- which this statement deletes. If the action :reruns jobs, those that still lack a prerequisite fail again. Each job
--- that fails starts its failure handler.
+-- waiter or parent that is left with nothing to wait for continues. The relatives that a retry reruns or an erasure
+-- cancels are in the list :notes_id, which this statement deletes. If the action :reruns jobs, those that still lack a
+-- prerequisite fail again. Each job that fails starts its failure handler.
 -- Locks: the entries of that list.
 -- Indexes: bulk_action_job_pk, bulk_action_job_id_idx, job_pk, job_child_uq, job_link_pk, job_link_job_idx,
 -- job_run_pk, job_outcome_pk, job_wait_pk, job_waiter_pk, job_link_unsuccessful_idx, failure_handler_pk.
 with recursive spreading (job_id, state, selected) as (
-  select listed.job_id, cast(:ending as text), true
+  select listed.job_id, cast(:ending as text), listed.action_id = :id
   from workhorse.bulk_action_job as listed
-  where listed.action_id = :id
+  where listed.action_id in (:id, :notes_id)
     and :removes
     and (select true from workhorse.job_run where job_run.job_id = listed.job_id)
   union
@@ -34,7 +34,9 @@ with recursive spreading (job_id, state, selected) as (
     offset 0
   ) as other (job_id, state)
   where other.state is not null
-    and (select true from workhorse.bulk_action_job where job_id = other.job_id and action_id = :id limit 1) is null
+    and (
+      select true from workhorse.bulk_action_job where job_id = other.job_id and action_id in (:id, :notes_id) limit 1
+    ) is null
 ),
 ending as materialized (
   select job_id, max(state) as state, bool_or(selected) as selected from spreading group by job_id
@@ -125,7 +127,8 @@ consequence as (
   union all
   select job_id, 'retried'
   from noted
-  where (select true from workhorse.bulk_action_job where action_id = :id and job_id = noted.job_id limit 1) is null
+  where not :removes
+    and (select true from workhorse.bulk_action_job where action_id = :id and job_id = noted.job_id limit 1) is null
 )
 select
   effect.kind, count(*) as jobs, (array_agg(distinct job.type))[1 : :max_types] as types,

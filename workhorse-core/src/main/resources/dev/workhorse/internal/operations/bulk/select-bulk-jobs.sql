@@ -4,7 +4,7 @@
 -- An action that removes jobs goes newest first too, within the stages of removal-stage.part.sql. A stage is longer
 -- than all due times.
 -- Locks: the action.
--- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk, job_run_order_idx, job_child_uq.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk, job_run_order_idx, job_child_uq, event_pk.
 with selected as (
   insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)
   select
@@ -14,7 +14,7 @@ with selected as (
       cast(cast('x' || left(place.hex, 16) as bit(64)) as bigint) * 1e19
       + cast(cast('x' || substr(place.hex, 17, 15) as bit(60)) as bigint)
     ),
-    given.id, (select job.replacements from workhorse.job where job.id = given.id)
+    given.id, coalesce((select job.replacements from workhorse.job where job.id = given.id), 0)
   from unnest(cast(:ids as uuid[])) as given (id)
   cross join lateral (
     with recursive chain as (
@@ -38,6 +38,8 @@ with selected as (
         order by chain.distance desc
         limit 1
       )
+      union all
+      select emitted_at, id from workhorse.event where :kind = 'erase' and id = given.id
     ) as found
     limit 1
   ) as place

@@ -9,6 +9,7 @@ import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.Consequence;
+import dev.workhorse.operations.JobState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -135,7 +136,42 @@ class ConsequencesIntegrationTests extends AbstractStoreTests {
 	void erasureOfAJobThatHasEndedEndsNoDependent() {
 		UUID done = enqueueAndRun("work");
 		run("work", NOW.after(done, enqueue("work", LATER)));
-		assertThat(consequences(BulkAction.erase(), done)).isEmpty();
+		assertThat(consequences(BulkAction.erase(), done)).containsExactly("1 may-fail [work]");
+	}
+
+	@Test
+	void erasureNamesTheRefundThatItCancels() {
+		UUID refund = run("call", TWICE);
+		assertThat(consequences(BulkAction.erase(), refund, enqueueAndRun("work")))
+			.containsExactly("1 unfinished [call]");
+	}
+
+	@Test
+	void erasureNamesTheRelativesThatItCancelsAndTheirDependents() {
+		UUID starter = runParent("starter", "nap");
+		enqueue("work", NOW.afterEnd(child(starter)));
+		assertThat(consequences(BulkAction.erase(), starter)).containsExactly("1 erased [nap]", "1 cancelled [nap]",
+				"1 started [work]");
+	}
+
+	@Test
+	void erasureNamesTheBillingRunThatFailsAtAnErasedResult() {
+		handle("quiet", (text, job) -> null);
+		handle("billing", (text, job) -> {
+			job.invokeChild("ada", "work", "ada");
+			job.invokeChild("bob", "quiet", "bob");
+			job.sleep("pause", HOUR);
+			job.awaitChild("bob", String.class);
+			return job.awaitChild("ada", String.class);
+		});
+		UUID billing = enqueueAndRun("billing");
+		assertThat(consequences(BulkAction.erase(), child(billing, "bob"))).isEmpty();
+		assertThat(consequences(BulkAction.erase(), child(billing, "ada"))).containsExactly("1 may-fail [billing]");
+		assertThat(consequences(BulkAction.erase(), billing)).noneMatch((text) -> text.contains("may-fail"));
+
+		apply(BulkAction.erase(), child(billing, "ada"));
+		advanceAndRun(HOUR);
+		assertThat(state(billing)).isEqualTo(JobState.FAILED);
 	}
 
 	@Test

@@ -1,8 +1,6 @@
 package dev.workhorse.internal.operations.bulk;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +13,9 @@ import java.util.function.Supplier;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.StoredText;
 import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
@@ -23,6 +23,8 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.observation.EmitCall;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.WorkhorseInterceptor;
@@ -100,6 +102,9 @@ class ErasedDataIntegrationTests {
 				"job.trace_context", "job_event.details", "job_outcome.error", "job_outcome.result",
 				"job_progress.value", "job_wait.filter", "job_wait.name", "job_wait.value");
 
+		assertThat(database.count("job_origin")).isPositive();
+		assertThat(seeded).noneMatch((column) -> column.startsWith("job_origin."));
+
 		BulkProgress erased = this.jobs.erase(JobSearch.of(JobFilter.all().tagged("customer:7")), OFFICER);
 		assertThat(erased.skipped()).isZero();
 		assertThat(erased.recurringJobs().items()).containsExactly("report-" + ADDRESS);
@@ -113,15 +118,16 @@ class ErasedDataIntegrationTests {
 
 		assertThat(this.lateWrites).containsExactly("step refused", "child refused", "event refused");
 		assertThat(columnsWithAddress()).isEmpty();
+		assertThat(database.count("job_origin")).isZero();
 		assertThat(database.jdbc()
 			.queryForList("select id from workhorse.job where options -> 'erased' is null", UUID.class))
 			.containsExactly(other);
 		assertThat(this.jobs.find(other).orElseThrow().result()).contains("bob@example.org");
 
 		Set<String> accountedFor = new TreeSet<>(WITHOUT_JOB_DATA);
-		accountedFor.add("lingering_handler");
+		accountedFor.addAll(List.of("lingering_handler", "job_origin"));
 		seeded.forEach((column) -> accountedFor.add(column.substring(0, column.indexOf('.'))));
-		assertThat(columns().stream().filter(Column::holdsText).map(Column::table).distinct())
+		assertThat(new StoredText(database.jdbc()).columns().stream().map(StoredText.Column::table).distinct())
 			.as("Seed the address into a new table and erase it there, or declare the table free of job data")
 			.isSubsetOf(accountedFor);
 	}
@@ -152,6 +158,13 @@ class ErasedDataIntegrationTests {
 		Polling.await("the subscriber").until(() -> succeeded("subscriber") == 2);
 		// A job outlives the event that it was made for.
 		assertThat(database.jdbc().update("delete from workhorse.event where name = 'pruned'")).isOne();
+		// A child outlives its parent.
+		UUID starter = enqueue("starter");
+		awaitState(starter, JobState.SUCCEEDED);
+		database.jdbc().update("update workhorse.job_outcome set keep_until = '2000-01-01' where job_id = ?", starter);
+		database.jdbc().update("update workhorse.job set key_expires_at = '2000-01-01' where id = ?", starter);
+		new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run();
+		assertThat(this.jobs.find(starter)).isEmpty();
 		this.jobs.runNow(postponed, HERSELF);
 		Polling.await("the postponement").until(() -> this.jobs.find(postponed).orElseThrow().postponements() > 0);
 		Polling.await("the progress").until(() -> this.jobs.find(running).orElseThrow().progress() != null);
@@ -169,6 +182,7 @@ class ErasedDataIntegrationTests {
 			.update("insert into workhorse.start_rate (queue, concurrency_key, full_at) values ('default', ?, 'infinity')",
 					ADDRESS);
 		this.jobs.prepareBulk(BulkAction.cancel(), JobSearch.all().matching(ADDRESS).inPayloads());
+		this.jobs.prepareBulk(BulkAction.erase(), JobSearch.of(JobFilter.all().tagged(ADDRESS)).matching(ADDRESS));
 		return running;
 	}
 
@@ -179,6 +193,9 @@ class ErasedDataIntegrationTests {
 				HandlerDefinition.of("subscriber", String.class, echo)
 					.subscribedTo(Subscription.to("moved"), Subscription.to("pruned")),
 				HandlerDefinition.of("workflow", String.class, ErasedDataIntegrationTests::workflow),
+				HandlerDefinition.of("starter", String.class,
+						(address, job) -> job.invokeChild("remind", "echo", address,
+								ChildOptions.defaults().delay(DAY))),
 				HandlerDefinition.of("block", String.class, this::block),
 				HandlerDefinition.of("postpone", String.class, (address, job) -> {
 					throw RetryLaterException.withoutAttempt("No answer from " + address, DAY);
@@ -239,31 +256,7 @@ class ErasedDataIntegrationTests {
 	}
 
 	private static Set<String> columnsWithAddress() {
-		String hex = HexFormat.of().formatHex(ADDRESS.getBytes(StandardCharsets.UTF_8));
-		Set<String> found = new TreeSet<>();
-		for (Column column : columns()) {
-			// The text of a bytea is hexadecimal.
-			if (database.jdbc()
-				.queryForObject("select exists (select from workhorse.%s where cast(\"%s\" as text) ~* ?)"
-					.formatted(column.table(), column.name()), Boolean.class, ADDRESS + "|" + hex)) {
-				found.add(column.table() + "." + column.name());
-			}
-		}
-		return found;
-	}
-
-	private static List<Column> columns() {
-		return database.jdbc().query("""
-				select relname, attname,
-				  typcategory not in ('B', 'D', 'N', 'T') and typname not in ('uuid', '_uuid') as holds_text
-				from pg_class
-				join pg_attribute on attrelid = pg_class.oid and attnum > 0 and not attisdropped
-				join pg_type on pg_type.oid = atttypid
-				where relnamespace = cast('workhorse' as regnamespace) and relkind in ('r', 'p', 'm')
-				""", (row, index) -> new Column(row.getString(1), row.getString(2), row.getBoolean(3)));
-	}
-
-	private record Column(String table, String name, boolean holdsText) {
+		return new StoredText(database.jdbc()).columnsWith(ADDRESS);
 	}
 
 	/**

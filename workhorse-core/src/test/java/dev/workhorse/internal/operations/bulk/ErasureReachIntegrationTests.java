@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.bulk;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
@@ -23,6 +24,7 @@ import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,6 +82,36 @@ class ErasureReachIntegrationTests extends AbstractRecoveryTests {
 
 		assertThat(keptPayloads()).hasSize(8).doesNotContain("customer:77");
 		assertThat(erased.recurringJobs().items()).containsExactly("of customer:77");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			anna@example.org | anna@example.org        | true  | true
+			anna@example.org | jo.anna@example.org     | true  | false
+			Max Muster       | Max Muster              | true  | true
+			Max              | max                     | true  | false
+			anna@example.org | 请发到anna@example.org谢谢 | false | true
+			张伟             | 姓名：张伟。             | false | true
+			张伟             | 请联系张伟先生           | false | false
+			张伟             | 张伟明                  | false | false
+			田中             | 田中さんへ               | false | false
+			""")
+	void erasesOrCountsAMapKeyAndATextWithoutSpaces(String text, String stored, boolean asKey, boolean erased) {
+		UUID job = this.node.queue().enqueue("work", (asKey) ? Map.of(stored, 1) : Map.of("note", stored));
+		this.node.queue().enqueue("work", Map.of("maximum", "李娜"));
+		JobSearch search = JobSearch.all().matching(text);
+		assertThat(this.jobs.erase(search.inPayloads((path, value) -> false), GRACE))
+			.extracting(BulkProgress::total, BulkProgress::lookalikes)
+			.containsOnly(0L);
+		if (asKey) {
+			assertThat(this.jobs.search(search.inPayloads(), null, 10).hits()).as("listed").isEmpty();
+		}
+
+		BulkProgress count = this.jobs.erase(search.inPayloads(), GRACE);
+
+		assertThat(job(job).erasure() != null).isEqualTo(erased);
+		assertThat(count.total() + count.lookalikes()).isOne();
+		assertThat(count.lookalikeJobs().items()).isEqualTo((erased) ? List.of() : List.of(job));
 	}
 
 	@Test

@@ -1,0 +1,50 @@
+package dev.workhorse.internal.maintenance;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Removes rows that have outlived their job, because an old node removed it or the row
+ * was not committed yet. Each run looks at one slice of a table.
+ */
+final class OrphanedRows {
+
+	private static final SqlStatement REMOVE_ORPHANED_SIGNALS = SqlStatement.load(OrphanedRows.class,
+			"remove-orphaned-signals.sql");
+
+	private static final SqlStatement REMOVE_ORPHANED_ORIGINS = SqlStatement.load(OrphanedRows.class,
+			"remove-orphaned-origins.sql");
+
+	private static final int SLICE = 1_000;
+
+	private static final UUID START = new UUID(0, 0);
+
+	private final SqlStatement statement;
+
+	private volatile UUID cursor = START;
+
+	private OrphanedRows(SqlStatement statement) {
+		this.statement = statement;
+	}
+
+	static OrphanedRows signals() {
+		return new OrphanedRows(REMOVE_ORPHANED_SIGNALS);
+	}
+
+	static OrphanedRows origins() {
+		return new OrphanedRows(REMOVE_ORPHANED_ORIGINS);
+	}
+
+	void removeSome(SchemaJdbc jdbc) {
+		List<UUID> next = jdbc.query(this.statement,
+				new MapSqlParameterSource("after", this.cursor).addValue("max_rows", SLICE),
+				(row, index) -> row.getObject("job_id", UUID.class));
+		this.cursor = (next.isEmpty()) ? START : next.get(0);
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.search.ErasureCriteria;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The next jobs of an erasure, without those that another person's request has replaced
+ * since the count. A job that was removed stays among them, because it leads to its
+ * relatives.
+ */
+final class ErasedSlice {
+
+	private static final SqlStatement CHECK_ERASED_JOBS = SqlStatement.load(ErasedSlice.class, "check-erased-jobs.sql");
+
+	private final SchemaJdbc jdbc;
+
+	private final PreparedAction action;
+
+	private final Set<UUID> jobIds;
+
+	private int removed;
+
+	ErasedSlice(SchemaJdbc jdbc, BulkOperation.Slice slice) {
+		this.jdbc = jdbc;
+		this.action = slice.action();
+		this.jobIds = new LinkedHashSet<>(slice.ids());
+	}
+
+	/**
+	 * Check the jobs, and return those that are left.
+	 */
+	List<UUID> stillMatching() {
+		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
+				this.action.values().addValue("ids", SqlArrays.uuid(this.jobIds)),
+				(row, index) -> new Changed(row.getObject("id", UUID.class), row.getBoolean("removed"),
+						row.getString("criteria")));
+		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(Changed::id).toList();
+		this.removed = changed.size() - replaced.size();
+		String criteria = (replaced.isEmpty()) ? null : changed.get(0).criteria();
+		if (criteria != null) {
+			new ErasureCriteria(this.action.id(), criteria).mismatches(this.jdbc, replaced)
+				.forEach(this.jobIds::remove);
+		}
+		return List.copyOf(this.jobIds);
+	}
+
+	/**
+	 * Count the jobs that were stored and matching at the last check.
+	 */
+	int applied() {
+		return this.jobIds.size() - this.removed;
+	}
+
+	private record Changed(UUID id, boolean removed, @Nullable String criteria) {
+	}
+
+}

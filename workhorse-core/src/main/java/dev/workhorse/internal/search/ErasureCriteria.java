@@ -1,0 +1,118 @@
+package dev.workhorse.internal.search;
+
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+
+/**
+ * The criteria of a prepared erasure that a replaced job may no longer meet. Any node may
+ * complete the erasure, so they are stored, but the tag and the text only as
+ * {@link Marks}.
+ */
+public final class ErasureCriteria {
+
+	private static final ObjectMapper json = new ObjectMapper();
+
+	private final UUID actionId;
+
+	private final JsonNode stored;
+
+	public ErasureCriteria(UUID actionId, String stored) {
+		this.actionId = actionId;
+		try {
+			this.stored = json.readTree(stored);
+		}
+		catch (JsonProcessingException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/**
+	 * Return the form in which a search is stored.
+	 * @param named the jobs whose id, event or key is the text
+	 */
+	public static String toJson(UUID actionId, JobSearch search, List<UUID> named) {
+		JobFilter filter = search.filter();
+		ObjectNode stored = json.createObjectNode().put("queue", filter.queue()).put("type", filter.type());
+		if (filter.tag() != null) {
+			stored.put("tag", Marks.of(actionId, "tag", filter.tag()));
+		}
+		if (search.text() != null) {
+			String words = new SearchText(search.text(), WordBounds.EXACT).words();
+			stored.put("text", Marks.of(actionId, "text", words))
+				.put("length", words.length())
+				.put("payloads", search.searchableValues() != null);
+			ObjectNode ids = stored.putObject("named");
+			named.forEach((id) -> ids.put(id.toString(), true));
+		}
+		return stored.toString();
+	}
+
+	/**
+	 * Return those of the given jobs that no longer match.
+	 */
+	public List<UUID> mismatches(SchemaJdbc jdbc, List<UUID> ids) {
+		List<UUID> mismatches = new ArrayList<>();
+		for (int from = 0; from < ids.size();) {
+			List<UUID> unread = ids.subList(from, ids.size());
+			from += TextMatcher.readJobs(jdbc, unread, this.stored.path("payloads").asBoolean(), (rows) -> {
+				int read = 0;
+				while (rows.next()) {
+					UUID id = unread.get(rows.getInt("row_no") - 1);
+					if (!matches(id, rows)) {
+						mismatches.add(id);
+					}
+					read++;
+				}
+				return read;
+			});
+		}
+		return mismatches;
+	}
+
+	private boolean matches(UUID id, ResultSet row) throws SQLException {
+		if (row.getString("type") == null || differs("queue", row) || differs("type", row)) {
+			return false;
+		}
+		List<String> tags = SqlValues.texts(row, "tags");
+		if (this.stored.has("tag") && tags.stream().noneMatch((tag) -> is("tag", tag))) {
+			return false;
+		}
+		String concurrencyKey = row.getString("concurrency_key");
+		String payload = row.getString("payload");
+		return !this.stored.has("text") || this.stored.path("named").has(id.toString())
+				|| tags.stream().anyMatch(this::hasText) || (concurrencyKey != null && hasText(concurrencyKey))
+				|| (payload != null
+						&& SearchText.pathIn(payload, (path, value) -> true, WordBounds.EXACT, this::hasText) != null);
+	}
+
+	private boolean differs(String column, ResultSet row) throws SQLException {
+		return this.stored.hasNonNull(column) && !this.stored.path(column).asText().equals(row.getString(column));
+	}
+
+	private boolean hasText(String value) {
+		String text = SearchText.fold(value, true);
+		int length = this.stored.path("length").asInt();
+		return length > 0 && IntStream.rangeClosed(0, text.length() - length)
+			.anyMatch((start) -> WordBounds.EXACT.enclose(text, start, start + length)
+					&& is("text", text.substring(start, start + length)));
+	}
+
+	private boolean is(String kind, String value) {
+		return Marks.of(this.actionId, kind, value) == this.stored.path(kind).asLong();
+	}
+
+}

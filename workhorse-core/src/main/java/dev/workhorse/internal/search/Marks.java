@@ -1,0 +1,28 @@
+package dev.workhorse.internal.search;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.UUID;
+
+/**
+ * Hashes a tag, a key or a text that an erasure must recognize later, as the function
+ * {@code origin_mark} does.
+ */
+final class Marks {
+
+	private Marks() {
+	}
+
+	static long of(UUID salt, String kind, String value) {
+		try {
+			byte[] text = (salt + " " + kind + " " + value).getBytes(StandardCharsets.UTF_8);
+			return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text)).getLong();
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+}

@@ -1,0 +1,147 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.text.Normalizer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds the jobs that matched the search of an erasure before they were removed or
+ * replaced, or lost their key. Only {@code job_origin} knows them, and only if they had
+ * relatives.
+ */
+public final class OriginScanner {
+
+	private static final SqlStatement READ_ORIGINS = SqlStatement.load(OriginScanner.class, "read-origins.sql");
+
+	private static final int PAGE_SIZE = 10_000;
+
+	private static final Pattern ASCII_CAPITALS = Pattern.compile("[A-Z]+");
+
+	private final CallerTransaction transaction;
+
+	private final JobSearch search;
+
+	private final @Nullable Text text;
+
+	public OriginScanner(CallerTransaction transaction, KeyHasher hasher, JobSearch search) {
+		this.transaction = transaction;
+		this.search = search;
+		this.text = (search.text() != null) ? Text.of(hasher, search.text(), search) : null;
+	}
+
+	/**
+	 * Scan to the end. A criterion that is not kept, such as the state, matches no
+	 * origin.
+	 * @param action takes the matches of each page that has any
+	 */
+	public void forEachPage(Consumer<List<Origin>> action) {
+		JobSearch search = this.search;
+		if (search.isRetrying() || Stream
+			.of(search.filter().state(), search.error(), search.parentId(), search.groupId(), search.workflowJobId(),
+					search.recurringJob())
+			.anyMatch(Objects::nonNull)) {
+			return;
+		}
+		List<Scanned> page = read(new UUID(0, 0));
+		while (!page.isEmpty()) {
+			List<Origin> matches = page.stream().filter(Scanned::matches).map(Scanned::origin).toList();
+			if (!matches.isEmpty()) {
+				action.accept(matches);
+			}
+			page = read(page.get(page.size() - 1).origin().id());
+		}
+	}
+
+	private List<Scanned> read(UUID after) {
+		return this.transaction.queryMany(READ_ORIGINS,
+				new MapSqlParameterSource("after_id", after).addValue("max_rows", PAGE_SIZE), (row, index) -> {
+					Origin origin = new Origin(row.getObject("origin_id", UUID.class),
+							List.of((Long[]) row.getArray("marks").getArray()));
+					return new Scanned(origin, passesFilter(origin, row) && hasText(origin, row));
+				});
+	}
+
+	private boolean passesFilter(Origin origin, ResultSet row) throws SQLException {
+		JobFilter filter = this.search.filter();
+		Set<UUID> ids = this.search.ids();
+		return (ids == null || ids.contains(origin.id()))
+				&& (filter.queue() == null || filter.queue().equals(row.getString("queue")))
+				&& (filter.type() == null || filter.type().equals(row.getString("type")))
+				&& (filter.tag() == null || origin.has("tag", filter.tag()))
+				&& origin.id().compareTo(JobScanner.firstId(filter.acceptedFrom(), origin.id())) >= 0
+				&& (filter.acceptedUntil() == null
+						|| origin.id().compareTo(JobScanner.firstId(filter.acceptedUntil(), origin.id())) < 0);
+	}
+
+	private boolean hasText(Origin origin, ResultSet row) throws SQLException {
+		Text text = this.text;
+		if (text == null || text.spellings().contains(origin.id().toString())) {
+			return true;
+		}
+		if (origin.marks().isEmpty()) {
+			return false;
+		}
+		return text.spellings()
+			.stream()
+			.anyMatch((spelling) -> origin.has("text", spelling) || origin.has("key", spelling)
+					|| (origin.has("concurrency-key", spelling)
+							&& this.search.searchableConcurrencyKeys().test(text.typed())))
+				|| text.keys()
+					.keyHashes(row, null)
+					.stream()
+					.anyMatch((hash) -> origin.has("key", HexFormat.of().formatHex(hash)));
+	}
+
+	/**
+	 * A job or event as it was when its relatives inherited from it.
+	 *
+	 * @param id its id
+	 * @param marks the hashes of its tags and keys
+	 */
+	public record Origin(UUID id, List<Long> marks) {
+
+		boolean has(String kind, String value) {
+			return this.marks.contains(Marks.of(this.id, kind, value));
+		}
+
+	}
+
+	private record Scanned(Origin origin, boolean matches) {
+	}
+
+	private record Text(String typed, List<String> spellings, JobMatcher keys) {
+
+		// The database has turned the value to lower case. Depending on its locale, that
+		// has changed all letters or only those of ASCII.
+		static Text of(KeyHasher hasher, String text, JobSearch search) {
+			String typed = SearchText.fold(text, false).strip();
+			List<String> spellings = Stream
+				.of(SearchText.fold(typed, true), typed.toLowerCase(Locale.ROOT),
+						ASCII_CAPITALS.matcher(typed).replaceAll((found) -> found.group().toLowerCase(Locale.ROOT)))
+				.flatMap((spelling) -> Stream.of(spelling, Normalizer.normalize(spelling, Normalizer.Form.NFD)))
+				.distinct()
+				.toList();
+			return new Text(typed, spellings, new JobMatcher(hasher, text, WordBounds.EXACT, search));
+		}
+
+	}
+
+}

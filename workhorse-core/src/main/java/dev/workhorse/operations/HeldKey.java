@@ -1,0 +1,47 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key that its job keeps after an erasure, so that every request under it stores
+ * nothing. Do not implement this interface: later versions may add methods.
+ *
+ * @see BulkProgress#heldKeys()
+ */
+public interface HeldKey {
+
+	/**
+	 * Return the job that holds the key. To free the key, pass it to
+	 * {@link Jobs#releaseKeyOf(UUID, Audit)} after the erasure.
+	 * @return the id of the job
+	 */
+	UUID jobId();
+
+	/**
+	 * Return the type of that job.
+	 * @return the type
+	 */
+	String type();
+
+	/**
+	 * Return the kind of key, as {@link LiveKey#mode()} does.
+	 * @return the mode, such as {@code idempotency} or {@code dedupe}
+	 */
+	String mode();
+
+	/**
+	 * Return the start of the key, which the erasure deletes.
+	 * @return the preview; may be empty
+	 */
+	String preview();
+
+	/**
+	 * Return when the key becomes free by itself.
+	 * @return the time, or {@code null} if it is held until the job's retention ends
+	 */
+	@Nullable Instant until();
+
+}

@@ -1,0 +1,26 @@
+-- Links the emitter of a deleted event to the jobs that were made for it, since no index of job leads to them.
+-- Locks the rows of job_origin that the event has inherited. Indexes: those of pass_on_origins.
+-- A function because as a trigger it covers every statement that removes an event, including those of old nodes.
+create function workhorse.notice_event_removal() returns trigger
+language plpgsql
+set enable_seqscan = off
+as $$
+begin
+  if (
+    select true
+    from (select old.id) as given
+    cross join lateral (
+      \ir ../../../internal/removal/jobs-of-event.part.sql
+      union all
+      select heir_id from workhorse.job_origin where origin_id = given.id
+    ) as heir
+    limit 1
+  ) then
+    insert into workhorse.job_origin (origin_id, marks, heir_id) values (old.emitted_by, '{}', old.id)
+    on conflict do nothing;
+    perform workhorse.pass_on_origins(array[old.id]);
+  end if;
+  delete from workhorse.job_origin where heir_id = old.id;
+  return null;
+end
+$$;

@@ -1,0 +1,85 @@
+-- Prepares for the removal or replacement of the given jobs or events, and returns them. Their nearest relatives that
+-- stay inherit all that leads an erasure to them: their marks, their parent, event and emitter, and what they have
+-- inherited themselves. An heir takes at most 100 origins, first those with marks, and of those the newest. The caller
+-- deletes the rows of the heirs that it removes.
+-- The caller has locked the jobs. Locks no existing row. Indexes: those of with_relatives and relatives.part.sql.
+-- A function because every removal shares it, it must run before the caller's changes, and ordinary jobs skip its walk.
+create function workhorse.pass_on_origins(leaving uuid[]) returns uuid[]
+language plpgsql volatile strict
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+declare
+  related uuid[] := workhorse.with_relatives(leaving);
+begin
+  if cardinality(related) = 0 then
+    return leaving;
+  end if;
+  with recursive walk (source_id, id, stays) as (
+    select source.id, source.id, false from unnest(related) as source (id)
+    union
+    select given.source_id, relative.id, case
+      when relative.id in (select unnest(leaving)) then false
+      else coalesce(
+        (select true from workhorse.job where job.id = relative.id),
+        (select true from workhorse.event where event.id = relative.id),
+        false
+      )
+    end
+    from (select * from walk where not walk.stays offset 0) as given
+    cross join lateral (
+      \ir ../../../internal/removal/relatives.part.sql
+      offset 0
+    ) as relative
+    where relative.id is not null
+  ),
+  bequest as (
+    select source.id as source_id, heirs.id as heir_id, origin.*
+    from (
+      select walk.source_id as id, array_agg(walk.id) as heir_ids
+      from walk
+      where walk.stays and workhorse.bulk_action_applies('erase', walk.id, null)
+      group by walk.source_id
+    ) as source
+    left join lateral (select * from workhorse.job where job.id = source.id limit 1) as job on true
+    cross join lateral (
+      select
+        job.id as origin_id,
+        array(
+          select distinct workhorse.origin_mark(job.id, mark.kind, mark.value)
+          from (
+            select 'tag', unnest(job.tags)
+            union all
+            select 'text', lower(unnest(job.tags))
+            union all
+            values ('concurrency-key', lower(job.concurrency_key)), ('key', encode(job.key_hash, 'hex'))
+          ) as mark (kind, value)
+          where mark.value is not null
+          order by 1
+        ) as marks,
+        job.queue, job.type, job.key_scope
+      union all
+      select
+        unnest(array[job.parent_id, cast(job.event ->> 'id' as uuid), cast(job.event ->> 'emittedBy' as uuid)]),
+        '{}', null, null, null
+      union all
+      select origin_id, marks, queue, type, key_scope from workhorse.job_origin where job_origin.heir_id = source.id
+      offset 0
+    ) as origin
+    cross join unnest(source.heir_ids) as heirs (id)
+    where origin.origin_id is not null
+  )
+  insert into workhorse.job_origin (origin_id, marks, heir_id, queue, type, key_scope)
+  select ranked.origin_id, ranked.marks, ranked.heir_id, ranked.queue, ranked.type, ranked.key_scope
+  from (
+    select once.*, row_number() over (partition by heir_id order by marks = '{}', origin_id desc) as place
+    from (
+      select distinct on (origin_id, marks, heir_id) * from bequest order by origin_id, marks, heir_id, type
+    ) as once
+  ) as ranked
+  where ranked.place <= 100
+  on conflict do nothing;
+  return leaving;
+end
+$$;

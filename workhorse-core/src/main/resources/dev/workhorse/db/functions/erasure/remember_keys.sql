@@ -1,0 +1,26 @@
+-- Prepares for the given jobs to lose their keys, and returns them. An erasure still finds those that have relatives by
+-- that key, and after their removal it finds the relatives.
+-- The caller has locked the jobs. Locks no existing row. Indexes: job_pk and those of with_relatives.
+-- A function because it must run before the caller's changes, and ordinary jobs skip its insert.
+create function workhorse.remember_keys(jobs uuid[]) returns uuid[]
+language plpgsql volatile strict
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+declare
+  related uuid[] := workhorse.with_relatives(jobs);
+begin
+  if cardinality(related) > 0 then
+    insert into workhorse.job_origin (origin_id, marks, heir_id, queue, type, key_scope)
+    select
+      job.id, array[workhorse.origin_mark(job.id, 'key', encode(job.key_hash, 'hex'))], job.id, job.queue, job.type,
+      job.key_scope
+    from unnest(related) as given (id)
+    cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
+    where job.key_hash is not null and job.options -> 'erased' is null
+    on conflict do nothing;
+  end if;
+  return jobs;
+end
+$$;

@@ -1,0 +1,41 @@
+-- Returns those of the given jobs that may have relatives. For each kind of relative, it first asks once whether any of
+-- the jobs can have one, so that a batch of ordinary jobs costs no lookup per job.
+-- Locks nothing. Indexes: job_pk, job_child_uq, job_redrive_request_uq, event_emitter_idx, job_link_pk, job_failure_pk,
+-- job_event_pk, job_origin_pk, job_origin_heir_idx.
+-- A function because removals and expiring keys share it. It relies on the caller's planner settings.
+create function workhorse.with_relatives(jobs uuid[]) returns uuid[]
+language plpgsql stable strict
+as $$
+declare
+  low uuid := (select id from unnest(jobs) as given (id) order by id limit 1);
+  high uuid := (select id from unnest(jobs) as given (id) order by id desc limit 1);
+begin
+  return array(
+    select given.id
+    from unnest(jobs) as given (id)
+    where case when (select true from workhorse.job where parent_id between low and high order by parent_id limit 1)
+        then (select true from workhorse.job where parent_id = given.id limit 1)
+      end
+      or case when (select true from workhorse.event where emitted_by between low and high order by emitted_by limit 1)
+        then (select true from workhorse.event where emitted_by = given.id limit 1)
+      end
+      or case when (select true from workhorse.job_link where waiter_id between low and high order by waiter_id limit 1)
+        then (select true from workhorse.job_link where waiter_id = given.id and own order by place limit 1)
+      end
+      or case when (select true from workhorse.job_failure where job_id between low and high order by job_id limit 1)
+        then (select true from workhorse.job_failure where job_id = given.id)
+      end
+      or case
+        when (select true from workhorse.job_origin where origin_id between low and high order by origin_id limit 1)
+        then (select true from workhorse.job_origin where origin_id = given.id order by marks limit 1)
+      end
+      or case when (select true from workhorse.job_origin where heir_id between low and high order by heir_id limit 1)
+        then (select true from workhorse.job_origin where heir_id = given.id limit 1)
+      end
+      or case when (select true from workhorse.job where redrive_request is not null order by redrive_request limit 1)
+        then (select redrive_of is not null from workhorse.job where id = given.id)
+          or (select true from workhorse.job_event where job_id = given.id and kind = 'redriven' limit 1)
+      end
+  );
+end
+$$;

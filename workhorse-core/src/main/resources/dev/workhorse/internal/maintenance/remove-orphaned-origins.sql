@@ -1,0 +1,21 @@
+-- Scans the origins of up to :max_rows heirs after a cursor. Where an heir is gone, it passes them on and deletes them.
+-- Returns the next cursor, or no row at the end of the table.
+-- Locks: the deleted rows; skips locked ones.
+-- Indexes: job_origin_heir_idx, job_pk, event_pk.
+with seen as materialized (
+  select distinct heir_id from workhorse.job_origin where heir_id > :after order by heir_id limit :max_rows
+),
+removed as (
+  delete from workhorse.job_origin
+  where job_origin.ctid = any (array(
+    select orphan.ctid
+    from unnest((
+      select workhorse.pass_on_origins(array_agg(seen.heir_id))
+      from seen
+      where (select true from workhorse.job where job.id = seen.heir_id) is null
+        and (select true from workhorse.event where event.id = seen.heir_id) is null
+    )) as gone (id)
+    cross join lateral (select ctid from workhorse.job_origin where heir_id = gone.id for update skip locked) as orphan
+  ))
+)
+select heir_id as job_id from seen order by heir_id offset :max_rows - 1

@@ -1,0 +1,54 @@
+-- Counts what an erasure does besides erasing, by kind, with a few types and one of the jobs: the selected jobs that it
+-- cancels, the other live jobs that can no longer read a result, and the keys that stay held. It notes the relatives
+-- that it cancels in the list :notes_id, for find-consequences.sql.
+-- Locks: no existing row.
+-- Indexes: bulk_action_job_pk, job_outcome_pk, job_link_job_idx and those of find-family.sql.
+with recursive
+\ir selected-family.part.sql,
+member as materialized (
+  select job.*, (select true from workhorse.job_run where job_id = job.id) is not null as live
+  from family
+  cross join lateral (
+    select
+      job.id, job.parent_id,
+      \ir holds-key.part.sql
+      as holds_key
+    from workhorse.job
+    where job.id = family.id and job.options -> 'erased' is null
+    limit 1
+  ) as job
+),
+noted as (
+  insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)
+  select :notes_id, 0, 0, relative.id, 0
+  from (select id from member where live except select id from root) as relative
+),
+reader (id) as (
+  select reader.id
+  from member
+  cross join lateral (
+    select (select result <> 'null' from workhorse.job_outcome where job_id = member.id) as has_result offset 0
+  ) as outcome
+  cross join lateral (
+    select member.parent_id as id where member.live or outcome.has_result
+    union all
+    select link.waiter_id from workhorse.links_to(member.id) as link where outcome.has_result
+    offset 0
+  ) as reader
+  except
+  select id from family
+),
+consequence (job_id, kind) as (
+  select id, 'unfinished' from (select id from member where live intersect select id from root) as selected
+  union all
+  select id, 'may-fail' from reader where (select true from workhorse.job_run where job_id = reader.id)
+  union all
+  select id, 'key-held' from member where holds_key
+)
+select
+  consequence.kind, count(*) as jobs, (array_agg(distinct job.type))[1 : :max_types] as types,
+  cast(min(cast(consequence.job_id as text) collate "C") as uuid) as job_id
+from consequence
+cross join lateral (select job.type from workhorse.job where job.id = consequence.job_id limit 1) as job
+group by consequence.kind
+order by consequence.kind collate "C" desc

@@ -1,0 +1,20 @@
+-- Lists the first :max_keys keys that the jobs of an erasure hold. Idempotency keys come last, because they name one
+-- request, while people may share the others.
+-- Locks: none.
+-- Indexes: bulk_action_job_pk and those of find-family.sql.
+with recursive
+\ir selected-family.part.sql
+select job.*
+from family
+cross join lateral (
+  select job.id, job.type, job.key_mode, job.key_preview, job.key_expires_at
+  from workhorse.job
+  where job.id = family.id
+    and job.options -> 'erased' is null
+    and (
+      \ir holds-key.part.sql
+    ) is true
+  limit 1
+) as job
+order by job.key_mode = 'idempotency', job.id
+limit :max_keys

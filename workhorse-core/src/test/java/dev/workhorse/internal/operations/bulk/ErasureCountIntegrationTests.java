@@ -1,0 +1,144 @@
+package dev.workhorse.internal.operations.bulk;
+
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Idempotency;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.HeldKey;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/**
+ * What the count of an erasure says about keys, and what may change before it is
+ * confirmed.
+ */
+class ErasureCountIntegrationTests extends AbstractStoreTests {
+
+	private static final JobSearch HERS = JobSearch.of(JobFilter.all().tagged("customer:7"));
+
+	private static final String ADDRESS = "ada@example.org";
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	ErasureCountIntegrationTests() {
+		super(database);
+	}
+
+	static Stream<Arguments> replacements() {
+		JobSearch address = JobSearch.all().matching(ADDRESS).inPayloads();
+		JobSearch tag = JobSearch.all().matching("Customer:7");
+		return Stream.of(Arguments.argumentSet("tag, his request", HERS, "customer:8", "bob", false),
+				Arguments.argumentSet("tag, her request", HERS, "customer:7", "other", true),
+				Arguments.argumentSet("tag as text, his request", tag, "customer:77", "customer:7", false),
+				Arguments.argumentSet("tag as text, her request", tag, "customer:7", "other", true),
+				Arguments.argumentSet("payload, his request", address, "customer:7", "jo." + ADDRESS, false),
+				Arguments.argumentSet("payload, her request", address, "other", "Write to Ada@example.org.", true),
+				Arguments.argumentSet("key", JobSearch.all().matching("product-1"), "customer:8", "bob", true),
+				Arguments.argumentSet("key and tag", HERS.matching("product-1"), "customer:8", "bob", false));
+	}
+
+	@ParameterizedTest
+	@MethodSource("replacements")
+	void replacedJobIsErasedOnlyIfItStillMatches(JobSearch search, String tag, String payload, boolean erased) {
+		UUID job = debounce("customer:7", ADDRESS);
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), search);
+		assertThat(count.total()).isOne();
+		assertThat(debounce(tag, payload)).isEqualTo(job);
+
+		assertThat(this.jobs.completeBulk(count.id(), ADA)).extracting(BulkProgress::applied, BulkProgress::skipped)
+			.containsExactly((erased) ? 1L : 0L, (erased) ? 0L : 1L);
+		assertThat(job(job).erasure() != null).isEqualTo(erased);
+		assertThat(database.jdbc().queryForList("select criteria from workhorse.bulk_action", String.class))
+			.containsOnlyNulls();
+	}
+
+	@Test
+	void jobThatIsReplacedWhileTheErasureWaitsForItStays() {
+		UUID job = debounce("customer:7", ADDRESS);
+		UUID action = this.jobs.prepareBulk(BulkAction.erase(), HERS).id();
+		assertWaitsFor(LOCK_JOB, job, () -> this.jobs.completeBulk(action, ADA), () -> debounce("customer:8", "bob"));
+		assertThat(job(job).payload()).contains("bob");
+	}
+
+	@Test
+	void jobThatIsReplacedBetweenTheScanAndItsSelectionStays() {
+		UUID job = debounce("customer:7", ADDRESS);
+		int[] comparisons = { 0 };
+		JobSearch search = JobSearch.all().matching(ADDRESS).inPayloads((path, value) -> {
+			// The first comparison lists the job, and the second selects it.
+			if (++comparisons[0] == 2) {
+				debounce("customer:8", "bob");
+			}
+			return true;
+		});
+		assertThat(this.jobs.erase(search, ADA).skipped()).isOne();
+		assertThat(job(job).payload()).contains("bob");
+	}
+
+	@Test
+	void jobThatIsRemovedAfterTheCountStillLeadsToItsRelatives() {
+		UUID parent = this.node.queue().enqueue("starter", "call", NOW.tags("customer:7"));
+		runDue();
+		UUID letter = child(parent);
+		database.clock().advance(DAY.minus(HOUR));
+		UUID action = this.jobs.prepareBulk(BulkAction.erase(), HERS).id();
+		cleanUpAfter(HOUR.multipliedBy(2));
+
+		assertThat(this.jobs.completeBulk(action, ADA).skipped()).isOne();
+		assertThat(job(letter).erasure()).isNotNull();
+	}
+
+	@Test
+	void namesTheKeysThatDropRequestsUntilTheyAreFreed() {
+		EnqueueOptions expired = EnqueueOptions.idempotency(Idempotency.key("old").ttl(HOUR)).tags("customer:7");
+		enqueue("work", expired);
+		database.clock().advance(HOUR);
+		UUID order = enqueue("work",
+				EnqueueOptions.idempotency(Idempotency.key("order-1").ttl(HOUR)).tags("customer:7"));
+		InvokeOptions product = InvokeOptions.latest("product-1").tags("customer:7");
+		UUID sync = invoke("call", product);
+		enqueue("work", NOW.tags("customer:7"));
+
+		BulkProgress erased = this.jobs.erase(HERS, ADA);
+
+		assertThat(erased.heldKeys().items()).extracting(HeldKey::jobId, HeldKey::type, HeldKey::mode, HeldKey::until)
+			.containsExactly(tuple(sync, "call", "dedupe", null),
+					tuple(order, "work", "idempotency", START.plus(HOUR.multipliedBy(2))));
+		assertThat(invoke("call", product)).isEqualTo(sync);
+		assertThat(this.jobs.releaseKeyOf(sync, ADA)).isTrue();
+		assertThat(invoke("call", product)).isNotEqualTo(sync);
+	}
+
+	@Test
+	void countsAllKeysAndListsAHundred() {
+		IntStream.range(0, 101)
+			.forEach((i) -> enqueue("work", EnqueueOptions.idempotencyKey("k" + i).tags("customer:7")));
+		BulkProgress count = this.jobs.prepareBulk(BulkAction.erase(), HERS);
+		assertThat(count.consequences()).map(Object::toString).contains("101 key-held [work]");
+		assertThat(count.heldKeys().items()).hasSize(100);
+		assertThat(count.heldKeys().capped()).isTrue();
+	}
+
+	private UUID debounce(String tag, String payload) {
+		return this.node.queue()
+			.enqueue("work", payload, EnqueueOptions.debounce(Debounce.reset("product-1", HOUR)).tags(tag));
+	}
+
+}
