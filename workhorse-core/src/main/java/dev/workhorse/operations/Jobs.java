@@ -422,10 +422,10 @@ public interface Jobs {
 
 	/**
 	 * Make a scheduled job due now. This ends a debounce window or a sleep, but not a
-	 * wait for a child or an event.
+	 * wait for a child, an event or another job.
 	 * @param jobId the job
 	 * @param audit the actor and the reason
-	 * @return whether the job was scheduled or suspended
+	 * @return whether the job was scheduled or waiting
 	 */
 	default boolean runNow(UUID jobId, Audit audit) {
 		return DeprecatedOverloads.call(this, "runNow", jobId, () -> runNow(jobId, audit.by(), audit.reason()));

@@ -64,6 +64,14 @@ class ErrorGroupsByStateIntegrationTests {
 				false;
 		};
 		JobDetails job = this.scene.job(situation.arrange(this.scene));
+		assertCounted(job, expected);
+		// Maintenance marks the closed ones.
+		this.scene.loops.maintain();
+		this.scene.pass(Duration.ofSeconds(1));
+		assertCounted(job, expected);
+	}
+
+	private void assertCounted(JobDetails job, boolean expected) {
 		DeadLetterFilter ofType = DeadLetterFilter.all().ofType(job.type());
 		Jobs jobs = this.scene.jobs;
 		assertThat(jobs.deadLettersByError(ofType).items()).extracting(ErrorGroup::latestJob)

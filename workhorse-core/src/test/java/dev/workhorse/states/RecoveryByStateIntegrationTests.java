@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,7 +38,7 @@ class RecoveryByStateIntegrationTests {
 				false;
 		};
 		UUID job = situation.arrange(this.scene);
-		if (this.scene.expect(applies, BulkAction.retry(), job)) {
+		if (expect(applies, BulkAction.retry(), job)) {
 			assertSucceeds(job);
 		}
 	}
@@ -55,7 +56,7 @@ class RecoveryByStateIntegrationTests {
 				false;
 		};
 		UUID job = situation.arrange(this.scene);
-		if (this.scene.expect(applies, BulkAction.redrive(), job)) {
+		if (expect(applies, BulkAction.redrive(), job)) {
 			assertThat(this.scene.job(job).redrivenAs()).singleElement().satisfies(this::assertSucceeds);
 		}
 	}
@@ -73,9 +74,16 @@ class RecoveryByStateIntegrationTests {
 				false;
 		};
 		UUID job = situation.arrange(this.scene);
-		if (this.scene.expect(applies, BulkAction.dismiss(), job)) {
+		if (expect(applies, BulkAction.dismiss(), job)) {
 			assertThat(this.scene.job(job).isDismissed()).isTrue();
 		}
+	}
+
+	private boolean expect(boolean applies, BulkAction action, UUID job) {
+		DeadLetterFilter ofType = DeadLetterFilter.all().ofType(this.scene.job(job).type());
+		assertThat(this.scene.jobs.prepareRecovery(action, ofType).total()).as("by a filter")
+			.isEqualTo((applies) ? 1 : 0);
+		return this.scene.expect(applies, action, job);
 	}
 
 	private void assertSucceeds(UUID job) {

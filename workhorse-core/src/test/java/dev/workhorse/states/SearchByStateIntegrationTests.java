@@ -6,6 +6,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.operations.DeadLetter;
+import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -76,6 +78,24 @@ class SearchByStateIntegrationTests {
 			.filteredOn((name) -> finds(
 					(name.equals("retrying")) ? JobSearch.all().retrying() : JobSearch.all().withError(name), job))
 			.isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void deadLetters(Situation situation) {
+		boolean expected = switch (situation) {
+			case DEAD_LETTER, REDRIVEN_LETTER, REPLACED_LETTER, LETTER_WITH_FAILURE_JOB, FAILED_FAILURE_JOB,
+					FAILED_OCCURRENCE ->
+				true;
+			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, AWAITING_RETRY, POSTPONED, POSTPONED_AFTER_A_FAILURE,
+					PROBING, FAILED_PROBE, LEASE_LOST, SUCCEEDED, CANCELLED, CANCELLED_WITH_LOST_LEASE, DISMISSED,
+					ERASED_WHILE_POSTPONED, ERASED_SUCCESS, ERASED_LETTER, RETRIED, REDRIVE, SUPERSEDED,
+					SUPERSEDED_WITH_LOST_LEASE, FAILURE_JOB, OCCURRENCE, HELD_OCCURRENCE, SUPERSEDED_OCCURRENCE ->
+				false;
+		};
+		UUID job = situation.arrange(this.scene);
+		List<DeadLetter> letters = this.scene.jobs.deadLetters(DeadLetterFilter.all(), null, 10).items();
+		assertThat(letters.stream().anyMatch((letter) -> letter.id().equals(job))).isEqualTo(expected);
 	}
 
 	private boolean finds(JobSearch search, UUID job) {

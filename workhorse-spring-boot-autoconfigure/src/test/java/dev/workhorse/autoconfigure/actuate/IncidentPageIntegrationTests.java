@@ -24,6 +24,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -98,6 +99,22 @@ class IncidentPageIntegrationTests {
 				Long.class))
 			.isEqualTo(300);
 		assertThat(this.jobs.find(tomorrow).orElseThrow().attempt()).isZero();
+	}
+
+	@Test
+	void postponedJobsShowOnTheOverviewAndEndWithRetryAllNow() throws Exception {
+		IntStream.range(0, 10).forEach((contact) -> this.queue.enqueue("crm.export", contact));
+		Polling.await("the postponements").until(this.jobs::countAwaitingRetry, Map.of("default", 10L)::equals);
+
+		Browser browser = page.open("overview");
+		assertThat(browser.awaitText("10 × crm.export are postponed"))
+			.contains("RetryLaterException", "Too many requests", "Each job has been postponed once so far")
+			.doesNotContain("failed attempts in the last hour");
+		page.bean(Shop.class).down = false;
+		browser.click("Retry all now");
+		page.confirm("Run 10 jobs now");
+		Polling.await("the jobs")
+			.until(() -> this.jobs.countFinished().get(JobState.SUCCEEDED), Long.valueOf(10)::equals);
 	}
 
 	@Test
@@ -312,18 +329,22 @@ class IncidentPageIntegrationTests {
 		assertThat(browser.awaitText("10,000+ × mail are being retried")).contains("10,000+ × sms failed");
 		browser.click("Failed");
 		browser.awaitText("There are more failed jobs than these numbers show");
+		browser.fill("Type", "mail");
+		browser.click("Filter");
+		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");
 
-		// The one letter that the counts no longer reach is still open.
+		// The only recent letter was replaced, and the counts do not reach all old ones.
 		this.jdbc.execute("""
 				delete from workhorse.job_event;
 				delete from workhorse.job_run;
-				delete from workhorse.job where type = 'mail';
-				update workhorse.job set newer_id = gen_random_uuid()
-				where id <> (select id from workhorse.job order by id limit 1)""");
+				delete from workhorse.job
+				where type = 'mail' and id <> (select id from workhorse.job where type = 'mail' limit 1);
+				update workhorse.job set newer_id = gen_random_uuid() where type = 'mail';
+				update workhorse.job_outcome set finished_at = now() - interval '2 days';
+				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
+				select id, 'failed', 1, now(), '{"type": "Busy"}' from workhorse.job where type = 'mail'""");
 		browser.click("Overview");
 		assertThat(browser.awaitText("No issues were found")).contains("issues may be missing");
-		browser.click("Failed");
-		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");
 	}
 
 	@Test
@@ -374,6 +395,13 @@ class IncidentPageIntegrationTests {
 			if (this.down) {
 				logger.warn("No answer for <b>contact {}</b>", contact);
 				throw new UncheckedIOException("The CRM does not answer", new ConnectException());
+			}
+		}
+
+		@JobHandler("crm.export")
+		void exportContact(int contact) {
+			if (this.down) {
+				throw RetryLaterException.withoutAttempt("Too many requests", Duration.ofDays(11));
 			}
 		}
 

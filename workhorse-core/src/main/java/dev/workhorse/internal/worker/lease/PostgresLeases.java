@@ -130,7 +130,7 @@ public final class PostgresLeases {
 
 	/**
 	 * Stop counting the lingering handlers of dead nodes.
-	 * @return the queue of each that has not ended instead
+	 * @return the queue of each
 	 */
 	List<String> removeDeadHandlers() {
 		return this.jdbc.query(REMOVE_DEAD_HANDLERS, new MapSqlParameterSource(),
