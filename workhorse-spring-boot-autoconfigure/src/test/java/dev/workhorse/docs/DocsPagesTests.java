@@ -33,6 +33,8 @@ class DocsPagesTests {
 
 	private static final int LONGEST_README = 150;
 
+	private static final int MOST_WORDS_IN_GUIDE = 3500;
+
 	private static final int LONGEST_DECISION = 60;
 
 	static Stream<String> pages() {
@@ -102,6 +104,13 @@ class DocsPagesTests {
 	@Test
 	void readmeIsShort() {
 		assertThat(Book.read(Book.root().resolve("README.md")).lines()).hasSizeLessThanOrEqualTo(LONGEST_README);
+	}
+
+	@Test
+	void guideIsShort() {
+		String guide = Book.read(Book.root().resolve("docs/getting-started.md"));
+		long words = Pattern.compile("\\s+").splitAsStream(guide).count();
+		assertThat(words).isLessThanOrEqualTo(MOST_WORDS_IN_GUIDE);
 	}
 
 	@Test

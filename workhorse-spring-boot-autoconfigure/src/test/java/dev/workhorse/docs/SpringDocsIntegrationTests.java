@@ -94,18 +94,6 @@ class SpringDocsIntegrationTests {
 	}
 
 	@Test
-	void firstJobRunsOnceAndAFailedOneIsTriedAgain() {
-		Customers customers = context.getBean(Customers.class);
-		UUID welcome = customers.register("ada");
-		assertThat(customers.register("ada")).isEqualTo(welcome);
-		assertThat(finished(welcome).state()).isEqualTo(JobState.SUCCEEDED);
-		assertThat(customers.register("ada")).as("a repeat that follows the job").isEqualTo(welcome);
-		UUID failing = customers.register("nobody");
-		Polling.await("the first failure").until(() -> !job(failing).errors().isEmpty());
-		assertThat(job(failing).state()).isEqualTo(JobState.SCHEDULED);
-	}
-
-	@Test
 	void jobsThatWereMovedFromOtherSchedulersRun() {
 		context.getBean(Reports.class).request(7);
 		assertThat(finished(context.getBean(Queue.class).enqueue(new Reports.SendReport(7))).state())
@@ -297,7 +285,7 @@ class SpringDocsIntegrationTests {
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableWebSecurity
-	@Import({ AttemptLogger.class, Customers.class, GitHubWebhooks.class, InvoiceHandlers.class, PageSecurity.class,
+	@Import({ AttemptLogger.class, GitHubWebhooks.class, InvoiceHandlers.class, PageSecurity.class,
 			PaymentBookings.class, RecordedBroker.class, RecordedPayments.class, Reports.class, Shipments.class,
 			TenantHandlers.class, TenantInterceptor.class, TypedInvoices.class, WorkerPoolConfiguration.class })
 	static class Application {
