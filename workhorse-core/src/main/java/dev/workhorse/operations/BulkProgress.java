@@ -61,8 +61,9 @@ public interface BulkProgress {
 
 	/**
 	 * Count the jobs that were found but not selected, because the action does not apply
-	 * to them, such as sleeping jobs in a reschedule. An action on live jobs counts only
-	 * live jobs, and an action on dead letters only dead letters.
+	 * to them, such as sleeping jobs in a reschedule. Unless the search names ids or a
+	 * parent, an action on live jobs counts only live jobs, and an action on dead letters
+	 * only dead letters.
 	 * @return the count if the action was just prepared, and otherwise 0; always 0 for an
 	 * erasure
 	 */

@@ -51,4 +51,17 @@ class OrderByStateIntegrationTests {
 		assertThat(this.scene.calls.stream().filter(names::containsKey).map(names::get)).isEqualTo(expected);
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "DEAD_LETTER", "FAILED_OCCURRENCE" })
+	void laterJobIsNotClaimedBetweenARetryAndTheNextPoll(Situation situation) {
+		UUID job = situation.arrange(this.scene);
+		this.scene.pass(Scene.MINUTE);
+		UUID later = this.scene.enqueue(EnqueueOptions.defaults().concurrencyKey(Scene.KEY));
+		database.transaction().executeWithoutResult((status) -> this.scene.jobs.retry(job, "again", Scene.ADA));
+		assertThat(this.scene.loops.claim("default")).doesNotContain(later);
+		this.scene.calls.clear();
+		this.scene.finish();
+		assertThat(this.scene.calls).containsExactly(job, later);
+	}
+
 }

@@ -118,6 +118,19 @@ class IncidentPageIntegrationTests {
 	}
 
 	@Test
+	void rescheduleSaysThatItLeavesOutAWaitingJob() throws Exception {
+		UUID waiting = this.queue.enqueue("order.fulfil", 1);
+		this.queue.enqueue("order.fulfil", 2, EnqueueOptions.defaults().delay(Duration.ofDays(1)));
+		Polling.await("the wait").until(() -> this.jobs.find(waiting).orElseThrow().state(), JobState.WAITING::equals);
+
+		Browser browser = page.open("jobs?type=order.fulfil");
+		browser.awaitText("2 jobs found.");
+		browser.click("Reschedule…");
+		browser.click("Continue");
+		assertThat(browser.awaitText("Reschedule 1 job to")).contains("This leaves out 1 matching job");
+	}
+
+	@Test
 	void oldSnapshotShowsOnTheOverviewInHealthAndInAMeter() throws Exception {
 		try (Connection report = page.bean(DataSource.class).getConnection();
 				Statement statement = report.createStatement()) {
