@@ -22,6 +22,7 @@ import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.workflow.WorkflowJob;
 import dev.workhorse.workflow.WorkflowSummary;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,17 @@ public final class OpenWorkflows {
 
 	private static final SqlStatement LIST_WORKFLOW_WAITS = SqlStatement.load(OpenWorkflows.class,
 			"list-workflow-waits.sql");
+
+	private static final SqlStatement LIST_TROUBLED_WAITS = SqlStatement.load(OpenWorkflows.class,
+			"list-troubled-waits.sql");
+
+	private static final SqlStatement FIND_MANY_WAITERS = SqlStatement.load(OpenWorkflows.class,
+			"find-many-waiters.sql");
+
+	private static final int FEW_WAITERS = 100;
+
+	/** Of the jobs that are paused or have no handler. */
+	private static final int MAX_HALTED = 1_000;
 
 	private static final int MAX_SCANNED = 10_000;
 
@@ -59,25 +71,33 @@ public final class OpenWorkflows {
 
 	public Excerpt<WorkflowSummary> list(int max) {
 		Bounds.page(max);
-		Excerpt<Found> found = find();
+		Excerpt<Found> found = find(LIST_WORKFLOW_WAITS);
 		return new Excerpt<>(describe(found.items().stream().limit(max).toList()),
 				found.capped() || found.items().size() > max);
 	}
 
 	/**
-	 * Find the job that each stuck workflow is named after.
+	 * Find the job that each stuck workflow is named after. Every node repeats this, so
+	 * it reads all waiters only while they are few. Otherwise it starts from the jobs
+	 * that may need help.
 	 */
 	public Excerpt<UUID> stuck() {
-		Excerpt<Found> found = find();
+		boolean many = this.jobs
+			.query(FIND_MANY_WAITERS, new MapSqlParameterSource("few", FEW_WAITERS),
+					(row, index) -> row.getBoolean("many"))
+			.contains(true);
+		Excerpt<Found> found = find((many) ? LIST_TROUBLED_WAITS : LIST_WORKFLOW_WAITS);
 		return new Excerpt<>(found.items().stream().filter(Found::stuck).map(Found::jobId).toList(), found.capped());
 	}
 
-	private Excerpt<Found> find() {
+	private Excerpt<Found> find(SqlStatement listWaits) {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_scanned", this.maxScanned)
 			.addValue("max_awaited", MAX_AWAITED)
+			.addValue("max_ready", Jobs.COUNT_LIMIT)
+			.addValue("max_halted", MAX_HALTED)
 			.addValue("max_rows", MAX_WAITS);
 		List<Wait> waits = new ArrayList<>();
-		boolean capped = this.jobs.query(LIST_WORKFLOW_WAITS, values, (row, index) -> {
+		boolean capped = this.jobs.query(listWaits, values, (row, index) -> {
 			if (row.getObject("waiter_id") != null) {
 				waits.add(Wait.read(row));
 			}

@@ -2,7 +2,7 @@
 -- waits for children, or a dead letter that a retry of the awaited job would revive. It comes with the job that it
 -- watches, its first :max_awaited jobs that have not been seen to end, and those that are dead letters or retrying.
 -- Each scan stops at :max_scanned rows. A row without a waiter says whether that may have left a wait out, or whether
--- there were :max_rows rows. The state is null for a job that has ended and needs no attention.
+-- there were :max_rows rows.
 -- Locks: none.
 -- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_setback_idx, job_outcome_pending_idx, job_waiter_pk,
 -- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
@@ -37,55 +37,17 @@ suspended as (
   cross join lateral (select job_id, fence, state from workhorse.job_run where job_id = wait.job_id limit 1) as run
 ),
 letter as materialized (
-  select job_id
-  from workhorse.job_outcome
-  where
-    \ir pending-letter.part.sql
-  order by finished_at desc, job_id desc
-  limit :max_scanned
+  \ir latest-letters.part.sql
 ),
 retrying as materialized (
-  select job_id
-  from workhorse.job_run
-  where
-    \ir may-retry.part.sql
-  order by run_at
-  limit :max_scanned
+  \ir retrying-runs.part.sql
 ),
 troubled as (
   select troubled.job_id, awaiting.waiter_id
   from (select job_id, true as failed from letter union all select job_id, false from retrying) as troubled
   cross join lateral (
-    select link.waiter_id
-    from (select * from workhorse.links_to(troubled.job_id) limit :max_awaited) as link
-    where (select after_id = job_id from workhorse.job_run where job_id = link.waiter_id)
-      or (
-        select error_type = 'prerequisite-failed' and not dismissed and workhorse.successor(job_id) is null
-          and troubled.failed and workhorse.link_verdict(link.kind, 'failed') is not null
-        from workhorse.job_outcome
-        where job_id = link.waiter_id
-      )
-    union all
-    select job.parent_id
-    from workhorse.job
-    where job.id = troubled.job_id
-      and case when job.parent_id is not null then coalesce(
-        (
-          select run.state = 'waiting' and run.fence = (
-            select fence from workhorse.job_wait where job_id = job.parent_id and name = job.child_name
-          )
-          from workhorse.job_run as run
-          where run.job_id = job.parent_id
-        ),
-        (
-          select not dismissed and workhorse.blocks_parent(job.id)
-          from workhorse.job_outcome
-          where job_id = job.parent_id
-        )
-      ) end
-    offset 0
+    \ir awaiting-jobs.part.sql
   ) as awaiting
-  where case when awaiting.waiter_id is not null then workhorse.successor(troubled.job_id) is null end
 ),
 wait as (
   select job_id, waiter_id from troubled
@@ -122,15 +84,7 @@ wait as (
 listed as materialized (
   select * from wait limit :max_rows
 )
-select
-  listed.waiter_id, listed.job_id, false as capped, (select workhorse.clock()) as at,
-  run.state in ('ready', 'scheduled') or run.after_id <> listed.job_id as may_be_held,
-  coalesce(cast(run.state as text), (
-    select state from workhorse.job_outcome
-    where job_id = listed.job_id and state = 'failed' and not dismissed and workhorse.successor(job_id) is null
-  )) as state
-from listed
-left join lateral (select state, after_id from workhorse.job_run where job_id = listed.job_id limit 1) as run on true
+\ir listed-waits.part.sql
 union all
 select
   null, null,

@@ -1,0 +1,109 @@
+-- Lists the waits that lead to a job that may need help, in the form of list-workflow-waits.sql. It starts from dead
+-- letters and from jobs that are retrying, paused, unhandled or held by a lingering handler, and walks up to their
+-- waiters. So a healthy workflow costs no lookup. StuckJobs decides which of these jobs do need help.
+-- Locks: none.
+-- Indexes: job_run_ready_idx, job_run_scheduled_idx, job_run_setback_idx, job_run_order_idx, job_outcome_pending_idx,
+-- job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk; it scans the small tables worker and
+-- queue_control.
+with recursive moment as materialized (
+  select workhorse.clock() as at
+),
+letter as materialized (
+  \ir latest-letters.part.sql
+),
+retrying as materialized (
+  \ir retrying-runs.part.sql
+),
+-- No index finds the jobs of a type, or the scheduled jobs of a queue.
+ready as materialized (
+  select job_id, queue, type, state, watched
+  from workhorse.job_run
+  where state = 'ready'
+  limit :max_ready
+),
+not_due as materialized (
+  select job_id, queue, type, state, watched
+  from workhorse.job_run
+  where state in ('scheduled', 'waiting') and after_id is null
+  order by run_at
+  limit :max_scanned
+),
+unserved as materialized (
+  select queue, type
+  from (select queue, type from ready union select queue, type from not_due) as kind
+  cross join moment
+  where (
+    select true
+    from workhorse.worker
+    where kind.queue = any (worker.queues) and kind.type = any (worker.types) and worker.alive_until > moment.at
+    limit 1
+  ) is null or (
+    select true
+    from workhorse.queue_control
+    where queue_control.queue = kind.queue and
+      \ir ../../worker/pause/pause-holds.part.sql
+  )
+),
+-- A waiter watches one of its jobs, so those lead to the most workflows.
+halted as materialized (
+  select job_id
+  from (select * from ready union all select * from not_due where state = 'scheduled') as run
+  where ((queue, type) in (select queue, type from unserved)) is true
+  order by watched desc
+  limit :max_halted
+),
+suspect as materialized (
+  select job_id, true as failed from letter
+  union
+  select job_id, false from retrying
+  union
+  select job_id, false from halted
+  union
+  select unnest(workhorse.held_back_jobs()), false
+),
+-- awaited_id is null for a suspect, and for a job that may be behind another.
+reached (job_id, failed, awaited_id) as (
+  select job_id, failed, cast(null as uuid) from suspect
+  union
+  select next.job_id, false, next.awaited_id
+  from reached as troubled
+  cross join lateral (
+    select awaiting.waiter_id as job_id, troubled.job_id as awaited_id
+    from (
+      \ir awaiting-jobs.part.sql
+    ) as awaiting
+    union all
+    select behind.job_id, null
+    from (
+      select ctid as row_id, queue, concurrency_key, next_id
+      from workhorse.job_run
+      where job_id = troubled.job_id and not troubled.failed
+      limit 1
+    ) as run
+    cross join lateral (
+      select run.next_id as job_id where run.next_id is not null
+      union all
+      select job_id
+      from workhorse.job_run
+      where queue = run.queue and concurrency_key = run.concurrency_key
+        and octet_length(concurrency_key) > 0 and state <> 'running'
+        and run.row_id = (select row_id from workhorse.first_in_order(run.queue, run.concurrency_key))
+      offset 0
+    ) as behind
+    offset 0
+  ) as next
+),
+walked as materialized (
+  select * from reached limit :max_rows + (select count(*) from suspect)
+),
+listed as (
+  select job_id as waiter_id, awaited_id as job_id from walked where awaited_id is not null
+)
+\ir listed-waits.part.sql
+union all
+select
+  null, null,
+  (select count(*) from walked) = :max_rows + (select count(*) from suspect)
+    or :max_scanned in ((select count(*) from letter), (select count(*) from retrying), (select count(*) from not_due))
+    or (select count(*) from ready) = :max_ready or (select count(*) from halted) = :max_halted,
+  null, null, null
