@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.health;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.runtime.Workhorse;
 
@@ -15,6 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -28,6 +30,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @ConditionalOnBean(Workhorse.class)
 @Conditional(Boot3HealthAutoConfiguration.IndicatorEnabled.class)
 @ImportRuntimeHints(Boot3HealthIndicator.Hints.class)
+@Import(AllIssues.class)
 final class Boot3HealthAutoConfiguration {
 
 	// Spring creates a FactoryBean early to learn its type, so it looks up its beans
@@ -35,8 +38,8 @@ final class Boot3HealthAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
 	Boot3HealthIndicator<?> workhorseHealthContributor(ObjectProvider<Workhorse> workhorse,
-			ObjectProvider<PropertyWarnings> warnings) {
-		return new Boot3HealthIndicator<>(() -> new WorkhorseHealth(workhorse.getObject(),
+			ObjectProvider<AllIssues> issues, ObjectProvider<PropertyWarnings> warnings) {
+		return new Boot3HealthIndicator<>(() -> new WorkhorseHealth(workhorse.getObject(), issues.getObject(),
 				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
 	}
 

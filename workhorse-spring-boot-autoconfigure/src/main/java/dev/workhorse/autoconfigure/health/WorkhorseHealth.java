@@ -22,14 +22,14 @@ final class WorkhorseHealth {
 
 	private final Workhorse workhorse;
 
-	private final RecentAnswer<AllIssues.Found> issues;
+	private final RecentIssues issues;
 
 	private final List<String> propertyWarnings;
 
-	WorkhorseHealth(Workhorse workhorse, List<String> propertyWarnings) {
+	WorkhorseHealth(Workhorse workhorse, AllIssues issues, List<String> propertyWarnings) {
 		this.workhorse = workhorse;
 		this.propertyWarnings = propertyWarnings;
-		this.issues = new RecentAnswer<>(new AllIssues(workhorse)::find);
+		this.issues = new RecentIssues(issues);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package dev.workhorse.autoconfigure.health;
 import java.util.List;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.runtime.Workhorse;
 
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration for the {@code workhorse} health indicator.
@@ -22,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass({ ConditionalOnEnabledHealthIndicator.class, HealthIndicator.class })
 @ConditionalOnBean(Workhorse.class)
 @ConditionalOnEnabledHealthIndicator("workhorse")
+@Import(AllIssues.class)
 public final class WorkhorseHealthContributorAutoConfiguration {
 
 	WorkhorseHealthContributorAutoConfiguration() {
@@ -29,9 +32,9 @@ public final class WorkhorseHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "workhorseHealthIndicator", "workhorseHealthContributor" })
-	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse,
+	WorkhorseHealthIndicator workhorseHealthContributor(Workhorse workhorse, AllIssues issues,
 			ObjectProvider<PropertyWarnings> warnings) {
-		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse,
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, issues,
 				warnings.getIfAvailable(() -> new PropertyWarnings(List.of())).messages()));
 	}
 

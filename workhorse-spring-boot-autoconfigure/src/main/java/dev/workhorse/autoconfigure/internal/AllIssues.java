@@ -12,7 +12,8 @@ import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the issues of all job stores, for the health details and the meters.
+ * Reads the issues of all job stores, and keeps the latest. The health details and the
+ * meters share one instance, so that neither repeats what the other has just read.
  */
 public final class AllIssues {
 
@@ -23,6 +24,8 @@ public final class AllIssues {
 	private final Workhorse workhorse;
 
 	private final StoreSurvey<List<Issue>> survey;
+
+	private volatile @Nullable Read latest;
 
 	/**
 	 * Create a reader.
@@ -42,6 +45,32 @@ public final class AllIssues {
 	 * @return the issues, and how old and complete they are
 	 */
 	public Found find() {
+		long start = System.nanoTime();
+		Found found = read();
+		this.latest = new Read(found, start);
+		return found;
+	}
+
+	/**
+	 * Return the result of the latest read.
+	 * @return the issues, or {@code null} before the first read
+	 */
+	public @Nullable Found latest() {
+		Read read = this.latest;
+		return (read != null) ? read.found() : null;
+	}
+
+	/**
+	 * Return whether the latest read is recent.
+	 * @param age how long ago it may have started
+	 * @return {@code false} if it is older, or there was none
+	 */
+	public boolean isYoungerThan(Duration age) {
+		Read read = this.latest;
+		return read != null && System.nanoTime() - read.start() < age.toNanos();
+	}
+
+	private Found read() {
 		Instant now = Instant.now();
 		if (!this.workhorse.hasStores()) {
 			return new Found(ofCurrentStore().stream().map((issue) -> new InStore(null, issue)).toList(), now, 0);
@@ -73,6 +102,9 @@ public final class AllIssues {
 	 * @param issue the issue
 	 */
 	public record InStore(@Nullable String store, Issue issue) {
+	}
+
+	private record Read(Found found, long start) {
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.autoconfigure.internal.StarterThreads;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.operations.DeadLetterCount;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobStatistics;
@@ -34,6 +35,8 @@ final class JobStatisticsPoller implements SmartLifecycle {
 	private static final Logger logger = LoggerFactory.getLogger(JobStatisticsPoller.class);
 
 	private static final int MOST_MISSED = 3;
+
+	private static final int MAX_COUNTED_LETTERS = 10_000;
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -59,20 +62,19 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private final AllIssues allIssues;
 
-	private List<AllIssues.InStore> issues = List.of();
-
 	private long issuesRestUntil = System.nanoTime();
 
 	private boolean failing;
 
 	private @Nullable ScheduledThreadPoolExecutor schedule;
 
-	JobStatisticsPoller(Workhorse workhorse, MeterRegistry registry, WorkhorseMetricsProperties properties) {
+	JobStatisticsPoller(Workhorse workhorse, AllIssues allIssues, MeterRegistry registry,
+			WorkhorseMetricsProperties properties) {
 		Duration interval = properties.interval();
 		this.perStore = properties.perStore();
 		this.survey = new StoreSurvey<>(workhorse, new StoreSurvey.Timing(PATIENCE, MAX_AGE_WHILE_IDLE, interval),
 				this::count);
-		this.allIssues = new AllIssues(workhorse);
+		this.allIssues = allIssues;
 		if (workhorse.hasStores()) {
 			Gauge
 				.builder("workhorse.stores.failing",
@@ -131,25 +133,37 @@ final class JobStatisticsPoller implements SmartLifecycle {
 
 	private void refreshIssues() {
 		long start = System.nanoTime();
-		if (start - this.issuesRestUntil >= 0) {
-			this.issues = this.allIssues.find().issues();
+		if (start - this.issuesRestUntil >= 0 && !this.allIssues.isYoungerThan(maxAge())) {
+			this.allIssues.find();
 			this.issuesRestUntil = start + Math.min(MAX_REST.toNanos(), REST_FACTOR * (System.nanoTime() - start));
 		}
 	}
 
 	private List<Issue> issuesOf(@Nullable String store) {
-		return this.issues.stream()
+		return Objects.requireNonNull(this.allIssues.latest())
+			.issues()
+			.stream()
 			.filter((found) -> Objects.equals(found.store(), store))
 			.map(AllIssues.InStore::issue)
 			.toList();
 	}
 
 	private JobGauges.Count count() {
-		// slightly less than the interval, or this node's own last count would be reused
-		JobStatistics statistics = this.workhorse.jobs().statistics(this.interval.multipliedBy(9).dividedBy(10));
+		JobStatistics statistics = this.workhorse.jobs().statistics(maxAge());
 		return new JobGauges.Count(statistics, this.workhorse.jobs().countRetrying(this.interval),
-				this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all()), List.of(),
-				statistics.takenAt(), Tags.empty());
+				areDeadLettersCapped(statistics), List.of(), statistics.takenAt(), Tags.empty());
+	}
+
+	// Where the shared counts have reached their bound, asking would read all those
+	// letters again.
+	private boolean areDeadLettersCapped(JobStatistics statistics) {
+		return statistics.deadLetters().stream().mapToLong(DeadLetterCount::jobs).sum() >= MAX_COUNTED_LETTERS
+				|| this.workhorse.jobs().areDeadLetterCountsCapped(DeadLetterFilter.all());
+	}
+
+	// Slightly less than the interval, or this node's own last read would be reused.
+	private Duration maxAge() {
+		return this.interval.multipliedBy(9).dividedBy(10);
 	}
 
 	@Override

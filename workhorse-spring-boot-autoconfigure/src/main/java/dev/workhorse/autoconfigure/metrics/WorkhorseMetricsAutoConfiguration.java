@@ -1,6 +1,7 @@
 package dev.workhorse.autoconfigure.metrics;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.runtime.Workhorse;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -10,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration for meters about jobs.
@@ -21,6 +23,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({ MeterRegistry.class, Workhorse.class })
 @EnableConfigurationProperties(WorkhorseMetricsProperties.class)
+@Import(AllIssues.class)
 public final class WorkhorseMetricsAutoConfiguration {
 
 	WorkhorseMetricsAutoConfiguration() {
@@ -34,9 +37,9 @@ public final class WorkhorseMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	JobStatisticsPoller workhorseJobStatisticsPoller(Workhorse workhorse, MeterRegistry registry,
+	JobStatisticsPoller workhorseJobStatisticsPoller(Workhorse workhorse, AllIssues issues, MeterRegistry registry,
 			WorkhorseMetricsProperties properties) {
-		return new JobStatisticsPoller(workhorse, registry, properties);
+		return new JobStatisticsPoller(workhorse, issues, registry, properties);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.runtime.Workhorse;
 
 /**
@@ -16,7 +17,7 @@ public final class HealthDetails {
 
 	public static Map<String, Object> of(Workhorse workhorse) {
 		Map<String, Object> details = new HashMap<>();
-		new WorkhorseHealth(workhorse, List.of()).check(details::put);
+		new WorkhorseHealth(workhorse, new AllIssues(workhorse), List.of()).check(details::put);
 		return details;
 	}
 

@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.autoconfigure.internal.AllIssues;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.operations.UnhandledType;
@@ -143,7 +144,7 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	}
 
 	private static WorkhorseHealthIndicator indicator(Workhorse workhorse) {
-		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, List.of()));
+		return new WorkhorseHealthIndicator(new WorkhorseHealth(workhorse, new AllIssues(workhorse), List.of()));
 	}
 
 }
