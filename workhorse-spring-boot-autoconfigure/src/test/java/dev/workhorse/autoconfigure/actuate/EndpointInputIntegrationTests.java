@@ -137,6 +137,11 @@ class EndpointInputIntegrationTests {
 			/bulk-actions | {"action":"cancel","ids":["a"]} | 'ids' must be of type UUID
 			/jobs?from=99999-01-01T00:00:00Z | | 'from' must be
 			/dead-letters | {"action":"retry","from":20991231} | 'from' must be a date
+			/dead-letters | {"action":"retry","from":"01022030"} | 'from' must be a date
+			/dead-letters | {"action":"retry","from":"+3600"} | 'from' must be a date
+			/dead-letters | {"action":"retry","until":"Thu, 31 Feb 2030 10:00:00 GMT"} | 'until' must be a date
+			/limits/default | {"action":"override","rateLimit":5,"ratePeriod":"+60"} | needs a unit
+			/limits/default | {"action":"override","rateLimit":5,"ratePeriod":"99999999999999d"} | 'ratePeriod' must be
 			""")
 	void refusalNamesItsCauseAndChangesNothing(String path, String body, String cause) throws Exception {
 		HttpResponse<String> response = send(path, body);
@@ -270,7 +275,8 @@ class EndpointInputIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "2020-12-17", "2020-12-17T12:00:00Z", "2020-12-17T12:00:00+01:00", "1608206400000" })
+	@ValueSource(strings = { "2020-12-17", "2020-12-17T12:00:00Z", "2020-12-17T12:00:00+01:00", "1608206400000",
+			"Thu,%2017%20Dec%202020%2012:00:00%20GMT" })
 	void timesAreUnderstood(String past) throws Exception {
 		assertThat(send("/jobs?_=1&from=" + past, null).body()).contains(job.toString());
 		assertThat(send("/jobs?until=" + past, null).body()).contains("\"items\":[]");

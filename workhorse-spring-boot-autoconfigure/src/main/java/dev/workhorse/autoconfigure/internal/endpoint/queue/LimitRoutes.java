@@ -65,7 +65,7 @@ public final class LimitRoutes {
 
 	private static Parameter<Duration> period(String name) {
 		return Parameter.parsed(name, (text) -> {
-			if (text.chars().allMatch(Character::isDigit)) {
+			if (text.matches("[+-]?\\d+")) {
 				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
 			}
 			return Parameter.convert(name, text, Duration.class);
