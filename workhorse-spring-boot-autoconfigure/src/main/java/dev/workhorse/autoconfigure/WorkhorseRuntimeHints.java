@@ -17,8 +17,10 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.util.ClassUtils;
 
 /**
  * Keeps the SQL, the files of the page, the proxy around connections, and what tells the
@@ -60,6 +62,21 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 					(type) -> type.withMethod("getConstraintDescriptor", List.of(), ExecutableMode.INVOKE))
 			.registerTypeIfPresent(classLoader, "jakarta.validation.metadata.ConstraintDescriptor",
 					(type) -> type.withMethod("getAttributes", List.of(), ExecutableMode.INVOKE));
+		registerBoundedValidation(hints, classLoader);
+	}
+
+	private static void registerBoundedValidation(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+		if (!ClassUtils.isPresent("jakarta.validation.Validator", classLoader)) {
+			return;
+		}
+		for (String name : List.of("ValidatorFactory", "ValidatorContext", "MessageInterpolator", "Validator")) {
+			hints.reflection()
+				.registerType(TypeReference.of("jakarta.validation." + name), MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
+		hints.reflection()
+			.registerType(TypeReference.of("org.springframework.validation.beanvalidation.SpringValidatorAdapter"),
+					MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+		hints.proxies().registerJdkProxy(TypeReference.of("jakarta.validation.MessageInterpolator"));
 	}
 
 }

@@ -16,7 +16,12 @@ import org.springframework.validation.ObjectError;
 @SuppressWarnings("serial")
 public final class PayloadErrors extends BeanPropertyBindingResult {
 
+	/** Begins the message of a violation that is only counted. */
+	public static final String UNDESCRIBED = "\0";
+
 	private final Map<String, FieldError> firstOfField = new HashMap<>();
+
+	private int undescribed;
 
 	public PayloadErrors(Object payload) {
 		super(payload, "payload", false, 0);
@@ -24,10 +29,24 @@ public final class PayloadErrors extends BeanPropertyBindingResult {
 
 	@Override
 	public void addError(ObjectError error) {
+		if (String.valueOf(error.getDefaultMessage()).startsWith(UNDESCRIBED)) {
+			this.undescribed++;
+			return;
+		}
 		super.addError(error);
 		if (error instanceof FieldError field) {
 			this.firstOfField.putIfAbsent(field.getField(), field);
 		}
+	}
+
+	@Override
+	public int getErrorCount() {
+		return super.getErrorCount() + this.undescribed;
+	}
+
+	@Override
+	public boolean hasErrors() {
+		return getErrorCount() > 0;
 	}
 
 	// Spring asks this for each violation, and would search all earlier ones.

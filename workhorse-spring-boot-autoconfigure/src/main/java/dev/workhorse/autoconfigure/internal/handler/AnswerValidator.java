@@ -46,7 +46,7 @@ public final class AnswerValidator implements Validator {
 			.flatMap((candidate) -> candidate.get().stream())
 			.filter((validator) -> validator.supports(answer.getClass()))
 			.findFirst()
-			.ifPresent((validator) -> validator.validate(answer, errors));
+			.ifPresent((validator) -> BoundedValidation.of(validator).validate(answer, errors));
 	}
 
 }

@@ -49,15 +49,18 @@ record PayloadValidation(Validator validator, Object[] hints) {
 			return;
 		}
 		BindingResult result = new PayloadErrors(payload);
-		if (this.validator instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
+		Validator bounded = BoundedValidation.of(this.validator);
+		if (bounded instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
 			smart.validate(payload, result, this.hints);
 		}
 		else {
-			this.validator.validate(payload, result);
+			bounded.validate(payload, result);
 		}
 		if (result.hasErrors()) {
+			int more = result.getErrorCount() - result.getAllErrors().size();
 			throw new PermanentFailureException("The payload is not valid: "
-					+ result.getAllErrors().stream().map(PayloadValidation::text).collect(Collectors.joining("; ")));
+					+ result.getAllErrors().stream().map(PayloadValidation::text).collect(Collectors.joining("; "))
+					+ ((more > 0) ? "; and " + more + " more" : ""));
 		}
 	}
 

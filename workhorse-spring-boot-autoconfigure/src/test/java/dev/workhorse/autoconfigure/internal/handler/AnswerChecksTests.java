@@ -13,6 +13,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.answer.DiscardReason;
 import dev.workhorse.internal.answer.PayloadErrors;
 import dev.workhorse.internal.answer.TypedAnswers;
@@ -21,11 +22,13 @@ import dev.workhorse.payload.PayloadCodec;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintValidator;
 import jakarta.validation.ConstraintValidatorContext;
+import jakarta.validation.MessageInterpolator;
 import jakarta.validation.Payload;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.Positive;
 import org.hibernate.validator.constraints.LuhnCheck;
+import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,12 +39,14 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.validation.BindingResult;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.Validator;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 /**
@@ -116,6 +121,27 @@ class AnswerChecksTests {
 			.contains("'payload.counts[0]'")
 			.endsWith("; and 990 more");
 		verify(watched, atMost(20)).members(any());
+	}
+
+	@Test
+	void violationsOfEqualElementsAreCountedButOnlyTheFirstAreInterpolated() {
+		MessageInterpolator messages = spy(new ParameterMessageInterpolator());
+		GenericApplicationContext context = new GenericApplicationContext();
+		context.registerBean(LocalValidatorFactoryBean.class, () -> {
+			LocalValidatorFactoryBean own = new LocalValidatorFactoryBean();
+			own.setMessageInterpolator(messages);
+			return own;
+		});
+		context.refresh();
+		Counts counts = new Counts(Collections.nCopies(10_000, 0));
+		assertThat(new TypedAnswers(codec, new AnswerValidator(context.getBeanFactory()))
+			.findProblem(codec.write(counts), Counts.class)
+			.text()).contains("'payload.counts[0]' must be greater than 0").endsWith("; and 9990 more");
+		assertThatExceptionOfType(PermanentFailureException.class)
+			.isThrownBy(() -> new PayloadValidation(context.getBean(Validator.class), new Object[0]).check(counts))
+			.withMessageContaining("counts[0] must be greater than 0")
+			.withMessageEndingWith("; and 9900 more");
+		verify(messages, times(200)).interpolate(any(), any(), any());
 	}
 
 	@Test
