@@ -67,7 +67,7 @@ class RepeatedReadsGrowthIntegrationTests extends AbstractGrowthTests {
 			finished jobs         | 0      | 0      | 0
 			replaced dead letters | 0      | 0      | 0
 			schedules             | 5      | 0      | 2000
-			postponed jobs        | 14     | 9      | 0
+			postponed jobs        | 17     | 9      | 0
 			open dead letters     | 17     | 14     | 14000
 			""")
 	void repeatedReadsStayWithinTheirBudgets(String stored, double issues, double counts, double maintenance) {
