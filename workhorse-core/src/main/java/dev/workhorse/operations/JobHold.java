@@ -31,7 +31,8 @@ public interface JobHold {
 	@Nullable String name();
 
 	/**
-	 * Return the values that an awaited event must have.
+	 * Return the values that an awaited event must have. Among many jobs, a long value is
+	 * replaced by a note that it is not shown.
 	 * @return a JSON object with pointers as names, or {@code null}
 	 */
 	@Nullable String filter();

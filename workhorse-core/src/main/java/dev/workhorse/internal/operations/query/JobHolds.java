@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.job.BatchScan;
+import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -68,6 +69,7 @@ public final class JobHolds {
 	private List<Row> rows(Set<UUID> jobIds) {
 		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(jobIds))
 			.addValue("max_scanned", Listed.MAX_SCANNED)
+			.addValue("max_filter_bytes", HeapShare.PAGE / jobIds.size())
 			.addValue("max_batch_candidates", BatchScan.MAX_CANDIDATES);
 		List<Row> rows = new ArrayList<>(
 				this.transaction.queryMany(FIND_HOLDS, values, (row, index) -> Row.read(row, row.getBoolean("ready"))));

@@ -59,7 +59,13 @@ hold (held_id, rank, kind, name, filter, job_id, until, count, max, total, is_gr
       else wait.kind
     end,
     case when wait.kind <> 'child' then coalesce(workhorse.signal_name(wait.event), wait.event, wait.name) end,
-    cast(nullif(wait.filter, '{}') as text), cast(null as uuid), wait.until, cast(null as bigint),
+    cast(case when octet_length(cast(wait.filter as text)) > :max_filter_bytes then (
+      select jsonb_object_agg(
+        key, case when octet_length(cast(value as text)) <= 100 then value else '"(not shown: too long for a list)"' end
+      )
+      from jsonb_each(wait.filter)
+    ) else nullif(wait.filter, '{}') end as text),
+    cast(null as uuid), wait.until, cast(null as bigint),
     cast(null as integer), cast(null as bigint), false, false
   from run
   cross join lateral (
