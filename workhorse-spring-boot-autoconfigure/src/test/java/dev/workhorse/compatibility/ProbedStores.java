@@ -39,13 +39,17 @@ class ProbedStores implements JobStores {
 	};
 
 	static Set<String> callRoutes(String url) {
-		Responses responses = new Responses(url, Map.of());
 		// Its own client, so that answers from before the first count are not recorded.
 		Responses early = new Responses(url, Map.of());
 		Polling.await("the counts").until(() -> early.get("/actuator/workhorse/stores").path("totals").has("ready"));
 		Polling.await("health details")
 			.until(() -> early.get("/actuator/health/workhorse").at("/details/unhandledTypes/0").has("store"));
+		String job = early.get("/actuator/workhorse/jobs?store=working").at("/items/0/id").asString();
+		Responses responses = new Responses(url, Map.of("job", job));
 		responses.get("/actuator/workhorse/stores");
+		responses.get("/actuator/workhorse/jobs/{job}?store=*");
+		responses.send("POST /actuator/workhorse/bulk-actions?store=* erase",
+				responses.post("/actuator/workhorse/bulk-actions?store=*").body(Map.of("action", "erase", "q", job)));
 		responses.get("/actuator/workhorse/jobs?store=working");
 		responses.act("/actuator/workhorse/queues/idle?store=working", "pause");
 		assertThat(responses.get("/actuator/health/workhorse").at("/details/failingStores")).isNotEmpty();

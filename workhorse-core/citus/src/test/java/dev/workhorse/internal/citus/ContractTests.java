@@ -4,8 +4,8 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * Runs the core's contract in a distributed schema, with tests that reach the views and
- * triggers.
+ * Runs the core's contract in a distributed schema, with tests that reach the views, the
+ * triggers and the statements that lock first.
  */
 @Suite
 @SelectClasses(names = { "dev.workhorse.EnqueueContractIntegrationTests",
@@ -13,7 +13,9 @@ import org.junit.platform.suite.api.Suite;
 		"dev.workhorse.FollowUpContractIntegrationTests", "dev.workhorse.DebounceIntegrationTests",
 		"dev.workhorse.ThrottleIntegrationTests", "dev.workhorse.SlotsIntegrationTests",
 		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
-		"dev.workhorse.internal.link.DependenciesIntegrationTests" })
+		"dev.workhorse.internal.link.DependenciesIntegrationTests",
+		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",
+		"dev.workhorse.internal.operations.bulk.ErasureReachIntegrationTests" })
 class ContractTests {
 
 }
