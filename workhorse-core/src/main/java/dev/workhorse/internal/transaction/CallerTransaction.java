@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -33,6 +34,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class CallerTransaction {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallerTransaction.class);
+
+	private static final SqlStatement HAS_WRITES = SqlStatement.load(CallerTransaction.class, "has-writes.sql");
 
 	/** Any other {@code DataSource} may send a read-only transaction to a replica. */
 	private static final String PLAIN_POOL = "com.zaxxer.hikari.HikariDataSource";
@@ -92,12 +95,19 @@ public final class CallerTransaction {
 	}
 
 	/**
-	 * Whether the caller's transaction may have written or locked rows. Takes a round
-	 * trip.
+	 * Whether the caller's transaction may have written or locked rows. Takes up to two
+	 * round trips.
 	 */
 	public boolean hasWrites() {
-		return open().filter((open) -> open.connection.is(TransactionState.FAILED) || open.connection.hasWrites())
+		return open()
+			.filter((open) -> open.connection.is(TransactionState.FAILED) || open.connection.hasWrites()
+					|| (open.connection.is(TransactionState.OPEN) && hasWritesInStore()))
 			.isPresent();
+	}
+
+	// On Citus, a write to a data node gives the connection's own session no id.
+	private boolean hasWritesInStore() {
+		return query(HAS_WRITES, new MapSqlParameterSource(), (row, index) -> row.getBoolean("has_writes")).get(0);
 	}
 
 	/**

@@ -20,6 +20,7 @@ import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -128,6 +129,29 @@ class DataNodeIntegrationTests extends AbstractClusterTests {
 			});
 			Polling.await("the cancellation")
 				.until(() -> shop.find("north", job).orElseThrow().state(), JobState.CANCELLED::equals);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "row, FAILED", "step, FAILED", "nothing, WAITING" })
+	void waitThatRollsBackWorkOnTheDataNodeFailsItsJob(String written, JobState expected) {
+		AtomicReference<Shop> opened = new AtomicReference<>();
+		HandlerDefinition handler = HandlerDefinition.of("sleep", UUID.class, (row, job) -> {
+			opened.get().transaction.executeWithoutResult((status) -> {
+				switch (written) {
+					case "row" -> opened.get().jdbc.update("insert into north.invoice values (?, ?)", row, row);
+					case "step" -> job.checkpoint("number", UUID.class, UUID::randomUUID);
+					default -> opened.get().jdbc.queryForList("select id from north.invoice");
+				}
+				job.sleep("pause", Duration.ofDays(1));
+			});
+			return null;
+		});
+		try (Shop shop = open((builder) -> builder.manual().handler(handler))) {
+			opened.set(shop);
+			UUID job = shop.enqueue("north", "sleep", UUID.randomUUID());
+			assertThat(shop.workhorse.inStore("north", () -> shop.workhorse.run(job))).isPresent();
+			assertThat(shop.find("north", job).orElseThrow().state()).isEqualTo(expected);
 		}
 	}
 
