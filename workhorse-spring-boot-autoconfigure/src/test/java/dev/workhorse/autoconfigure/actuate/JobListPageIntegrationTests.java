@@ -15,9 +15,14 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.Queue;
 import dev.workhorse.autoconfigure.WorkhorseCustomizer;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.HandlerRetention;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
@@ -188,6 +193,62 @@ class JobListPageIntegrationTests {
 	}
 
 	@Test
+	void erasureNamesTheWorkThatItInterruptsAndFreesASharedKey() throws Exception {
+		Conductor conductor = page.bean(Conductor.class);
+		InvokeOptions product = InvokeOptions.latest("product-4711").queue("stock");
+		UUID sync = conductor.invoke("stock.sync", Map.of("buyer", "张伟"), product);
+		EnqueueOptions refund = EnqueueOptions.idempotencyKey("refund-2031-17").queue("stock");
+		UUID refunding = this.queue.enqueue("refund", Map.of("to", "张伟"), refund);
+		UUID similar = this.queue.enqueue("letter", "请联系张伟明", EnqueueOptions.defaults().queue("stock"));
+		UUID billing = this.queue.enqueue("billing.run", "");
+		Polling.await("the bill")
+			.until(() -> !this.jobs.list(JobFilter.all().ofType("bill").in(JobState.SUCCEEDED), null, 1)
+				.items()
+				.isEmpty());
+
+		Browser browser = page.open("jobs");
+		browser.awaitText("State");
+		browser.fill("Search", "张伟");
+		browser.click("Search");
+		browser.awaitText("3 jobs found.");
+		browser.click("Erase data…");
+		assertThat(browser.awaitText("Selected:")).contains("cancels 2 jobs with unfinished work: refund, stock.sync",
+				"can fail 1 other job that may still read an erased result: billing.run",
+				"keys of 2 jobs will store nothing", "dedupe key of stock.sync, until its job is removed",
+				"leaves out 1 job");
+		assertThat(browser.run("document.querySelector('dialog a').href").asText()).endsWith("ids=" + similar);
+		page.inspect("erase-work");
+		page.confirm("Erase 3 jobs");
+		browser.awaitText("Release a key if other people share it.");
+		assertThat(conductor.invoke("stock.sync", Map.of("buyer", "bob"), product)).isEqualTo(sync);
+		browser.run("document.querySelector('.erase-keys button').click()");
+		browser.awaitText("Released");
+		page.inspect("erased-keys");
+		browser.click("Close");
+
+		assertThat(conductor.invoke("stock.sync", Map.of("buyer", "bob"), product)).isNotEqualTo(sync);
+		assertThat(this.queue.enqueue("refund", Map.of("to", "张伟"), refund)).isEqualTo(refunding);
+		this.jobs.cancel(billing, new Audit("ada", "tidying up"));
+		this.jobs.purge("stock", new Audit("ada", "tidying up"));
+	}
+
+	@Test
+	void erasesTheReminderOfAJobThatIsGone() throws Exception {
+		UUID parent = this.queue.enqueue("sign.up", "", EnqueueOptions.defaults().tags("customer:gone"));
+		Polling.await("its removal").until(() -> {
+			new Maintenance(page.bean(DataSource.class), "workhorse", RetentionSettings.DEFAULTS).run();
+			return this.jobs.find(parent).isEmpty();
+		});
+
+		Browser browser = page.open("jobs?tag=customer:gone");
+		browser.awaitText("No jobs found.");
+		browser.click("Erase data…");
+		assertThat(browser.awaitText("Selected:")).contains("cancels 1 job with unfinished work: reminder");
+		page.confirm("Erase 1 job");
+		assertThat(browser.awaitText("finds no more jobs to erase")).contains("1 job erased.");
+	}
+
+	@Test
 	void offersToEraseACustomerWhoHasOnlyARecurringJob() throws Exception {
 		RecurringJobs recurringJobs = page.bean(RecurringJobs.class);
 		recurringJobs.put("digest-9", "letter", "", Recurrence.cron("0 0 0 29 2 *").tags("customer:nora"));
@@ -303,6 +364,15 @@ class JobListPageIntegrationTests {
 						(order, job) -> job.invokeChild("payment", "card.charge", Map.of("cents", 1999))))
 				.handler(HandlerDefinition.of("card.charge", Object.class,
 						(charge, job) -> job.emit("paid", Map.of("invoice", "R-17"))))
+				.handler(HandlerDefinition.of("bill", String.class, (customer, job) -> customer))
+				.handler(HandlerDefinition.of("billing.run", Object.class, (run, job) -> {
+					job.invokeChild("first", "bill", "张伟");
+					return job.awaitSignal("approved", String.class, Duration.ofDays(1));
+				}))
+				.handler(HandlerDefinition
+					.of("sign.up", Object.class,
+							(form, job) -> job.invokeChild("remind", "reminder", "gone@example.org"))
+					.retention(new HandlerRetention(Duration.ZERO, null, null)))
 				.handler(HandlerDefinition.of("invoice.send", Object.class, (paid, job) -> {
 					throw new PermanentFailureException("no address");
 				}).subscribedTo(Subscription.to("paid")));

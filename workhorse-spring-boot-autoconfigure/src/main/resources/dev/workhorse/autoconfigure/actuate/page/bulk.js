@@ -131,6 +131,7 @@ function useBulkAction(request, running) {
     try {
       const count = await countJobs(request, runAt);
       life.id = count.id;
+      life.counted = count;
       setState({ count, runAt });
       if (life.closed) {
         discard();
@@ -171,7 +172,7 @@ function useBulkAction(request, running) {
     }
   }
 
-  return { ...state, removed: life.removed, prepare, start, proceed, stop: () => { life.stopped = true; } };
+  return { ...state, removed: life.removed, counted: life.counted, prepare, start, proceed, stop: () => { life.stopped = true; } };
 }
 
 /** @param {{ count: Count, result: string, busy: boolean }} props */
@@ -187,7 +188,7 @@ export const Outcome = ({ count, result, busy }) => html`
 function BulkDialog({ request, running, close, onDone }) {
   const { action, criteria } = request;
   const { command, result, text, warning, danger } = ACTIONS[action];
-  const { count, runAt, audit, busy, error, removed, aftermath, prepare, start, proceed, stop } = useBulkAction(request, running);
+  const { count, runAt, audit, busy, error, removed, counted, aftermath, prepare, start, proceed, stop } = useBulkAction(request, running);
   const needsTime = action === 'reschedule' && !count;
   const erases = action === 'erase';
   const onlySchedules = count?.total === 0 && count.recurringJobs?.length > 0;
@@ -220,7 +221,7 @@ function BulkDialog({ request, running, close, onDone }) {
       </h2>
       <${Scope} criteria=${criteria} />
       ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${onlySchedules ? 'No job has this data yet.' : text}</p>`}
-      ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} />`}
+      ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${counted} audit=${audit} />`}
       ${erases && count && !asks && !audit && html`<${Lookalikes} count=${count} />`}
       ${count?.ineligible > 0 && !audit && html`
         <p class="warning">This leaves out ${many(count.ineligible, 'matching job')} that the action does not apply to.</p>`}

@@ -11,6 +11,9 @@ const MAX_TYPES = 5;
 /** @type {Record<string, (jobs: string, types: unknown) => unknown>} */
 const SENTENCES = {
   erased: (jobs, types) => html`This also <strong>erases ${jobs}</strong>, such as children, members and restarts: ${types}.`,
+  unfinished: (jobs, types) => html`This <strong>cancels ${jobs} with unfinished work</strong>: ${types}.`,
+  'may-fail': (jobs, types) => html`This <strong>can fail ${jobs}</strong> that may still read an erased result: ${types}.`,
+  'key-held': (jobs, types) => html`Requests under the <strong>keys of ${jobs} will store nothing</strong>, whoever sends them: ${types}.`,
   cancelled: (jobs, types) => html`This also <strong>cancels ${jobs}</strong>: ${types}.`,
   failed: (jobs, types) => html`This also <strong>fails ${jobs}</strong> for lack of a prerequisite: ${types}.`,
   started: (jobs, types) => html`This <strong>starts ${jobs}</strong> with nothing left to wait for: ${types}.`,
@@ -22,7 +25,7 @@ const SENTENCES = {
 };
 
 /** These kinds may include the selected jobs. */
-const OVERLAPPING = ['failed-again', 'failure-handled'];
+const OVERLAPPING = ['failed-again', 'failure-handled', 'unfinished', 'key-held'];
 
 /** @param {Consequence} consequence */
 const named = ({ jobs, types }) => html`<code>${types.join(', ')}</code>${types.length === MAX_TYPES && jobs > MAX_TYPES && ' and perhaps others'}`;

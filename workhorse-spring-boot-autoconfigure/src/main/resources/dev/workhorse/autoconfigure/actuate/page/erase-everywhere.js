@@ -123,21 +123,21 @@ function useErasure(criteria) {
   return { ...state, parts: life.parts, toggle, start, proceed, stop: () => { life.stopped = true; } };
 }
 
-/** @param {{ part: Part, criteria: Criteria, started: boolean, busy: boolean, toggle: () => void }} props */
-function StorePart({ part, criteria, started, busy, toggle }) {
+/** @param {{ part: Part, criteria: Criteria, audit?: Record<string, string>, busy: boolean, toggle: () => void }} props */
+function StorePart({ part, criteria, audit, busy, toggle }) {
   const { count, progress, removed, leftOut, aftermath, error } = part;
   const heading = `${count.store}: ${erasedJobs(count)}`;
   return html`
     <section class="erase-store" data-store=${count.store}>
       <h3>
-        ${hasWork(part) && !started
+        ${hasWork(part) && !audit
           ? html`<label><input type="checkbox" checked=${!leftOut} disabled=${busy} onChange=${toggle} />${heading}</label>` : heading}
       </h3>
       ${leftOut && html`<p class="hint">Left out. Nothing is erased in this store.</p>`}
-      ${!leftOut && (started && hasWork(part)
+      ${!leftOut && (audit && hasWork(part)
         ? html`<${Outcome} count=${progress} result=${ACTIONS.erase.result} busy=${busy && !aftermath && !error} />`
         : html`<${Consequences} items=${count.consequences} /><${ErasureDetails} count=${count} criteria=${criteria} />`)}
-      <${ErasureResult} removed=${removed} aftermath=${aftermath} />
+      <${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${count} audit=${audit} />
       <${Failure} error=${error} />
     </section>`;
 }
@@ -182,7 +182,7 @@ function Dialog({ criteria, close }) {
       ${audit && !busy && unfinished.length > 0 && html`
         <p class="warning" role="alert"><strong>Not finished in ${unfinished.join(', ')}.</strong></p>`}
       ${parts.map((/** @type {Part} */ part) => html`
-        <${StorePart} key=${part.count.store} part=${part} criteria=${criteria} started=${Boolean(audit)} busy=${busy}
+        <${StorePart} key=${part.count.store} part=${part} criteria=${criteria} audit=${audit} busy=${busy}
           toggle=${() => toggle(part)} />`)}
       ${answers?.payloadsSearched === false && !audit && html`<${HiddenPayloads} />`}
       ${asks && html`

@@ -2,14 +2,18 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
+import { HeldKeys } from './erase-keys.js';
 import { many } from './format.js';
 import { Tags, Time } from './parts.js';
+import { link } from './route.js';
 import { findAmong } from './search.js';
+import { storeQuery } from './store.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /**
- * @typedef {{ total: number, lookalikes: number, examples: string[], recurringJobs: string[], recurringJobsCapped: boolean,
- *   payloadsSearched: boolean, store?: string }} ErasureCount An erasure in all stores has one count for each, which names it.
+ * @typedef {{ total: number, lookalikes: number, lookalikeJobs: string[], examples: string[], recurringJobs: string[],
+ *   recurringJobsCapped: boolean, payloadsSearched: boolean, store?: string } & import('./erase-keys.js').KeyCount} ErasureCount
+ *   An erasure in all stores has one count for each, which names it.
  */
 /** @typedef {{ late: number, left: ErasureCount }} Aftermath The occurrences that came after the count, and a new count. */
 
@@ -26,7 +30,8 @@ export const mayErase = ({ q, tag, ids }) => Boolean(q || tag || ids);
 function Examples({ count: { examples, total, store }, q }) {
   const [jobs, setJobs] = useState([]);
   useEffect(() => {
-    findAmong(examples, q, store).then(setJobs, () => { /* The count is right without them. */ });
+    // A list does not find the text in the key of a map, or in a job that is gone.
+    findAmong(examples, q, store).then((found) => (found.length > 0 ? found : findAmong(examples, undefined, store))).then(setJobs, () => { /* The count is right without them. */ });
   }, []);
   return jobs.length > 0 && html`
     <p class="hint">${total > jobs.length ? 'Some of the selected jobs' : 'Selected'}:</p>
@@ -40,9 +45,12 @@ function Examples({ count: { examples, total, store }, q }) {
 }
 
 /** @param {{ count: ErasureCount }} props */
-export const Lookalikes = ({ count: { lookalikes } }) => lookalikes > 0 && html`
+export const Lookalikes = ({ count: { lookalikes, lookalikeJobs, store } }) => lookalikes > 0 && html`
   <p class="warning">
-    This <strong>leaves out ${many(lookalikes, 'job')}</strong> that the search lists. An erasure takes the text only as a whole tag, key, id, value or word.
+    This <strong>leaves out ${many(lookalikes, 'job')}</strong> with a similar text. An erasure takes the text only as a whole tag, key, id, value or word.
+    ${' '}<a href=${storeQuery(store ?? null) + link('jobs', null, { ids: lookalikeJobs.join(',') })} target="_blank">
+      Check ${lookalikes > lookalikeJobs.length ? `the newest ${lookalikeJobs.length}` : 'what stays'} in a new tab
+    </a>
   </p>`;
 
 /** @param {{ total: number, relatives: number }} count */
@@ -55,6 +63,7 @@ export const erasedJobs = ({ total, relatives }) => many(total, 'job') + (relati
 export function ErasureDetails({ count, criteria: { q } }) {
   const { total, recurringJobs, recurringJobsCapped } = count;
   return html`
+    <${HeldKeys} count=${count} />
     ${total > 0 && html`<${Examples} count=${count} q=${q} />`}
     <${Lookalikes} count=${count} />
     ${recurringJobs.length > 0 && html`
@@ -120,7 +129,7 @@ const refusal = (message) => Object.assign(new Error(`${message} Nothing was era
 async function recount(criteria, store) {
   const count = await post('bulk-actions', { ...criteria, action: 'erase' }, store);
   await post(`bulk-actions/${count.id}`, { action: 'discard' }, store);
-  return count;
+  return { ...count, store };
 }
 
 /**
@@ -144,10 +153,11 @@ export async function finishErasure(criteria, audit, removed, store) {
   return { late, left: late > 0 ? await recount(criteria, store) : left };
 }
 
-/** @param {{ removed: string[], aftermath?: Aftermath }} props */
-export const ErasureResult = ({ removed, aftermath }) => html`
+/** @param {{ removed: string[], aftermath?: Aftermath, counted?: ErasureCount, audit: Record<string, string> }} props */
+export const ErasureResult = ({ removed, aftermath, counted, audit }) => html`
   ${removed.length > 0 && html`<p>Removed ${many(removed.length, 'recurring job')}: <code>${removed.join(', ')}</code>.</p>`}
-  ${aftermath && html`<${Remainder} ...${aftermath} />`}`;
+  ${aftermath && html`<${Remainder} ...${aftermath} />`}
+  ${aftermath && counted && html`<${HeldKeys} count=${counted} audit=${audit} />`}`;
 
 /** @param {Aftermath} props */
 const Remainder = ({ late, left }) => html`

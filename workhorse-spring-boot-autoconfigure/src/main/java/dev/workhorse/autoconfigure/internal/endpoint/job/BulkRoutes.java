@@ -3,6 +3,9 @@ package dev.workhorse.autoconfigure.internal.endpoint.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
@@ -12,6 +15,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.BulkProgress;
+import dev.workhorse.operations.HeldKey;
 import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +74,18 @@ public final class BulkRoutes {
 		return new Extended(BulkCount.of(count)).with("recurringJobs", count.recurringJobs().items())
 			.with("recurringJobsCapped", count.recurringJobs().capped())
 			.with("lookalikes", count.lookalikes())
+			.with("lookalikeJobs", count.lookalikeJobs().items())
+			.with("heldKeys", count.heldKeys().items().stream().map(BulkRoutes::describe).toList())
+			.with("heldKeysCapped", count.heldKeys().capped())
 			.with("examples", count.examples())
 			.with("payloadsSearched", request.values().areShown());
+	}
+
+	private static Map<String, Object> describe(HeldKey key) {
+		Map<String, Object> members = new TreeMap<>(
+				Map.of("jobId", key.jobId(), "type", key.type(), "mode", key.mode(), "preview", key.preview()));
+		Optional.ofNullable(key.until()).ifPresent((until) -> members.put("until", until.toString()));
+		return members;
 	}
 
 	private ActionDescriptor discard(RouteRequest request) {

@@ -1,0 +1,41 @@
+// Lists the keys that erased jobs go on holding, and frees them after the erasure.
+
+import { html, useState } from './preact.js';
+import { post } from './api.js';
+import { Failure } from './dialog.js';
+import { Time } from './parts.js';
+
+/** @typedef {{ jobId: string, type: string, mode: string, preview: string, until?: string }} HeldKey */
+/** @typedef {{ heldKeys: HeldKey[], heldKeysCapped: boolean, store?: string }} KeyCount */
+
+/** @param {{ held: HeldKey, audit: Record<string, string>, store?: string }} props */
+function FreeButton({ held: { jobId, type, preview }, audit, store }) {
+  const [{ freed, error }, setState] = useState({});
+  const free = () => !freed && post(`jobs/${jobId}`, { action: 'release-key', ...audit }, store)
+    .then(() => setState({ freed: true }), (refusal) => setState({ error: refusal }));
+  const label = freed ? 'Released' : 'Release';
+  return html`
+    <button type="button" aria-label="${label} ${preview} of ${type}" aria-disabled=${Boolean(freed)} aria-live="polite" onClick=${free}>${label}</button>
+    <${Failure} error=${error} />`;
+}
+
+/**
+ * Set `audit` once the jobs are erased. A key that was freed earlier would let a repeat store the data again.
+ * @param {{ count: KeyCount, audit?: Record<string, string> }} props
+ */
+export const HeldKeys = ({ count: { heldKeys, heldKeysCapped, store }, audit }) => heldKeys.length > 0 && html`
+  <fieldset class="erase-keys" tabindex="0">
+    <legend>Keys that drop requests</legend>
+    <p class="hint">
+      ${audit ? 'Release a key if other people share it.' : 'After the erasure, you can release the keys that other people share.'}
+      ${' '}A redelivery under a released key stores the data again.
+    </p>
+    <ul>
+      ${heldKeys.map((held) => html`
+        <li key=${held.jobId}>
+          <span><code>${held.preview}</code> ${held.mode} key of ${held.type}, until ${held.until ? html`<${Time} at=${held.until} />` : 'its job is removed'}</span>
+          ${audit && html`<${FreeButton} held=${held} audit=${audit} store=${store} />`}
+        </li>`)}
+    </ul>
+    ${heldKeysCapped && html`<p class="hint">Showing the first ${heldKeys.length}. Release others under Keys.</p>`}
+  </fieldset>`;
