@@ -89,7 +89,7 @@ public record Route(OperationType type, String path, @Nullable String action, Li
 
 	/**
 	 * Answers a request to all job stores for the current one. It changes no job and
-	 * shows no content, because the application's access rules see no store's name.
+	 * shows no payload, because the application's access rules see no store's name.
 	 */
 	public interface StoreQuestion {
 
