@@ -1,12 +1,10 @@
 package dev.workhorse.internal.durable;
 
-import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,13 +18,10 @@ import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.LeaseLostException;
-import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.accept.Children.Child;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
-import dev.workhorse.internal.json.KotlinFailures;
-import dev.workhorse.internal.transaction.BoundTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;
@@ -52,15 +47,9 @@ public abstract class StepContext implements JobContext {
 
 	private final RepeatedWaits repeatedWaits;
 
-	private final AttemptEffects effects;
+	private final ValueSteps values;
 
 	private @Nullable MisplacedWrites misplacedWrites;
-
-	private boolean hasUsedEffects;
-
-	private boolean hasStoredValue;
-
-	private boolean working;
 
 	/** Whether the database has refused a write, because the lease is lost. */
 	private boolean refused;
@@ -80,7 +69,7 @@ public abstract class StepContext implements JobContext {
 		this.record = new StepRecord(durable, lease);
 		this.children = new ChildLookup(durable, lease.jobId(), this.record);
 		this.repeatedWaits = new RepeatedWaits(lease.jobId());
-		this.effects = new AttemptEffects(durable, lease);
+		this.values = new ValueSteps(durable, lease, this.record);
 	}
 
 	@Override
@@ -130,7 +119,11 @@ public abstract class StepContext implements JobContext {
 	 * Whether Workhorse has ended the attempt, or asked its handler to end it.
 	 */
 	public final boolean isStopped() {
-		return this.refused || isOver() || isCancelled();
+		return hasLostItsJob() || isCancelled();
+	}
+
+	final boolean hasLostItsJob() {
+		return this.refused || isOver();
 	}
 
 	/**
@@ -144,7 +137,7 @@ public abstract class StepContext implements JobContext {
 	 * Whether this call of the handler has done the work of a checkpoint or an effect.
 	 */
 	public final boolean hasStoredValue() {
-		return this.hasStoredValue;
+		return this.values.hasStoredValue();
 	}
 
 	/**
@@ -163,7 +156,7 @@ public abstract class StepContext implements JobContext {
 	 * stores the attempt's result.
 	 */
 	public final void commitLateEffects() {
-		this.effects.storeLate();
+		this.values.effects().storeLate();
 	}
 
 	/**
@@ -172,9 +165,9 @@ public abstract class StepContext implements JobContext {
 	 * @param committed whether that transaction has stored them, with the result
 	 */
 	public final void finishEffects(boolean committed) {
-		this.effects.finish(committed);
+		this.values.effects().finish(committed);
 		// no rollback takes back a refund, even one whose call threw
-		if (this.hasUsedEffects && !committed && failure() instanceof StoredFailure failure) {
+		if (this.values.hasUsedEffects() && !committed && failure() instanceof StoredFailure failure) {
 			failure.keepCompensation();
 		}
 	}
@@ -197,108 +190,31 @@ public abstract class StepContext implements JobContext {
 
 	@Override
 	public <T extends @Nullable Object> T checkpoint(String name, Class<T> type, Callable<? extends T> work) {
-		return checkpoint(name, (Type) type, work);
+		return this.values.checkpoint(this, name, type, work);
 	}
 
 	@Override
 	public <T extends @Nullable Object> T checkpoint(String name, ParameterizedTypeReference<T> type,
 			Callable<? extends T> work) {
-		return checkpoint(name, type.getType(), work);
-	}
-
-	private <T extends @Nullable Object> T checkpoint(String name, Type type, Callable<? extends T> work) {
-		String what = "checkpoint '%s'".formatted(name);
-		Step known = reachValue(name, what);
-		if (known != null) {
-			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
-		}
-		// before the work, which would otherwise run again at every attempt
-		this.durable.requireWritable();
-		// a handler that uses both calls has chosen between them
-		boolean warns = !this.hasUsedEffects;
-		if (warns) {
-			this.durable.warnings().beforeCheckpoint(type(), name, isTransactional());
-		}
-		T value = run(work);
-		Step checkpoint = toStep(name, what, value);
-		underLease(() -> {
-			this.durable.storeCheckpoint(this.lease, checkpoint, type);
-			return checkpoint;
-		});
-		this.record.add(checkpoint);
-		this.hasStoredValue = true;
-		if (warns) {
-			this.durable.warnings().afterCheckpoint(type(), name);
-		}
-		return value;
+		return this.values.checkpoint(this, name, type.getType(), work);
 	}
 
 	@Override
 	public <T extends @Nullable Object> T effect(String name, Class<T> type, Callable<? extends T> work) {
-		return effect(name, (Type) type, work);
+		return this.values.effect(this, name, type, work);
 	}
 
 	@Override
 	public <T extends @Nullable Object> T effect(String name, ParameterizedTypeReference<T> type,
 			Callable<? extends T> work) {
-		return effect(name, type.getType(), work);
+		return this.values.effect(this, name, type.getType(), work);
 	}
 
-	private <T extends @Nullable Object> T effect(String name, Type type, Callable<? extends T> work) {
-		this.hasUsedEffects = true;
-		String what = "effect '%s'".formatted(name);
-		Step known = reachValue(name, what);
-		if (known != null) {
-			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
-		}
-		MisplacedWrites check = this.misplacedWrites;
-		Map<String, Long> before = (check != null) ? check.count() : null;
-		int calls = BoundTransactions.countCalls();
-		T value = run(work);
-		if (BoundTransactions.countCalls() > calls) {
-			this.durable.warnings().requestInEffect(type(), name);
-		}
-		Step effect;
-		try {
-			effect = toStep(name, what, value);
-		}
-		catch (RuntimeException ex) {
-			throw new PermanentFailureException(
-					("The value of %s cannot be stored, so a retry would repeat its work; "
-							+ "return a smaller or simpler value, such as an id. %s")
-						.formatted(what, ex.getMessage()),
-					ex);
-		}
-		this.record.addEffect(effect, underLease(() -> this.effects.store(effect, type)));
-		this.hasStoredValue = true;
-		if (check != null) {
-			check.afterEffect(type(), name, before);
-		}
-		return value;
+	final @Nullable MisplacedWrites misplacedWrites() {
+		return this.misplacedWrites;
 	}
 
-	/**
-	 * Reach a checkpoint or an effect.
-	 * @return the stored step, {@code null} if its work may run
-	 */
-	private @Nullable Step reachValue(String name, String what) {
-		begin(name);
-		Step known = this.record.reach(name, StepKind.CHECKPOINT);
-		if (known == null && (this.refused || isOver())) {
-			throw new LeaseLostException(what);
-		}
-		if (known == null) {
-			takeNewStep();
-		}
-		return known;
-	}
-
-	private Step toStep(String name, String what, @Nullable Object value) {
-		KotlinFailures.refuse(what, value);
-		return Step.checkpoint(name, this.record.nextSeq(), this.durable.write(what, value));
-	}
-
-	private void takeNewStep() {
+	final void takeNewStep() {
 		if (this.misplacedWrites != null) {
 			this.misplacedWrites.moveOn();
 		}
@@ -307,21 +223,6 @@ public abstract class StepContext implements JobContext {
 	private void reachWait(String name, boolean stored) {
 		if (this.misplacedWrites != null) {
 			this.misplacedWrites.beforeWait(type(), name, stored);
-		}
-	}
-
-	// the compiler takes X for unchecked, so that any exception passes through as it is
-	@SuppressWarnings("unchecked")
-	private <T extends @Nullable Object, X extends Exception> T run(Callable<? extends T> work) throws X {
-		this.working = true;
-		try {
-			return work.call();
-		}
-		catch (Exception ex) {
-			throw (X) ex;
-		}
-		finally {
-			this.working = false;
 		}
 	}
 
@@ -477,7 +378,7 @@ public abstract class StepContext implements JobContext {
 		return underLease(() -> this.durable.emit(this.lease, event, payload, options));
 	}
 
-	private <T extends @Nullable Object> T underLease(Supplier<T> write) {
+	final <T extends @Nullable Object> T underLease(Supplier<T> write) {
 		try {
 			return write.get();
 		}
@@ -500,7 +401,7 @@ public abstract class StepContext implements JobContext {
 		return this.suspension;
 	}
 
-	private void begin(String name) {
+	final void begin(String name) {
 		prepare(name);
 		this.failedWaits.moveOn();
 	}
@@ -510,7 +411,7 @@ public abstract class StepContext implements JobContext {
 		if (this.suspension != null) {
 			throw this.suspension;
 		}
-		if (this.working) {
+		if (this.values.isWorking()) {
 			throw new IllegalStateException(
 					("Step '%s' is inside the work of a checkpoint or effect; move it out, because steps cannot be "
 							+ "nested")
