@@ -46,7 +46,7 @@ final class BulkTraffic implements Traffic {
 			    select count(*) as audited from workhorse.job_event where details ->> 'reason' = action.id::text
 			  ) as events
 			where total <> applied + skipped + (select count(*) from workhorse.bulk_action_job where action_id = action.id)
-			  or (kind <> 'cancel' and audited <> applied)
+			  or (kind not in ('cancel', 'erase') and audited <> applied)
 			""";
 
 	@Override

@@ -155,7 +155,7 @@ class ChaosIntegrationTests {
 	private static void checkThatItWasChaos(JdbcTemplate jdbc, Faults faults) {
 		Map<String, Object> counts = jdbc.queryForMap("""
 				select
-				  (select count(*) from workhorse.job) as jobs,
+				  (select count(*) from stored where not erased) as jobs,
 				  (select count(*) from effect) as runs,
 				  (select count(*) from workhorse.job_event where kind = 'lease-expired') as takeovers
 				""");

@@ -48,6 +48,7 @@ final class Evidence {
 			create view stored as
 			select
 			  job.id, job.type, job.created_at, job.parent_id, job.redrive_of, job.event,
+			  job.options -> 'erased' is not null as erased,
 			  payload ->> 'subject' as subject, cast(payload ->> 'version' as integer) as version,
 			  job_outcome.state, job_outcome.started_at, job_outcome.finished_at, job_outcome.result #>> '{}' as result
 			from workhorse.job
@@ -78,6 +79,7 @@ final class Evidence {
 			from stored
 			left join effect on effect.job_id = stored.id and effect.run::text = stored.result
 			where stored.state = 'succeeded'
+			  and not stored.erased
 			  and (
 			    effect.run is null or effect.fence < (select max(fence) from effect where effect.job_id = stored.id)
 			  )
