@@ -150,7 +150,7 @@ class SpringDocsIntegrationTests {
 				assertThat(state.call()).as("after a repeat that follows the job").isEqualTo("captured");
 				jdbc.update("update invoice set state = 'refunded'");
 				invoices.approve(1);
-				invoices.capture(1);
+				invoices.capture(new InvoiceService.Capture(1));
 				assertThat(state.call()).as("after a repeat of the call and of the job").isEqualTo("refunded");
 			});
 	}
