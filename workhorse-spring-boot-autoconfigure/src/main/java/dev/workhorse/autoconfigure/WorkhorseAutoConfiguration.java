@@ -44,6 +44,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -73,7 +74,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
 		"org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration",
 		"org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration" })
-@ConditionalOnBean(DataSource.class)
+@Conditional(OnJobDataSourceCondition.class)
 @ConditionalOnBooleanProperty(name = "workhorse.enabled", matchIfMissing = true)
 @Import({ DatabaseInitializationDependencyConfigurer.class, PayloadCodecConfigurations.Jackson3.class,
 		PayloadCodecConfigurations.Jackson2.class })

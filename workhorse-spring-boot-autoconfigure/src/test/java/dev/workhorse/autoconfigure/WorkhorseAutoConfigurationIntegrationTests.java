@@ -125,6 +125,16 @@ class WorkhorseAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	void markedDataSourceIsEnoughEvenIfItIsNoDefaultCandidate() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
+			.withUserConfiguration(OwnDatabaseForJobs.class)
+			.run((context) -> {
+				UUID id = context.getBean(Queue.class).enqueue("orders.book", null);
+				assertThat(TestJobStore.awaitFinished(context, id).result()).isEqualTo("true");
+			});
+	}
+
+	@Test
 	void jobsInADatabaseOfTheirOwnLeaveTheApplicationItsOwn() {
 		try (TestDatabase other = TestJobStore.emptyDatabase()) {
 			TestJobStore.application(other).withUserConfiguration(OwnDatabaseForJobs.class).run((context) -> {
