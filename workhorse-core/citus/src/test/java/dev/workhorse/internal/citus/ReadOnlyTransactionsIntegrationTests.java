@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
@@ -23,15 +22,17 @@ import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.TestDatabase;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
@@ -43,11 +44,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReadOnlyTransactionsIntegrationTests {
 
-	@RegisterExtension
-	private static final CoreDatabase database = CoreDatabase.create();
+	private static final DistributedDatabases databases = new DistributedDatabases();
 
 	/** These write without an {@link Audit}. The last two store their counts. */
 	private static final String WRITERS = "prepare.*|discardBulk|resume|signal|enqueueGroup|put|remove|statistics|countRetrying";
+
+	private static TestDatabase database;
 
 	private static Workhorse node;
 
@@ -56,7 +58,8 @@ class ReadOnlyTransactionsIntegrationTests {
 
 	@BeforeAll
 	static void storeJobs() {
-		node = database.builder()
+		database = databases.create((dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
+		node = Workhorse.builder(database.dataSource())
 			.manual()
 			.handler(HandlerDefinition.of("echo", String.class, (payload, job) -> payload))
 			.handler(HandlerDefinition.of("fail", String.class, (payload, job) -> {
@@ -85,6 +88,7 @@ class ReadOnlyTransactionsIntegrationTests {
 	@AfterAll
 	static void stop() {
 		node.stop(Duration.ZERO);
+		databases.drop(database);
 	}
 
 	static Stream<Named<Method>> readers() {
@@ -142,12 +146,14 @@ class ReadOnlyTransactionsIntegrationTests {
 	}
 
 	private static void inReadOnlyTransaction(Runnable reads) {
-		TransactionTemplate transaction = database.transaction();
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
 		transaction.setReadOnly(true);
 		transaction.executeWithoutResult((status) -> {
 			reads.run();
 			// also fails if a swallowed error has aborted the transaction
-			assertThat(database.jdbc().queryForObject("show transaction_read_only", String.class)).isEqualTo("on");
+			assertThat(
+					new JdbcTemplate(database.dataSource()).queryForObject("show transaction_read_only", String.class))
+				.isEqualTo("on");
 		});
 	}
 
