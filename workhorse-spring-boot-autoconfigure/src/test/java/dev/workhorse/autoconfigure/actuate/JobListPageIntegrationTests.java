@@ -216,7 +216,8 @@ class JobListPageIntegrationTests {
 				"can fail 1 other job that may still read an erased result: billing.run",
 				"keys of 2 jobs will store nothing", "dedupe key of stock.sync, until its job is removed",
 				"leaves out 1 job");
-		assertThat(browser.run("document.querySelector('dialog a').href").asText()).endsWith("ids=" + similar);
+		assertThat(browser.run("document.querySelector('dialog p a').href").asText()).endsWith("ids=" + similar);
+		assertThat(browser.run("document.querySelector('.erase-keys a').href").asText()).endsWith("job=" + sync);
 		page.inspect("erase-work");
 		page.confirm("Erase 3 jobs");
 		browser.awaitText("Release a key if other people share it.");

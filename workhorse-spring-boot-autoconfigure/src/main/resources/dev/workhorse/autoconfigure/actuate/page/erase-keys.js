@@ -4,6 +4,7 @@ import { html, useState } from './preact.js';
 import { post } from './api.js';
 import { Failure } from './dialog.js';
 import { Time } from './parts.js';
+import { jobAddress } from './route.js';
 
 /** @typedef {{ jobId: string, type: string, mode: string, preview: string, until?: string }} HeldKey */
 /** @typedef {{ heldKeys: HeldKey[], heldKeysCapped: boolean, store?: string }} KeyCount */
@@ -27,13 +28,14 @@ export const HeldKeys = ({ count: { heldKeys, heldKeysCapped, store }, audit }) 
   <fieldset class="erase-keys" tabindex="0">
     <legend>Keys that drop requests</legend>
     <p class="hint">
-      ${audit ? 'Release a key if other people share it.' : 'After the erasure, you can release the keys that other people share.'}
+      ${audit ? 'Release a key if other people share it.' : 'After the erasure, you can release the keys that other people share. Open their jobs now to see which those are.'}
       ${' '}A redelivery under a released key stores the data again.
     </p>
     <ul>
       ${heldKeys.map((held) => html`
         <li key=${held.jobId}>
-          <span><code>${held.preview}</code> ${held.mode} key of ${held.type}, until ${held.until ? html`<${Time} at=${held.until} />` : 'its job is removed'}</span>
+          <span><code>${held.preview}</code> ${held.mode} key of ${held.type}, until ${held.until ? html`<${Time} at=${held.until} />` : 'its job is removed'}
+            ${' '}(<a href=${jobAddress(held.jobId, store)} target="_blank">job <code>${held.jobId.slice(-12)}</code></a>)</span>
           ${audit && html`<${FreeButton} held=${held} audit=${audit} store=${store} />`}
         </li>`)}
     </ul>
