@@ -163,9 +163,9 @@ select job_origin.heir_id from ${schema}.job_origin where job_origin.origin_id =
         array(
           select distinct ${schema}.origin_mark(job.id, mark.kind, mark.value)
           from (
-            select 'tag', unnest(job.tags)
-            union all
-            select 'text', lower(unnest(job.tags))
+select 'tag', unnest(job.tags)
+union all
+select 'text', lower(unnest(job.tags))
             union all
             values ('concurrency-key', lower(job.concurrency_key)), ('key', encode(job.key_hash, 'hex'))
           ) as mark (kind, value)
@@ -218,6 +218,36 @@ begin
     on conflict do nothing;
   end if;
   return jobs;
+end
+$$;
+
+create or replace function ${schema}.remember_tags(of_job uuid, given text[]) returns boolean
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off
+as $$
+begin
+  delete from ${schema}.job_origin where origin_id = of_job and heir_id = of_job;
+  insert into ${schema}.job_origin (origin_id, marks, heir_id, queue, type, key_scope)
+  select
+    job.id,
+    array(
+      select distinct ${schema}.origin_mark(job.id, mark.kind, mark.value)
+      from (
+select 'tag', unnest(job.tags)
+union all
+select 'text', lower(unnest(job.tags))
+      ) as mark (kind, value)
+      order by 1
+    ),
+    job.id, job.queue, job.type, job.key_scope
+  from (
+    select id, queue, type, key_scope, given as tags
+    from ${schema}.job
+    where id = of_job and not given <@ coalesce(tags, '{}')
+  ) as job;
+  return true;
 end
 $$;
 

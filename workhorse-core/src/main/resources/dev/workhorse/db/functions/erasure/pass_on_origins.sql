@@ -49,9 +49,7 @@ begin
         array(
           select distinct workhorse.origin_mark(job.id, mark.kind, mark.value)
           from (
-            select 'tag', unnest(job.tags)
-            union all
-            select 'text', lower(unnest(job.tags))
+            \ir ../../../internal/removal/tag-marks.part.sql
             union all
             values ('concurrency-key', lower(job.concurrency_key)), ('key', encode(job.key_hash, 'hex'))
           ) as mark (kind, value)

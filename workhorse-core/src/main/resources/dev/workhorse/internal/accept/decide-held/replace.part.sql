@@ -42,6 +42,7 @@ retained_job as (
   from judged
   join request on request.ord = judged.ord
   where job.ctid = judged.row_id
-    and judged.decision = 'retained'
-    and not judged.erased
+    and case when judged.decision = 'retained' and not judged.erased then
+      workhorse.remember_tags(judged.id, cast(request.tags as text[]))
+    end
 ),

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,6 +68,29 @@ class ErasureCountIntegrationTests extends AbstractStoreTests {
 		assertThat(job(job).erasure() != null).isEqualTo(erased);
 		assertThat(database.jdbc().queryForList("select criteria from workhorse.bulk_action", String.class))
 			.containsOnlyNulls();
+	}
+
+	@Test
+	void finishedJobIsFoundByTheTagsOfThePayloadThatItHasRetained() {
+		UUID job = invoke("bob", "customer:8");
+		runDue();
+		assertThat(invoke(ADDRESS, "customer:7")).isEqualTo(job);
+		assertThat(job(job).tags()).containsExactly("customer:8");
+		assertThat(this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all().matching("customer:7")).total()).isOne();
+		assertThat(this.jobs.erase(HERS, ADA).applied()).isOne();
+		assertThat(job(job).erasure()).isNotNull();
+		assertThat(database.count("job_origin")).isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "customer:8, 0", "customer:9, 1", ", 0" })
+	void retainedPayloadTakesItsTagsWithItWhenAnotherFollows(String tag, int rows) {
+		invoke("bob", "customer:8");
+		runDue();
+		invoke(ADDRESS, "customer:7");
+		invoke("another", (tag != null) ? new String[] { tag } : new String[0]);
+		assertThat(this.jobs.prepareBulk(BulkAction.erase(), HERS).total()).isZero();
+		assertThat(database.count("job_origin")).isEqualTo(rows);
 	}
 
 	@Test
@@ -134,6 +158,10 @@ class ErasureCountIntegrationTests extends AbstractStoreTests {
 		assertThat(count.consequences()).map(Object::toString).contains("101 key-held [work]");
 		assertThat(count.heldKeys().items()).hasSize(100);
 		assertThat(count.heldKeys().capped()).isTrue();
+	}
+
+	private UUID invoke(String payload, String... tags) {
+		return this.node.conductor().invoke("work", payload, InvokeOptions.dedupeKey("product").tags(tags));
 	}
 
 	private UUID debounce(String tag, String payload) {
