@@ -156,7 +156,8 @@ class RepeatedControlIntegrationTests extends AbstractStoreTests {
 		this.jobs.runNow(behind, ADA);
 		assertThat(enqueue("nap", EnqueueOptions.debounce(Debounce.reset("k", HOUR)))).isEqualTo(behind);
 		assertThat(this.jobs.explain("default", "k").forecasts().get(KeyMode.DEBOUNCE).sameRequest())
-			.isEqualTo("non-replaceable/window-elapsed-pending");
+			.isEqualTo(this.node.queue().enqueueWithResult("nap", "again", options).outcome().label())
+			.isEqualTo("replaced");
 	}
 
 	@Test
