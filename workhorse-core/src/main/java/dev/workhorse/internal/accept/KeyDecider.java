@@ -122,12 +122,7 @@ final class KeyDecider {
 		List<JobRequest> requests = batch.distinct();
 		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(requests).verify(session.jdbc(), round);
-			boolean held = round == 0 && this.recentKeys.areLikelyHeld(requests);
-			boolean waits = waits(requests, round);
-			List<Answer> answers = bounded(session, requests,
-					() -> (held) ? this.statements.decideHeld(session, requests, waits)
-							: this.statements.acceptAll(session, requests, waits));
-			List<Decision> decisions = decide(session, requests, answers);
+			List<Decision> decisions = decide(session, requests, askAll(session, requests, round));
 			if (!decisions.isEmpty()) {
 				List<Decision> all = batch.expand(decisions);
 				for (int i = 0; i < all.size(); i++) {
@@ -138,6 +133,21 @@ final class KeyDecider {
 			session.undo();
 		}
 		throw undecided(requests);
+	}
+
+	private List<Answer> askAll(Session session, List<JobRequest> requests, int round) {
+		boolean waits = waits(requests, round);
+		return bounded(session, requests, () -> {
+			if (round == 0) {
+				return (this.recentKeys.areLikelyHeld(requests)) ? this.statements.decideHeld(session, requests, waits)
+						: this.statements.acceptAll(session, requests, waits);
+			}
+			if (waits) {
+				this.statements.lockHolders(session, requests);
+			}
+			// A second wait could be for a key before those that are locked.
+			return this.statements.acceptAll(session, requests, false);
+		});
 	}
 
 	/**

@@ -40,6 +40,8 @@ final class PostgresRequests {
 
 	private static final SqlStatement DECIDE_MANY_HELD = DECIDE_HELD.plannedAnew();
 
+	private static final SqlStatement LOCK_HOLDERS = SqlStatement.load(PostgresRequests.class, "lock-holders.sql");
+
 	private static final SqlStatement LOCK_AND_DECIDE_HELD = SqlStatement.load(PostgresRequests.class,
 			"lock-and-decide-held.sql");
 
@@ -96,10 +98,9 @@ final class PostgresRequests {
 	}
 
 	/**
-	 * Accept requests with distinct keys, or find out what is in their way. Nothing that
-	 * exists is locked before all free keys are taken, so batches never wait for each
-	 * other in a circle, whatever happens to their keys meanwhile.
-	 * @param waits as for {@link #decideHeld(Session, List, boolean)}
+	 * Accept requests with distinct keys, or find out what is in their way.
+	 * @param waits whether to wait for busy holders if no key was free. Never after an
+	 * insert, because a request that has locked a holder may wait for that insert.
 	 * @return the answers in the order of the requests
 	 */
 	List<Answer> acceptAll(Session session, List<JobRequest> requests, boolean waits) {
@@ -110,7 +111,8 @@ final class PostgresRequests {
 
 		List<JobRequest> held = requests.stream().filter((request) -> !answers.containsKey(request.id())).toList();
 		if (!held.isEmpty()) {
-			List<Answer> decided = decideHeld(session, held, waits, (accepted.isEmpty()) ? null : accepted.get(0).at());
+			List<Answer> decided = (accepted.isEmpty()) ? decideHeld(session, held, waits)
+					: decideHeld(session, held, false, accepted.get(0).at());
 			for (int i = 0; i < held.size(); i++) {
 				answers.put(held.get(i).id(), decided.get(i));
 			}
@@ -155,6 +157,16 @@ final class PostgresRequests {
 	}
 
 	/**
+	 * Wait for the holders that the requests may change, and keep them locked.
+	 */
+	void lockHolders(Session session, List<JobRequest> requests) {
+		for (List<JobRequest> slice : RequestSlices.of(requests)) {
+			session.jdbc()
+				.queryOne(LOCK_HOLDERS, bounded(RequestColumn.parameters(slice), session), (row, index) -> true);
+		}
+	}
+
+	/**
 	 * Decide requests whose keys are likely held.
 	 * @param waits whether to wait for busy holders; otherwise their requests stay open
 	 * @return the answers in the order of the requests
@@ -166,10 +178,16 @@ final class PostgresRequests {
 	private List<Answer> decideHeld(Session session, List<JobRequest> requests, boolean waits,
 			@Nullable Instant batchAcceptedAt) {
 		List<List<JobRequest>> slices = RequestSlices.of(requests);
-		Instant at = (batchAcceptedAt == null && slices.size() > 1) ? session.jdbc().now() : batchAcceptedAt;
+		boolean sliced = slices.size() > 1;
+		if (waits && sliced) {
+			// before any slice changes a holder, for which an insert of its key would
+			// wait
+			lockHolders(session, requests);
+		}
+		Instant at = (batchAcceptedAt == null && sliced) ? session.jdbc().now() : batchAcceptedAt;
 		Map<UUID, Answer> answers = new HashMap<>();
 		for (List<JobRequest> slice : slices) {
-			List<Answer> decided = decideSlice(session, slice, waits, at);
+			List<Answer> decided = decideSlice(session, slice, waits && !sliced, at);
 			for (int i = 0; i < slice.size(); i++) {
 				answers.put(slice.get(i).id(), decided.get(i));
 			}

@@ -62,8 +62,8 @@ class SqlFilesIntegrationTests {
 		String code = file.text().replaceAll("--[^\n]*", "").replaceAll("'[^']*'", "''");
 		assertThat(code.replace("collate \"C\"", "")).doesNotContainPattern("[A-Z]");
 		// only a query that locks rows may end with a semicolon
-		assertThat(SqlText.statements(code).stream().limit(code.chars().filter((c) -> c == ';').count()))
-			.allSatisfy((step) -> assertThat(step).contains("for no key update")
+		assertThat(file.statement().steps().stream().limit(code.chars().filter((c) -> c == ';').count()))
+			.allSatisfy((step) -> assertThat(step.text()).contains("for no key update")
 				.doesNotContainPattern("(update|insert into|delete from) workhorse"));
 		assertThat(code.strip()).doesNotEndWith(";");
 		assertThat(file.text().lines()).allSatisfy((line) -> assertThat(line).hasSizeLessThanOrEqualTo(120));
@@ -95,7 +95,7 @@ class SqlFilesIntegrationTests {
 	/** Those that callers send at any time, not only where a key has expired. */
 	static List<SqlFile> ofCallers() {
 		Pattern hot = Pattern.compile(
-				".*/(accept-.*|(lock-and-)?decide-held|commit-checkpoint|replace-waiting|find-holder|emit-event)\\.sql");
+				".*/(accept-.*|(lock-and-)?decide-held|lock-holders|commit-checkpoint|replace-waiting|find-holder|emit-event)\\.sql");
 		return all().stream().filter((file) -> hot.matcher(file.path().toString()).matches()).toList();
 	}
 
