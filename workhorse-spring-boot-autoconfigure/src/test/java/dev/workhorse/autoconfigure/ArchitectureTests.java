@@ -18,9 +18,10 @@ class ArchitectureTests {
 	@ArchTest
 	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
-			.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.handler")))
+			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
+					"dev.workhorse.internal.validation")))
 		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional");
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, and the list of violations with @Valid");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

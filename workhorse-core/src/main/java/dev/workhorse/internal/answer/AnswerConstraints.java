@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.validation.PayloadErrors;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.validation.BindingResult;

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.workhorse.internal.answer.PayloadErrors;
+import dev.workhorse.internal.validation.PayloadErrors;
 
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.Validator;

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.PermanentFailureException;
-import dev.workhorse.internal.answer.PayloadErrors;
+import dev.workhorse.internal.validation.PayloadErrors;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

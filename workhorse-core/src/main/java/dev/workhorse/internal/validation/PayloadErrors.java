@@ -1,4 +1,4 @@
-package dev.workhorse.internal.answer;
+package dev.workhorse.internal.validation;
 
 import java.util.HashMap;
 import java.util.Map;
