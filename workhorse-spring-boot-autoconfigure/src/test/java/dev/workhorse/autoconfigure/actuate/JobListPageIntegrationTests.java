@@ -244,7 +244,7 @@ class JobListPageIntegrationTests {
 		Browser browser = page.open("jobs?tag=customer:gone");
 		browser.awaitText("No jobs found.");
 		browser.click("Erase data…");
-		assertThat(browser.awaitText("Selected:")).contains("cancels 1 job with unfinished work: reminder");
+		assertThat(browser.awaitText("Selected:")).contains("cancels 1 job with unfinished work: welcome");
 		page.confirm("Erase 1 job");
 		assertThat(browser.awaitText("finds no more jobs to erase")).contains("1 job erased.");
 	}
@@ -372,7 +372,7 @@ class JobListPageIntegrationTests {
 				}))
 				.handler(HandlerDefinition
 					.of("sign.up", Object.class,
-							(form, job) -> job.invokeChild("remind", "reminder", "gone@example.org"))
+							(form, job) -> job.invokeChild("remind", "welcome", "gone@example.org"))
 					.retention(new HandlerRetention(Duration.ZERO, null, null)))
 				.handler(HandlerDefinition.of("invoice.send", Object.class, (paid, job) -> {
 					throw new PermanentFailureException("no address");
