@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 import dev.workhorse.Labeled;
@@ -39,6 +40,9 @@ final class PostgresRequests {
 	private static final SqlStatement DECIDE_HELD = SqlStatement.load(PostgresRequests.class, "decide-held.sql");
 
 	private static final SqlStatement DECIDE_MANY_HELD = DECIDE_HELD.plannedAnew();
+
+	private static final SqlStatement LOCK_AND_REPLACE_WAITING = SqlStatement.load(PostgresRequests.class,
+			"lock-and-replace-waiting.sql");
 
 	private static final SqlStatement LOCK_HOLDERS = SqlStatement.load(PostgresRequests.class, "lock-holders.sql");
 
@@ -151,9 +155,19 @@ final class PostgresRequests {
 	 * @return the answer, or {@code null} if there is no such job
 	 */
 	@Nullable Answer replaceWaiting(Session session, JobRequest request) {
-		return DataAccessUtils.singleResult(session.jdbc()
-			.query(REPLACE_WAITING, bounded(RequestColumn.parameters(request), session), (row, index) -> Answer
-				.of(new Decision(RequestOutcome.REPLACED, row.getObject("id", UUID.class), dueMillis(row)))));
+		MapSqlParameterSource values = bounded(RequestColumn.parameters(request), session);
+		List<Optional<Answer>> rows = session.jdbc().query(REPLACE_WAITING, values, PostgresRequests::replacement);
+		if (rows.contains(Optional.empty())) {
+			// Only a busy job is worth a statement that waits.
+			rows = session.jdbc().query(LOCK_AND_REPLACE_WAITING, values, PostgresRequests::replacement);
+		}
+		return rows.stream().flatMap(Optional::stream).findFirst().orElse(null);
+	}
+
+	private static Optional<Answer> replacement(ResultSet row, int index) throws SQLException {
+		UUID jobId = row.getObject("id", UUID.class);
+		return (jobId != null) ? Optional.of(Answer.of(new Decision(RequestOutcome.REPLACED, jobId, dueMillis(row))))
+				: Optional.empty();
 	}
 
 	/**

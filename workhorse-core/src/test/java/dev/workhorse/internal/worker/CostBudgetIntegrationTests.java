@@ -107,11 +107,10 @@ class CostBudgetIntegrationTests {
 				4, 0);
 	}
 
-	// The first statement only waits for the job. Both share a round trip.
 	@Test
 	void replacement() {
-		ofEach(() -> workhorse.conductor().invoke("cost", PAYLOAD, InvokeOptions.dedupeKey("waiting"))).assertWithin(2,
-				20, 260);
+		ofEach(() -> workhorse.conductor().invoke("cost", PAYLOAD, InvokeOptions.dedupeKey("waiting"))).assertWithin(1,
+				16, 260);
 	}
 
 	@Test
