@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What a diagnosis says that a job waits for.
+ * Tests the reason for a wait that a diagnosis gives in each state.
  */
 class DiagnosisByStateIntegrationTests {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of a dependent that is added after a job.
+ * Tests the fate of a dependent that is added after a job in each state.
  */
 class LinksByStateIntegrationTests {
 

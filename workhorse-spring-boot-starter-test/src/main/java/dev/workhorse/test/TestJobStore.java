@@ -54,7 +54,7 @@ final class TestJobStore implements DisposableBean {
 			""".formatted(OwnSchema.PREFIX);
 
 	/**
-	 * What the application has written at its start stays. Origins come last, because
+	 * Rows that the application wrote at its start stay. Origins come last, because
 	 * deleting an event can add some.
 	 */
 	private static final String FIND_TABLES = """

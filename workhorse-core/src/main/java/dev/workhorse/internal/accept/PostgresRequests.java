@@ -192,16 +192,10 @@ final class PostgresRequests {
 	private List<Answer> decideHeld(Session session, List<JobRequest> requests, boolean waits,
 			@Nullable Instant batchAcceptedAt) {
 		List<List<JobRequest>> slices = RequestSlices.of(requests);
-		boolean sliced = slices.size() > 1;
-		if (waits && sliced) {
-			// before any slice changes a holder, for which an insert of its key would
-			// wait
-			lockHolders(session, requests);
-		}
-		Instant at = (batchAcceptedAt == null && sliced) ? session.jdbc().now() : batchAcceptedAt;
+		Instant at = (batchAcceptedAt == null && slices.size() > 1) ? session.jdbc().now() : batchAcceptedAt;
 		Map<UUID, Answer> answers = new HashMap<>();
 		for (List<JobRequest> slice : slices) {
-			List<Answer> decided = decideSlice(session, slice, waits && !sliced, at);
+			List<Answer> decided = decideSlice(session, slice, waits, at);
 			for (int i = 0; i < slice.size(); i++) {
 				answers.put(slice.get(i).id(), decided.get(i));
 			}

@@ -26,8 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * What the count of an erasure says about keys, and what may change before it is
- * confirmed.
+ * Tests the keys that an erasure counts, and jobs that change before its confirmation.
  */
 class ErasureCountIntegrationTests extends AbstractStoreTests {
 
