@@ -39,6 +39,9 @@ final class BulkTraffic implements Traffic {
 			where type = ? and state = 'cancelled' and not 'wrong' = any (tags)
 			""";
 
+	/**
+	 * A fault can leave the actions of other traffic behind, which give other reasons.
+	 */
 	private static final String MISCOUNTED = """
 			select format('%s %s: %s of %s applied, %s skipped, %s audited', kind, id, applied, total, skipped, audited)
 			from workhorse.bulk_action as action,
@@ -46,7 +49,7 @@ final class BulkTraffic implements Traffic {
 			    select count(*) as audited from workhorse.job_event where details ->> 'reason' = action.id::text
 			  ) as events
 			where total <> applied + skipped + (select count(*) from workhorse.bulk_action_job where action_id = action.id)
-			  or (kind not in ('cancel', 'erase') and audited <> applied)
+			  or (kind in ('run-now', 'reschedule') and audited <> applied)
 			""";
 
 	@Override
