@@ -7,6 +7,7 @@
 -- locked. A run that changed after the statement began is left for the next claim. ordered tells whether a job holds
 -- its concurrency key until it ends; null changes nothing.
 -- Returns what a worker needs to begin. A payload above :longest_payload is null, and is read when the attempt begins.
+-- standalone means that no other job or request is known to depend on when the job ends.
 -- The statement continues with further columns to return.
 update workhorse.job_run
 set state = 'running',
@@ -24,7 +25,7 @@ set state = 'running',
 from claiming
 cross join lateral (
   select
-    job.parent_id, job.depth, job.options, job.event, job.occurrence, job.trace_context,
+    job.parent_id, job.depth, job.options, job.event, job.occurrence, job.trace_context, job.key_mode,
     case when pg_column_size(job.payload) <= :longest_payload then cast(job.payload as text) end as payload
   from workhorse.job
   where job.id = claiming.job_id
@@ -42,4 +43,6 @@ returning
   cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
   cast(job.event ->> 'emittedAt' as timestamptz) as event_at,
   ceil(date_part('epoch', cast(job.options ->> 'deadline' as timestamptz) - job_run.started_at) * 1000) as deadline_ms,
-  date_part('epoch', job_run.started_at - job_run.run_at) * 1000 as overdue_ms
+  date_part('epoch', job_run.started_at - job_run.run_at) * 1000 as overdue_ms,
+  not job_run.watched and job_run.next_id is null and job.parent_id is null and job.occurrence is null
+    and coalesce(job.key_mode, 'idempotency') = 'idempotency' as standalone

@@ -47,7 +47,7 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 						? new EventMetadata(event, row.getString("event_name"), SqlValues.instant(row, "event_at"))
 						: null,
 				OccurrenceText.read(row.getString("occurrence")), row.getString("trace_context"),
-				Duration.ofMillis(Math.max(0, row.getLong("overdue_ms"))));
+				Duration.ofMillis(Math.max(0, row.getLong("overdue_ms"))), row.getBoolean("standalone"));
 		return new ClaimedJob(Lease.of(row, 0), queue, row.getString("type"), row.getInt("attempt"),
 				row.getInt("crashes"), row.getString("payload"), RunOptions.parse(row.getString("options")),
 				untilDeadline, origin, null);
@@ -91,9 +91,11 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 	 * @param traceContext the context of the trace of its request as JSON text,
 	 * {@code null} for none
 	 * @param overdue how long it had been due at the claim
+	 * @param standalone whether, at the claim, no other job or request was known to
+	 * depend on when it ends
 	 */
 	public record Origin(boolean resumed, @Nullable UUID parentId, int depth, @Nullable EventMetadata event,
-			@Nullable Occurrence occurrence, @Nullable String traceContext, Duration overdue) {
+			@Nullable Occurrence occurrence, @Nullable String traceContext, Duration overdue, boolean standalone) {
 
 	}
 

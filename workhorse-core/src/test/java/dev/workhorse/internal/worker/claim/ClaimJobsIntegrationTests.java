@@ -126,6 +126,21 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		assertThat(claim().run().column("last_run_at")).containsExactlyInAnyOrder(null, at(-1));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			watched = false             | key_mode = null               | true
+			watched = false             | key_mode = 'idempotency'      | true
+			watched = false             | key_mode = 'dedupe'           | false
+			watched = true              | key_mode = null               | false
+			next_id = gen_random_uuid() | key_mode = null               | false
+			watched = false             | parent_id = gen_random_uuid() | false
+			watched = false             | occurrence = '{}'             | false
+			""")
+	void jobIsStandaloneUnlessOthersDependOnWhenItEnds(String run, String job, boolean standalone) {
+		setJob(job(run), job);
+		assertThat(claim().run().value("standalone")).isEqualTo(standalone);
+	}
+
 	private Call claim() {
 		return statement("worker/claim/claim-jobs").with("queue", "q")
 			.with("types", List.of("work", "once"))
