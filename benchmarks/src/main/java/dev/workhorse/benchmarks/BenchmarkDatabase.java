@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariConfig;
@@ -108,9 +107,18 @@ final class BenchmarkDatabase implements AutoCloseable {
 	 * Start to measure the processor time of this server, and of no other.
 	 */
 	Supplier<Duration> serverTimeFromNow() {
-		Long session = this.jdbc.queryForObject("select pg_backend_pid()", Long.class);
-		return ProcessorTime.ofServerFromNow(
-				ProcessHandle.of(Objects.requireNonNull(session)).flatMap(ProcessHandle::parent).orElseThrow());
+		return ProcessorTime.ofServerFromNow(this.jdbc);
+	}
+
+	/**
+	 * Vacuum as autovacuum does for tables in use: in one process, and keeping their
+	 * pages.
+	 * @return the server's processor time for that
+	 */
+	Duration vacuum(String tables) {
+		Supplier<Duration> time = serverTimeFromNow();
+		this.jdbc.execute("vacuum (parallel 0, truncate false) " + tables);
+		return time.get();
 	}
 
 	JdbcTemplate jdbc() {

@@ -9,6 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntSupplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs cases in turn, round after round, so that a noisy minute hits all of them alike,
  * and compares each with others of the same round.
@@ -53,6 +55,14 @@ final class Comparison {
 	 */
 	Comparison add(String name, int threads, Work work, Runnable before) {
 		return add(new Case(name, threads, List.of(), work, before));
+	}
+
+	/**
+	 * Show only the ratios of the last case, because another workload has its figures.
+	 */
+	Comparison figuresIn(String workload) {
+		this.cases.get(this.cases.size() - 1).figuresIn = workload;
+		return this;
 	}
 
 	private Comparison add(Case added) {
@@ -118,8 +128,10 @@ final class Comparison {
 				"| what | threads | a second | ratio | WAL bytes | statements | round trips |\n")
 			.append("|---|---|---|---|---|---|---|\n");
 		for (Case measured : this.cases) {
+			String elsewhere = measured.figuresIn;
 			table.append("| %s | %d | %s | %s | %s |%n".formatted(measured.name, measured.threads,
-					measured.rates.spread(), ratios(measured), measured.used.perEach(measured.decisions)));
+					(elsewhere != null) ? "see [%1$s](#%1$s)".formatted(elsewhere) : measured.rates.spread(),
+					ratios(measured), (elsewhere != null) ? " |  | " : measured.used.perEach(measured.decisions)));
 		}
 		return table.toString();
 	}
@@ -139,6 +151,7 @@ final class Comparison {
 	Chart chart(String title) {
 		return Chart.bars(title,
 				this.cases.stream()
+					.filter((measured) -> measured.figuresIn == null)
 					.map((measured) -> new Chart.Bar(measured.name + ", threads: " + measured.threads,
 							measured.rates.median(), !measured.against.isEmpty()))
 					.toList());
@@ -158,6 +171,8 @@ final class Comparison {
 		private final Work work;
 
 		private final Runnable before;
+
+		private @Nullable String figuresIn;
 
 		private Figures rates = new Figures();
 

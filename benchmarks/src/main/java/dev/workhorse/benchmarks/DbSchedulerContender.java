@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
+import javax.sql.DataSource;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.SchedulerClient;
@@ -26,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /**
  * db-scheduler.
  */
-final class DbSchedulerContender implements Contender {
+final class DbSchedulerContender implements SteadyContender {
 
 	private static final Resource TABLE = new ClassPathResource("db-scheduler.sql", DbSchedulerContender.class);
 
@@ -43,7 +46,7 @@ final class DbSchedulerContender implements Contender {
 
 	private final BenchmarkDatabase database;
 
-	private final Duration poll;
+	private Duration poll;
 
 	private final SchedulerClient client;
 
@@ -65,6 +68,11 @@ final class DbSchedulerContender implements Contender {
 
 	private @Nullable Scheduler scheduler;
 
+	private @Nullable Orders orders;
+
+	/** Joins the transactions of the running node, as the starter's data source does. */
+	private @Nullable SchedulerClient joining;
+
 	DbSchedulerContender(BenchmarkDatabase database) {
 		this(database, POLL);
 	}
@@ -73,9 +81,20 @@ final class DbSchedulerContender implements Contender {
 		this.poll = poll;
 		this.database = database;
 		new ResourceDatabasePopulator(TABLE).execute(Objects.requireNonNull(database.jdbc().getDataSource()));
-		this.client = SchedulerClient.Builder.create(database.pool(WORKERS), List.of(this.task, this.recurring))
+		this.client = client(database.pool(WORKERS));
+	}
+
+	private SchedulerClient client(DataSource dataSource) {
+		return SchedulerClient.Builder.create(dataSource, List.of(this.task, this.recurring))
 			.serializer(new JacksonSerializer())
 			.build();
+	}
+
+	/**
+	 * Use another interval from the next start on.
+	 */
+	void pollEvery(Duration interval) {
+		this.poll = interval;
 	}
 
 	@Override
@@ -98,6 +117,23 @@ final class DbSchedulerContender implements Contender {
 		Scheduler running = this.scheduler;
 		SchedulerClient through = (running != null) ? running : this.client;
 		through.scheduleIfNotExists(instance(key, payload), Instant.now());
+	}
+
+	/**
+	 * Immediate execution would look for the job before the commit and miss it. So this
+	 * uses a plain client, and wakes the scheduler after the commit.
+	 */
+	@Override
+	public void enqueueInTransaction(String key, Payload payload) {
+		Objects.requireNonNull(this.orders)
+			.place(payload.number(), () -> Objects.requireNonNull(this.joining)
+				.scheduleIfNotExists(instance(key, payload), Instant.now()));
+		Objects.requireNonNull(this.scheduler).triggerCheckForDueExecutions();
+	}
+
+	@Override
+	public void enqueueOnWebNode(String key, Payload payload) {
+		this.client.scheduleIfNotExists(instance(key, payload), Instant.now());
 	}
 
 	@Override
@@ -127,6 +163,8 @@ final class DbSchedulerContender implements Contender {
 		this.handler = handling;
 		HikariDataSource opened = this.database.pool(WORKERS + 4);
 		this.pool = opened;
+		this.orders = new Orders(opened);
+		this.joining = client(new TransactionAwareDataSourceProxy(opened));
 		Scheduler started = Scheduler.create(opened, this.task, this.recurring)
 			.threads(WORKERS)
 			.pollUsingLockAndFetch(LOWER, UPPER)
@@ -154,6 +192,14 @@ final class DbSchedulerContender implements Contender {
 			this.pool.close();
 			this.pool = null;
 		}
+	}
+
+	/**
+	 * It has deleted each job with its result.
+	 */
+	@Override
+	public Duration cleanUp() {
+		return this.database.vacuum("scheduled_tasks");
 	}
 
 	@Override

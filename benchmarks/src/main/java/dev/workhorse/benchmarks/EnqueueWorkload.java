@@ -91,6 +91,9 @@ final class EnqueueWorkload implements Workload {
 					.add(jobRunr.name(), threads, () -> newKey(jobRunr))
 					.add("new key", threads, () -> enqueue(workhorse.queue(), "new-" + number()), INSERT,
 							jobRunr.name());
+				if (RequestsWorkload.NEW_KEY_THREADS.contains(threads)) {
+					comparison.figuresIn("requests");
+				}
 			}
 			inTransaction(comparison, pool, workhorse.queue());
 			repeated(comparison, pool, workhorse.queue());

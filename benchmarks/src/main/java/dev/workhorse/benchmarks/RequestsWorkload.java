@@ -19,6 +19,9 @@ final class RequestsWorkload implements Workload {
 
 	private static final int THREADS = 16;
 
+	/** The numbers of threads at which new keys are measured. */
+	static final List<Integer> NEW_KEY_THREADS = List.of(1, THREADS);
+
 	private static final int BATCH = 1_000;
 
 	/** Far more than a node remembers, so each repeat finds its key unknown. */
@@ -61,7 +64,7 @@ final class RequestsWorkload implements Workload {
 
 	private void newKeys(Comparison comparison, Queue queue, Contender peer) {
 		String theirs = "db-scheduler: new instance";
-		for (int threads : new int[] { 1, THREADS }) {
+		for (int threads : NEW_KEY_THREADS) {
 			comparison.add(theirs, threads, numbered((number) -> enqueue(peer, number)))
 				.add("new key", threads, numbered((number) -> enqueue(queue, number)), theirs);
 		}

@@ -4,43 +4,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-import dev.workhorse.testsupport.Polling;
-
 /**
- * Measures what a job costs the database from its request to its stored result, when jobs
- * arrive one by one at a steady rate.
+ * Measures what a job costs the database from its request to its stored result, and to
+ * its removal, when jobs arrive one by one at a steady rate.
  */
 final class SteadyWorkload implements Workload {
-
-	private static final List<Integer> RATES = List.of(200, 1_000);
-
-	private static final Duration HANDLER = Duration.ofMillis(10);
 
 	/** As Workhorse's default. Both start a job at once without waiting for a poll. */
 	private static final Duration POLL = Duration.ofSeconds(1);
 
-	/** Processor time is counted in ticks, so a measurement needs many jobs. */
-	private static final int LENGTH = 4;
+	/** db-scheduler finds the jobs of another node only by polling. */
+	private static final Duration POLL_FOR_WEB_NODE = Duration.ofMillis(100);
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final List<Load> LOADS = List.of(new Load("200", 200, SteadyContender::enqueue, POLL),
+			new Load("200, in a transaction", 200, SteadyContender::enqueueInTransaction, POLL),
+			new Load("200, from a web node", 200, SteadyContender::enqueueOnWebNode, POLL_FOR_WEB_NODE),
+			new Load("1,000", 1_000, SteadyContender::enqueue, POLL));
 
-	private final AtomicLong numbers = new AtomicLong();
+	private static final String HEADER = """
+			| jobs a second | system | database CPU a job, µs | against db-scheduler | with retention, µs \
+			| against db-scheduler | start delay, p50 ms | p99 ms | WAL bytes | statements | round trips |
+			|---|---|---|---|---|---|---|---|---|---|---|
+			""";
 
-	private final AtomicLong ended = new AtomicLong();
-
-	private final Map<Long, Long> sent = new ConcurrentHashMap<>();
-
-	private final Queue<Double> delays = new ConcurrentLinkedQueue<>();
+	private final SteadyFlow flow = new SteadyFlow();
 
 	@Override
 	public String name() {
@@ -49,94 +39,135 @@ final class SteadyWorkload implements Workload {
 
 	@Override
 	public Section run(BenchmarkDatabase database, Arguments arguments) {
-		Duration length = arguments.each().multipliedBy(LENGTH);
-		List<Row> theirs = RATES.stream().map(Row::new).toList();
-		List<Row> ours = RATES.stream().map(Row::new).toList();
-		try (Contender peer = new DbSchedulerContender(database, POLL);
-				Contender workhorse = new WorkhorseContender(database)) {
+		database.jdbc().execute(Orders.CREATE);
+		try (DbSchedulerContender peer = new DbSchedulerContender(database, POLL);
+				SteadyContender workhorse = new WorkhorseContender(database)) {
+			String settings = "\ndb-scheduler: %s. Beside a web node, it polls every %d ms.\nWorkhorse: %s."
+				.formatted(peer.settings(), POLL_FOR_WEB_NODE.toMillis(), workhorse.settings());
+			Side theirs = new Side(database, peer);
+			Side ours = new Side(database, workhorse);
+			Duration length = arguments.each().multipliedBy(SteadyFlow.LENGTH);
 			for (int round = 0; round < arguments.rounds(); round++) {
-				Duration warmUp = length.multipliedBy((round == 0) ? arguments.warmUp() : 1);
-				round(database, peer, theirs, warmUp, length);
-				round(database, workhorse, ours, warmUp, length);
+				List<Side> turns = (round % 2 == 0) ? List.of(theirs, ours) : List.of(ours, theirs);
+				Duration warmUp = length.dividedBy(2).multipliedBy((round == 0) ? 1 + arguments.warmUp() : 1);
+				turns.forEach(Side::empty);
+				for (Load load : LOADS) {
+					peer.pollEvery(load.peerPoll());
+					turns.forEach((side) -> side.measure(load, warmUp, length));
+				}
+				turns.forEach(Side::cleanUp);
 			}
-			StringBuilder table = new StringBuilder("| jobs a second | system | database CPU a job, µs |"
-					+ " against db-scheduler | start delay, p50 ms | p99 ms | WAL bytes | statements | round trips |\n"
-					+ "|---|---|---|---|---|---|---|---|---|\n");
-			for (int i = 0; i < RATES.size(); i++) {
-				table.append(theirs.get(i).cells(peer, ""))
-					.append(ours.get(i).cells(workhorse, ours.get(i).micros.against(theirs.get(i).micros).ratio()));
-			}
-			return new Section(
-					table + "\ndb-scheduler: %s.\nWorkhorse: %s.".formatted(peer.settings(), workhorse.settings()),
-					null);
+			peer.truncate();
+			database.jdbc().execute("drop table orders");
+			return new Section(table(theirs, ours) + settings, null);
 		}
 	}
 
-	private void round(BenchmarkDatabase database, Contender contender, List<Row> rows, Duration warmUp,
-			Duration length) {
-		contender.truncate();
-		database.checkpoint();
-		contender.start(this::handle, (job) -> this.ended.incrementAndGet());
-		// new connections fill their caches and make their plans
-		send(contender, RATES.get(RATES.size() - 1), warmUp);
-		for (Row row : rows) {
-			this.delays.clear();
-			Usage before = Usage.read(database.jdbc());
-			Supplier<Duration> time = database.serverTimeFromNow();
-			long jobs = send(contender, row.rate, length);
-			row.micros.add(time.get().toNanos() / 1e3 / jobs);
-			row.used = row.used.plus(Usage.read(database.jdbc()).since(before));
-			row.delays.addAll(this.delays);
+	private static String table(Side theirs, Side ours) {
+		StringBuilder table = new StringBuilder(HEADER);
+		for (Load load : LOADS) {
+			Row peer = theirs.row(load);
+			Row own = ours.row(load);
+			table.append(peer.cells(theirs.contender, "", ""))
+				.append(own.cells(ours.contender, own.micros.against(peer.micros).ratio(),
+						own.withRetention.against(peer.withRetention).ratio()));
 		}
-		contender.stop();
-		contender.truncate();
+		return table.toString();
 	}
 
-	private void handle(long number) {
-		this.delays.add((System.nanoTime() - Objects.requireNonNull(this.sent.remove(number))) / 1e6);
-		LockSupport.parkNanos(HANDLER.toNanos());
+	@FunctionalInterface
+	private interface Request {
+
+		void send(SteadyContender contender, String key, Payload payload);
+
+	}
+
+	private record Load(String name, int rate, Request request, Duration peerPoll) {
+
 	}
 
 	/**
-	 * Send jobs for a while, and wait until all have ended.
-	 * @return how many were sent
+	 * One system and its rows.
 	 */
-	private long send(Contender contender, int rate, Duration length) {
-		long first = this.numbers.get();
-		ScheduledExecutorService producers = Producers.start(rate, (ignored) -> {
-			long number = this.numbers.incrementAndGet();
-			this.sent.put(number, System.nanoTime());
-			contender.enqueue("steady-" + number, Payload.small(number));
-		});
-		LockSupport.parkNanos(length.toNanos());
-		producers.shutdown();
-		Polling.await("all jobs have ended")
-			.atMost(PATIENCE)
-			.until(() -> producers.isTerminated() && this.ended.get() == this.numbers.get());
-		return this.numbers.get() - first;
+	private final class Side {
+
+		private final BenchmarkDatabase database;
+
+		private final SteadyContender contender;
+
+		private final List<Row> rows = LOADS.stream().map(Row::new).toList();
+
+		private long finishedJobs;
+
+		private Side(BenchmarkDatabase database, SteadyContender contender) {
+			this.database = database;
+			this.contender = contender;
+		}
+
+		private Row row(Load load) {
+			return this.rows.get(LOADS.indexOf(load));
+		}
+
+		private void empty() {
+			this.contender.truncate();
+			this.database.checkpoint();
+			this.finishedJobs = 0;
+		}
+
+		private void measure(Load load, Duration warmUp, Duration length) {
+			SteadyFlow jobs = SteadyWorkload.this.flow;
+			BiConsumer<String, Payload> enqueue = (key, payload) -> load.request().send(this.contender, key, payload);
+			this.contender.start(jobs::handle, (job) -> jobs.countEnd());
+			this.finishedJobs += jobs.warmUp(enqueue, warmUp);
+			Usage before = Usage.read(this.database.jdbc());
+			Supplier<Duration> time = this.database.serverTimeFromNow();
+			List<Double> delays = jobs.send(enqueue, load.rate(), length);
+			row(load).add(delays, time.get(), Usage.read(this.database.jdbc()).since(before));
+			this.finishedJobs += delays.size();
+			this.contender.stop();
+		}
+
+		/**
+		 * The rows share one clean-up, because a real one also spreads its fixed cost
+		 * over thousands of jobs.
+		 */
+		private void cleanUp() {
+			double micros = this.contender.cleanUp().toNanos() / 1e3 / this.finishedJobs;
+			this.rows.forEach((row) -> row.withRetention.add(row.micros.last() + micros));
+		}
+
 	}
 
 	/**
-	 * The figures of one system at one rate.
+	 * The figures of one system under one load.
 	 */
 	private static final class Row {
 
-		private final int rate;
+		private final Load load;
 
 		private final Figures micros = new Figures();
+
+		private final Figures withRetention = new Figures();
 
 		private final List<Double> delays = new ArrayList<>();
 
 		private Usage used = Usage.NONE;
 
-		private Row(int rate) {
-			this.rate = rate;
+		private Row(Load load) {
+			this.load = load;
 		}
 
-		private String cells(Contender contender, String ratio) {
-			return String.format(Locale.ROOT, "| %,d | %s | %s | %s | %.1f | %.1f | %s |%n", this.rate,
-					contender.name(), this.micros.spread(), ratio, Figures.percentile(this.delays, 0.5),
-					Figures.percentile(this.delays, 0.99), this.used.perEach(this.delays.size()));
+		private void add(List<Double> startDelays, Duration time, Usage usage) {
+			this.micros.add(time.toNanos() / 1e3 / startDelays.size());
+			this.used = this.used.plus(usage);
+			this.delays.addAll(startDelays);
+		}
+
+		private String cells(Contender contender, String ratio, String ratioWithRetention) {
+			return String.format(Locale.ROOT, "| %s | %s | %s | %s | %s | %s | %.1f | %.1f | %s |%n", this.load.name(),
+					contender.name(), this.micros.spread(), ratio, this.withRetention.spread(), ratioWithRetention,
+					Figures.percentile(this.delays, 0.5), Figures.percentile(this.delays, 0.99),
+					this.used.perEach(this.delays.size()));
 		}
 
 	}

@@ -57,12 +57,13 @@ final class StoresWorkload implements Workload {
 		many.stop(Duration.ZERO);
 		stores.drop(database.jdbc());
 		return new Section(String.format(Locale.ROOT, """
-				| %d stores in one database | measured | target |
-				|---|---|---|
-				| threads, connections | %s | as with 5 stores: %s |
-				| idle statements a second, between clean-ups | %.1f | at most 20 |
-				| ms from enqueue to start in an idle store: median, p95, max | %.1f, %.1f, %.1f | at most 50 |
-				| rate against a single store | %s | at least 0.7 |
+				| %d stores in one database | measured |
+				|---|---|
+				| threads, connections | %s |
+				| the same with 5 stores | %s |
+				| idle statements a second, between clean-ups | %.1f |
+				| ms from enqueue to start in an idle store: median, p95, max | %.1f, %.1f, %.1f |
+				| rate against a single store | %s |
 				""", stores.all().size(), ofMany, ofFew, idle, Figures.percentile(latencies, 0.5),
 				Figures.percentile(latencies, 0.95), Figures.percentile(latencies, 1), rate), null);
 	}

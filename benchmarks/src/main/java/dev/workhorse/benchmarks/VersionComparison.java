@@ -27,8 +27,8 @@ final class VersionComparison {
 					Stream.of(ownPath.split(File.pathSeparator)).filter((entry) -> !entry.contains("workhorse-core")))
 			.collect(Collectors.joining(File.pathSeparator));
 		try (BenchmarkDatabase server = new BenchmarkDatabase();
-				Version other = new Version(otherPath, server.emptyDatabase(), arguments.jobs(JOBS));
-				Version own = new Version(ownPath, server.emptyDatabase(), arguments.jobs(JOBS))) {
+				Version other = new Version(otherPath, server.emptyDatabase(), arguments);
+				Version own = new Version(ownPath, server.emptyDatabase(), arguments)) {
 			server.warmLog();
 			StringBuilder table = new StringBuilder(
 					"| case | `%s`, a second | working tree, a second | ratio |%n|---|---|---|---|%n"
@@ -36,6 +36,8 @@ final class VersionComparison {
 			for (String name : (arguments.only().isEmpty()) ? VersionNode.CASES : arguments.only()) {
 				table.append(compare(name, other, own, arguments));
 			}
+			table.append(
+					"\nThe `steady` cases count jobs per second of the server's CPU time. A ratio above 1 always favours the working tree.\n");
 			System.out.println(table);
 			new Report(arguments.report()).write("against",
 					new Section(table + "\n" + arguments.method(server.facts()), null));
@@ -74,10 +76,10 @@ final class VersionComparison {
 
 		private final Process process;
 
-		Version(String classPath, String url, int jobs) throws IOException {
+		Version(String classPath, String url, Arguments arguments) throws IOException {
 			String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 			this.process = new ProcessBuilder(java, "-Xmx1g", "-cp", classPath, VersionNode.class.getName(), url,
-					Integer.toString(jobs))
+					Integer.toString(arguments.jobs(JOBS)), arguments.each().toString())
 				.redirectError(Redirect.INHERIT)
 				.start();
 		}

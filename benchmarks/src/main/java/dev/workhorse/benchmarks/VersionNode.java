@@ -34,7 +34,8 @@ public final class VersionNode {
 	static final String ANSWER = "rate ";
 
 	static final List<String> CASES = List.of("new-key", "repeat", "replace", "run", "transactional",
-			"total-concurrency", "concurrency-per-key", "ordered", "rate-limit", "rate-limit-per-key");
+			"total-concurrency", "concurrency-per-key", "ordered", "rate-limit", "rate-limit-per-key", "chain",
+			"steady", "steady-in-transaction", "steady-1000");
 
 	private static final String QUEUE = JobOptions.DEFAULT_QUEUE;
 
@@ -54,24 +55,28 @@ public final class VersionNode {
 
 	private final int jobs;
 
+	private final SteadyCase steady;
+
 	/** A key of an earlier round would be looked up first. */
 	private int lastKey;
 
 	private volatile CountDownLatch calls = new CountDownLatch(0);
 
-	private VersionNode(String url, int jobs) {
+	private VersionNode(String url, int jobs, Duration each) {
 		this.jobs = jobs;
+		this.steady = new SteadyCase(this.pool, this.workerPool, each.multipliedBy(SteadyFlow.LENGTH));
 		this.pool.setJdbcUrl(url);
 		this.pool.setMaximumPoolSize(Contender.WORKERS);
 		this.workerPool.setJdbcUrl(url);
 		this.workerPool.setMaximumPoolSize(5);
 		this.workerPool.setConnectionInitSql(BenchmarkDatabase.PLANNER_SETTINGS);
+		this.workerPool.addDataSourceProperty("prepareThreshold", 1);
 		this.caller = Workhorse.builder(this.pool).build();
 		this.caller.prepareSchema();
 	}
 
 	public static void main(String[] args) throws IOException, InterruptedException {
-		VersionNode node = new VersionNode(args[0], Integer.parseInt(args[1]));
+		VersionNode node = new VersionNode(args[0], Integer.parseInt(args[1]), Duration.parse(args[2]));
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String name = input.readLine(); name != null; name = input.readLine()) {
 			System.out.println(ANSWER + node.measure(name));
@@ -98,6 +103,10 @@ public final class VersionNode {
 			case "rate-limit" -> run(node.limitRate(QUEUE, UNREACHED_RATE, Duration.ofSeconds(1)), this.jobs, true);
 			case "rate-limit-per-key" ->
 				run(node.limitRatePerKey(QUEUE, UNREACHED_RATE, Duration.ofSeconds(1)), this.jobs, true);
+			case "chain" -> chain(this.jobs / 50);
+			case "steady" -> this.steady.alone(200);
+			case "steady-in-transaction" -> this.steady.inTransaction(200);
+			case "steady-1000" -> this.steady.alone(1_000);
 			default -> throw new IllegalArgumentException("No case is called " + name + "; there are " + CASES);
 		};
 	}
@@ -125,6 +134,17 @@ public final class VersionNode {
 		long start = System.nanoTime();
 		IntStream.range(0, requests).forEach(request);
 		return requests * 1e9 / (System.nanoTime() - start);
+	}
+
+	private double chain(int length) {
+		this.jdbc.execute(BenchmarkDatabase.TRUNCATE);
+		try (WorkflowContender workflows = new WorkhorseWorkflows(this.pool, this.workerPool)) {
+			// emptying the tables has discarded the plans
+			workflows.chain(length / 4 + 1);
+			long start = System.nanoTime();
+			workflows.chain(length);
+			return length * 1e9 / (System.nanoTime() - start);
+		}
 	}
 
 	private double run(WorkhorseBuilder builder, int number, boolean keyed) throws InterruptedException {

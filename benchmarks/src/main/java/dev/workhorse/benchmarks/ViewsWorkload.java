@@ -28,8 +28,6 @@ final class ViewsWorkload implements Workload {
 
 	private static final int PAGE = 50;
 
-	private static final double BUDGET_MILLIS = 1_000;
-
 	@Override
 	public String name() {
 		return "views";
@@ -47,7 +45,7 @@ final class ViewsWorkload implements Workload {
 				database.jdbc().queryForObject("select id from workhorse.job order by id limit 1", UUID.class));
 		Jobs jobs = Workhorse.builder(database.pool(2)).build().jobs();
 		StringBuilder report = new StringBuilder(
-				"| view of %s jobs | ms | always within a second |\n|---|---|---|\n".formatted(Figures.number(count)));
+				"| view of %s jobs | ms |\n|---|---|\n".formatted(Figures.number(count)));
 		views(jobs, parent).forEach((name, view) -> report.append(row(name, view, arguments.rounds())));
 		report.append("\n| whole task | ms |\n|---|---|\n");
 		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
@@ -109,13 +107,10 @@ final class ViewsWorkload implements Workload {
 
 	private static String row(String name, Runnable view, int rounds) {
 		Figures times = new Figures();
-		boolean withinBudget = true;
 		for (int round = 0; round < rounds; round++) {
-			double millis = millis(view);
-			times.add(millis);
-			withinBudget &= millis <= BUDGET_MILLIS;
+			times.add(millis(view));
 		}
-		return "| %s | %s | %s |\n".formatted(name, times.spread(), (withinBudget) ? "yes" : "**no**");
+		return "| %s | %s |\n".formatted(name, times.spread());
 	}
 
 	private static String task(String name, double millis) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Workhorse as the starter sets it up.
  */
-final class WorkhorseContender implements Contender {
+final class WorkhorseContender implements SteadyContender {
 
 	static final String TYPE = "benchmark";
 
@@ -47,6 +47,8 @@ final class WorkhorseContender implements Contender {
 
 	private @Nullable Workhorse node;
 
+	private @Nullable Orders orders;
+
 	private Consumer<Duration> late = (lateness) -> {
 	};
 
@@ -58,7 +60,10 @@ final class WorkhorseContender implements Contender {
 		this.database = database;
 		this.settings = settings;
 		this.acceptingPool = database.pool(WORKERS);
-		this.accepting = Workhorse.builder(this.acceptingPool).workerEnabled(false).build();
+		this.accepting = Workhorse.builder(this.acceptingPool)
+			.workerEnabled(false)
+			.maintenanceInterval(Duration.ofDays(1))
+			.build();
 		this.accepting.start();
 	}
 
@@ -109,6 +114,16 @@ final class WorkhorseContender implements Contender {
 	}
 
 	@Override
+	public void enqueueInTransaction(String key, Payload payload) {
+		Objects.requireNonNull(this.orders).place(payload.number(), () -> enqueue(key, payload));
+	}
+
+	@Override
+	public void enqueueOnWebNode(String key, Payload payload) {
+		this.accepting.queue().enqueue(TYPE, payload, EnqueueOptions.idempotencyKey(key));
+	}
+
+	@Override
 	public void enqueueAll(List<Payload> payloads) {
 		for (int first = 0; first < payloads.size(); first += BATCH) {
 			List<EnqueueRequest> requests = new ArrayList<>(BATCH);
@@ -132,6 +147,7 @@ final class WorkhorseContender implements Contender {
 		HikariDataSource pool = this.database.pool(WORKERS);
 		HikariDataSource workerPool = this.database.workerPool();
 		this.pools.addAll(List.of(pool, workerPool));
+		this.orders = new Orders(pool, Workhorse.transactionListener());
 		Workhorse started = this.settings
 			.apply(Workhorse.builder(pool).workerDataSource(workerPool).workOn(JobOptions.DEFAULT_QUEUE, WORKERS))
 			.maintenanceInterval(Duration.ofDays(1))
@@ -170,6 +186,12 @@ final class WorkhorseContender implements Contender {
 		stop();
 		this.accepting.stop(Duration.ofSeconds(1));
 		this.acceptingPool.close();
+	}
+
+	@Override
+	public Duration cleanUp() {
+		return Retention.removeAll(this.database)
+			.plus(this.database.vacuum("workhorse.job, workhorse.job_run, workhorse.job_outcome"));
 	}
 
 	@Override

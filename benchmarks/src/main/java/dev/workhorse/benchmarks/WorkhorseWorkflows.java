@@ -27,10 +27,13 @@ final class WorkhorseWorkflows implements WorkflowContender {
 	private final TransactionTemplate transaction;
 
 	WorkhorseWorkflows(BenchmarkDatabase database) {
-		DataSource pool = database.pool(Contender.WORKERS);
+		this(database.pool(Contender.WORKERS), database.workerPool());
+	}
+
+	WorkhorseWorkflows(DataSource pool, DataSource workerPool) {
 		this.transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
 		this.node = Workhorse.builder(pool)
-			.workerDataSource(database.workerPool())
+			.workerDataSource(workerPool)
 			.workOn(JobOptions.DEFAULT_QUEUE, Contender.WORKERS)
 			.handler(HandlerDefinition.of("task", Integer.class, (number, job) -> number))
 			.handler(HandlerDefinition.of("steps", Integer.class, (count, job) -> {

@@ -23,10 +23,11 @@ class BenchmarksIntegrationTests {
 				"--warm-up", "1", "--rounds", "1", "--millis", "30", "--scale", "0.01", "--report", report.toString()));
 		assertThat(report).content()
 			.contains("<!-- benchmark: enqueue -->", "| new key | 16 |", "of db-scheduler",
-					"| repeat of a key that another node accepted | 16 |", "| 200 | Workhorse |", "of JobRunr",
-					"| replacement by debounce |", "<!-- benchmark: events -->",
-					"of a row and an event, Spring Modulith", "<!-- benchmark: old-transaction -->",
-					"1,000 jobs, all of them", "<!-- benchmark: idle -->");
+					"| repeat of a key that another node accepted | 16 |", "| 200 | Workhorse |",
+					"| 200, in a transaction | Workhorse |", "| 200, from a web node | db-scheduler |",
+					"| new key | 16 | see [requests](#requests) |", "of JobRunr", "| replacement by debounce |",
+					"<!-- benchmark: events -->", "of a row and an event, Spring Modulith",
+					"<!-- benchmark: old-transaction -->", "1,000 jobs, all of them", "<!-- benchmark: idle -->");
 		assertThat(directory.resolve("images/performance-enqueue.svg")).exists();
 	}
 

@@ -1,0 +1,77 @@
+package dev.workhorse.benchmarks;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+
+import dev.workhorse.testsupport.Polling;
+
+/**
+ * Jobs with new keys that arrive one by one, and their handler.
+ */
+final class SteadyFlow {
+
+	/**
+	 * How many times {@code --millis} a flow lasts, so that a slow one has enough jobs.
+	 */
+	static final int LENGTH = 4;
+
+	private static final int WARM_UP_RATE = 1_000;
+
+	private static final Duration HANDLER = Duration.ofMillis(10);
+
+	private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+	private final AtomicLong numbers = new AtomicLong();
+
+	private final AtomicLong ended = new AtomicLong();
+
+	private final Map<Long, Long> sent = new ConcurrentHashMap<>();
+
+	private final Queue<Double> delays = new ConcurrentLinkedQueue<>();
+
+	void handle(long number) {
+		this.delays.add((System.nanoTime() - Objects.requireNonNull(this.sent.remove(number))) / 1e6);
+		LockSupport.parkNanos(HANDLER.toNanos());
+	}
+
+	void countEnd() {
+		this.ended.incrementAndGet();
+	}
+
+	/**
+	 * Let new connections fill their caches and make their plans.
+	 * @return how many jobs that took
+	 */
+	int warmUp(BiConsumer<String, Payload> enqueue, Duration length) {
+		return send(enqueue, WARM_UP_RATE, length).size();
+	}
+
+	/**
+	 * Send jobs for a while, and wait until all have ended.
+	 * @return the start delay of each job in milliseconds
+	 */
+	List<Double> send(BiConsumer<String, Payload> enqueue, int rate, Duration length) {
+		this.delays.clear();
+		ScheduledExecutorService producers = Producers.start(rate, (ignored) -> {
+			long number = this.numbers.incrementAndGet();
+			this.sent.put(number, System.nanoTime());
+			enqueue.accept("steady-" + number, Payload.small(number));
+		});
+		LockSupport.parkNanos(length.toNanos());
+		producers.shutdown();
+		Polling.await("all jobs have ended")
+			.atMost(PATIENCE)
+			.until(() -> producers.isTerminated() && this.ended.get() == this.numbers.get());
+		return List.copyOf(this.delays);
+	}
+
+}
