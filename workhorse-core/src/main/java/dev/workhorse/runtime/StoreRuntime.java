@@ -172,7 +172,7 @@ final class StoreRuntime {
 		this.activity = new PostgresActivity(workerJdbc, transaction);
 		List<WorkhorseListener> told = new ArrayList<>(configuration.listenersOf(declared));
 		told.add(this.activity);
-		this.awaited = new AwaitedJobs(workerJdbc);
+		this.awaited = new AwaitedJobs(workerJdbc, this.wakeUps);
 		told.add(this.awaited);
 		Listeners listeners = new Listeners(told);
 		this.schema = new JobSchema(new OwnConnections(database.dataSource), schema,
@@ -233,7 +233,7 @@ final class StoreRuntime {
 			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
 					occurrences, listeners);
 			return new WorkerPool(node,
-					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners,
+					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners, this.awaited::isAwaited,
 							List.of(this.maintenance, this.activity, database.notifications,
 									database.notifications.notifier())),
 					new HandlerSupport(transactions, codec, durable,

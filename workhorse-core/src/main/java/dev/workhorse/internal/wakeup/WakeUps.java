@@ -177,6 +177,12 @@ public final class WakeUps {
 		}
 
 		/**
+		 * A caller on this node has begun to wait for the result of a job.
+		 */
+		default void onAwaited(UUID jobId) {
+		}
+
+		/**
 		 * A pause or a breaker has changed. As for a signal, the promoters of all nodes
 		 * must look.
 		 */

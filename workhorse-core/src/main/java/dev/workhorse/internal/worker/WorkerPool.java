@@ -125,7 +125,7 @@ public final class WorkerPool {
 		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners);
 		this.progress = new ProgressWriter(jdbc, this.held);
 		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress, settings.maxPostponement());
-		this.recorder = new ResultRecorder(attempts, this.held, listeners);
+		this.recorder = new ResultRecorder(attempts, this.held, listeners, store.awaited());
 		PostgresAttempts withinTransactions = new PostgresAttempts(transactions.jobStore().jdbc(), this.progress,
 				settings.maxPostponement());
 		if (handlers.values().stream().anyMatch((handler) -> handler.batching() != null)) {
@@ -162,7 +162,7 @@ public final class WorkerPool {
 		this.manualRuns = new ManualRuns(node, claims, pauses, runner,
 				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
 		this.woken = new ArrayList<>(this.dispatchers.values());
-		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds));
+		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
 		List<Loop> loops = new ArrayList<>(loops());
 		loops.addAll(store.loops());
 		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer());

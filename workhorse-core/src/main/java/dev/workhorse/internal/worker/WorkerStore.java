@@ -1,6 +1,8 @@
 package dev.workhorse.internal.worker;
 
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
@@ -15,8 +17,9 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * @param recurring creates the jobs of recurring jobs
  * @param wakeUps announces new work
  * @param listeners notified of what happens
+ * @param awaited whether a caller on this node waits for the result of a job
  * @param loops the store's loops that do not belong to the worker
  */
 public record WorkerStore(SchemaJdbc jdbc, RecurringDispatcher recurring, WakeUps wakeUps, Listeners listeners,
-		List<Loop> loops) {
+		Predicate<UUID> awaited, List<Loop> loops) {
 }

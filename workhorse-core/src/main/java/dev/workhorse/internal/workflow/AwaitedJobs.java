@@ -19,6 +19,7 @@ import dev.workhorse.internal.loop.LoopHost;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.WorkhorseListener;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,8 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	private final SchemaJdbc jdbc;
 
+	private final WakeUps wakeUps;
+
 	/** Changed under this object's monitor, which also guards the fields below. */
 	private final Map<UUID, Set<Waiter>> waiters = new ConcurrentHashMap<>();
 
@@ -52,8 +55,9 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	private @Nullable LoopHost host;
 
-	public AwaitedJobs(SchemaJdbc jdbc) {
+	public AwaitedJobs(SchemaJdbc jdbc, WakeUps wakeUps) {
 		this.jdbc = jdbc;
+		this.wakeUps = wakeUps;
 	}
 
 	/**
@@ -88,6 +92,11 @@ public final class AwaitedJobs implements WorkhorseListener {
 	private void add(Waiter waiter) {
 		this.waiters.computeIfAbsent(waiter.jobId, (id) -> new HashSet<>()).add(waiter);
 		this.count++;
+		this.wakeUps.tell((listener) -> listener.onAwaited(waiter.jobId));
+	}
+
+	public boolean isAwaited(UUID jobId) {
+		return this.waiters.containsKey(jobId);
 	}
 
 	private synchronized void remove(Waiter waiter) {
@@ -102,7 +111,7 @@ public final class AwaitedJobs implements WorkhorseListener {
 
 	@Override
 	public void onAttemptEnd(AttemptEnded ended) {
-		if (this.waiters.containsKey(ended.jobId())) {
+		if (isAwaited(ended.jobId())) {
 			readSoon(ended.jobId());
 		}
 	}

@@ -57,6 +57,9 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	 */
 	protected final List<String> told = new CopyOnWriteArrayList<>();
 
+	/** The jobs that callers wait for. */
+	protected final List<UUID> awaited = new CopyOnWriteArrayList<>();
+
 	protected SchemaJdbc jdbc;
 
 	protected WakeUps wakeUps;
@@ -83,6 +86,7 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	@BeforeEach
 	void wire() {
 		this.told.clear();
+		this.awaited.clear();
 		this.handlers.clear();
 		handle(work((payload, job) -> payload));
 		Spy spy = new Spy();
@@ -93,7 +97,7 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 		this.held = new HeldAttempts(LEASE, this.wakeUps, this.listeners);
 		this.progress = new ProgressWriter(this.jdbc, this.held);
 		this.attempts = new PostgresAttempts(this.jdbc, this.progress, PostgresAttempts.DEFAULT_MAX_POSTPONEMENT);
-		this.recorder = new ResultRecorder(this.attempts, this.held, this.listeners);
+		this.recorder = new ResultRecorder(this.attempts, this.held, this.listeners, this.awaited::contains);
 		this.pauses = new QueuePauses(this.jdbc, this.wakeUps, (queue) -> THRESHOLD);
 		// as its dispatcher does: a breaker ignores attempts that are older than itself
 		this.pauses.breaker("q");

@@ -174,7 +174,7 @@ class PoisonIntegrationTests {
 		};
 		Listeners listeners = new Listeners(List.of(listener));
 		ResultRecorder recorder = new ResultRecorder(Attempts.statements(database),
-				new HeldAttempts(Nodes.LEASE, new WakeUps(), listeners), listeners);
+				new HeldAttempts(Nodes.LEASE, new WakeUps(), listeners), listeners, (job) -> false);
 		for (int i = 0; i < 20; i++) {
 			database.queue().enqueue("batch", i, EnqueueOptions.defaults().queue("batch"));
 		}

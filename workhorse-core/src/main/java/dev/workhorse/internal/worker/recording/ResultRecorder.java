@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.AttemptError;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.observation.AttemptOutcome;
@@ -24,10 +27,10 @@ import org.springframework.dao.DataIntegrityViolationException;
 
 /**
  * Records results in batches: while one is on its way the next gathers, so that an idle
- * node records at once and a busy one hundreds at a time. Nothing is dropped while the
- * database is away.
+ * node records at once and a busy one hundreds at a time. In between, a
+ * {@link ResultPace} keeps batches apart. Nothing is dropped while the database is away.
  */
-public final class ResultRecorder extends Loop {
+public final class ResultRecorder extends Loop implements WakeUps.Listener {
 
 	private static final int MOST = 500;
 
@@ -47,6 +50,8 @@ public final class ResultRecorder extends Loop {
 
 	private final Listeners listeners;
 
+	private final ResultPace pace;
+
 	private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
 
 	/** Keeps a batch from being taken while the results of one call are added. */
@@ -56,20 +61,33 @@ public final class ResultRecorder extends Loop {
 
 	private final AtomicLong unrecordedBytes = new AtomicLong();
 
-	public ResultRecorder(PostgresAttempts attempts, HeldAttempts held, Listeners listeners) {
+	/**
+	 * Create a recorder.
+	 * @param awaited whether a caller on this node waits for the result of a job
+	 */
+	public ResultRecorder(PostgresAttempts attempts, HeldAttempts held, Listeners listeners, Predicate<UUID> awaited) {
 		super("result-recorder");
 		this.attempts = attempts;
 		this.held = held;
 		this.listeners = listeners;
+		this.pace = new ResultPace(awaited);
 		held.lingering().onChange(this::wake);
 	}
 
 	public void record(AttemptResult result) {
-		this.unrecorded.incrementAndGet();
+		int count = this.unrecorded.incrementAndGet();
 		Pending pending = new Pending(result, (long) Character.BYTES * result.length());
 		this.unrecordedBytes.addAndGet(pending.bytes());
 		this.waiting.add(pending);
-		wake();
+		// after that, so that a caller who begins to wait is seen, or finds the result
+		wake((isFull()) ? Duration.ZERO : this.pace.delay(result, count));
+	}
+
+	@Override
+	public void onAwaited(UUID jobId) {
+		if (this.waiting.stream().anyMatch((pending) -> pending.result().attempt().jobId().equals(jobId))) {
+			wake();
+		}
 	}
 
 	/**
@@ -117,6 +135,10 @@ public final class ResultRecorder extends Loop {
 			left = takeBatch();
 		}
 		int taken = left.size();
+		boolean tookAll = this.waiting.isEmpty();
+		if (taken > 0) {
+			this.pace.onBatch();
+		}
 		try {
 			record(left.values().stream().map(Pending::result).toList(), left);
 			explain(left);
@@ -126,7 +148,8 @@ public final class ResultRecorder extends Loop {
 			// to be tried again: the database is away, or has locked rows
 			this.waiting.addAll(left.values());
 		}
-		if (this.waiting.isEmpty()) {
+		// results that came meanwhile have woken a running loop for their own time
+		if (this.waiting.isEmpty() || (tookAll && left.isEmpty() && isRunning())) {
 			return UNTIL_WOKEN;
 		}
 		return (left.size() < taken) ? Duration.ZERO : LOCKED_ROW_DELAY;

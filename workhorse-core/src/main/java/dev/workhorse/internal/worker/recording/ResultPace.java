@@ -1,0 +1,60 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.observation.AttemptOutcome;
+
+/**
+ * Decides how long a result may wait for others, so that one statement stores them all.
+ * The wait counts from the previous batch, so an idle node stores each result at once.
+ */
+final class ResultPace {
+
+	private static final Duration INTERVAL = Duration.ofMillis(20);
+
+	/** So many results are worth their statement at once. */
+	private static final int ENOUGH = 64;
+
+	private final Predicate<UUID> awaited;
+
+	private volatile long lastBatchAt = NodeClock.nanos() - INTERVAL.toNanos();
+
+	ResultPace(Predicate<UUID> awaited) {
+		this.awaited = awaited;
+	}
+
+	void onBatch() {
+		this.lastBatchAt = NodeClock.nanos();
+	}
+
+	/**
+	 * How long a result may wait; not positive if it must be stored at once.
+	 * @param unrecorded how many results wait, including this one
+	 */
+	Duration delay(AttemptResult result, int unrecorded) {
+		boolean mayWait = result.outcome() == AttemptOutcome.SUCCEEDED && unrecorded < ENOUGH
+				&& couldRunAgain(result.attempt()) && !holdsUpOthers(result.attempt());
+		return (mayWait) ? INTERVAL.minusNanos(NodeClock.nanos() - this.lastBatchAt) : Duration.ZERO;
+	}
+
+	/**
+	 * If the node dies with the result, any other job could end as failed although its
+	 * work is done.
+	 */
+	private static boolean couldRunAgain(Attempt attempt) {
+		return attempt.attempt() < attempt.maxAttempts() && attempt.job().crashes() + 1 < ClaimedJob.MAX_CRASHES
+				&& attempt.deadline() == null && !attempt.isCancelled();
+	}
+
+	private boolean holdsUpOthers(Attempt attempt) {
+		return !attempt.job().origin().standalone() || attempt.job().limited() != null || attempt.isProbe()
+				|| this.awaited.test(attempt.jobId());
+	}
+
+}
