@@ -235,8 +235,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		boolean needsSlots = false;
+		boolean leftJobs = true;
 		try {
 			Duration untilNext = (this.breaker.isOpen()) ? probe() : claim();
+			leftJobs = this.moreToClaim;
 			// at its own limit, it is woken when one of its jobs ends
 			boolean atOwnLimit = inFlight() >= usableSlots() && this.nodeSlots.free() > 0;
 			needsSlots = this.moreToClaim && !atOwnLimit && !this.runner.isSaturated();
@@ -244,7 +246,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		}
 		finally {
 			this.nodeSlots.endTurn(this, needsSlots);
-			if (this.moreToClaim) {
+			if (leftJobs) {
 				passOn(offer);
 			}
 		}
@@ -276,11 +278,11 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	private Duration claim() {
-		// before it looks for room: a job that ends now is seen, or wakes this loop
-		this.moreToClaim = true;
 		if (this.runner.isSaturated()) {
+			this.moreToClaim = true;
 			return WHILE_SATURATED;
 		}
+		boolean wokenByEnds = this.moreToClaim;
 		int free = freeInTurn();
 		if (free > 0) {
 			long sentAt = NodeClock.nanos();
@@ -295,6 +297,12 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 				return claimed.untilNext();
 			}
 		}
+		this.moreToClaim = true;
+		// after that: a job that has ended meanwhile is seen, or has woken this loop
+		return (!wokenByEnds && free() > 0) ? Duration.ZERO : claimAhead();
+	}
+
+	private Duration claimAhead() {
 		int ahead = this.speed.jobsWithin(WORK_AHEAD, slots(), MAX_AHEAD);
 		int capacity = free() + ahead;
 		// With threads to spare, jobs claimed ahead would begin at once.

@@ -1,17 +1,25 @@
 package dev.workhorse.internal.worker.dispatch;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.JobClaimer;
+import dev.workhorse.internal.worker.claim.PostgresClaims;
 import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.BeforeEach;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,9 +32,13 @@ public abstract class AbstractDispatcherTests extends AbstractPartsTests {
 
 	public OldSnapshot snapshot;
 
+	/** Runs once, just before a dispatcher's next statement reaches the database. */
+	Runnable duringNextClaim;
+
 	@BeforeEach
 	void forgetEarlierLoops() {
 		this.rounds.clear();
+		this.duringNextClaim = null;
 		this.snapshot = new OldSnapshot();
 	}
 
@@ -37,9 +49,26 @@ public abstract class AbstractDispatcherTests extends AbstractPartsTests {
 
 	/** A dispatcher of the queue {@code q} that has not yet learned of overrides. */
 	QueueDispatcher started(QueueSettings settings, QueueSlots slots) {
+		PostgresClaims claims = new PostgresClaims(new SchemaJdbc(interrupted(), "workhorse"), NODE, LEASE, 1_000);
 		return start(new QueueDispatcher("q", settings,
-				(current) -> new JobClaimer("q", current, this.claims, this.handlers, this.snapshot), this.runner,
-				slots, this.pauses));
+				(current) -> new JobClaimer("q", current, claims, this.handlers, this.snapshot), this.runner, slots,
+				this.pauses));
+	}
+
+	private DataSource interrupted() {
+		return new DelegatingDataSource(this.database.dataSource()) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Runnable action = AbstractDispatcherTests.this.duringNextClaim;
+				AbstractDispatcherTests.this.duringNextClaim = null;
+				if (action != null) {
+					action.run();
+				}
+				return super.getConnection();
+			}
+
+		};
 	}
 
 	public QueueDispatcher dispatcher(QueueSettings settings, QueueSlots slots) {

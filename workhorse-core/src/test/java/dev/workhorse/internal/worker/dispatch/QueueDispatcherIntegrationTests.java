@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * When a {@link QueueDispatcher} claims, and when it leaves jobs to others.
@@ -71,6 +72,31 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		step(dispatcher);
 		runNextTask(slots);
 		assertThat(isDue(dispatcher)).isEqualTo(jobs == 2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void endOfAJobDuringAClaimCausesAnotherOnlyIfThatOneIsFull(int jobs) {
+		QueueSlots slots = slots(3);
+		QueueDispatcher dispatcher = dispatcher(3, slots);
+		job();
+		step(dispatcher);
+		jobs(jobs, "priority = 0");
+		this.duringNextClaim = () -> runNextTask(slots);
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isEqualTo(jobs);
+		assertThat(isDue(dispatcher)).isEqualTo(jobs == 2);
+	}
+
+	@Test
+	void offerIsPassedOnIfTheClaimFails() {
+		QueueDispatcher dispatcher = dispatcher(2, slots(2));
+		offer(dispatcher, "q", WORK);
+		this.duringNextClaim = () -> {
+			throw new IllegalStateException("no answer");
+		};
+		assertThatException().isThrownBy(dispatcher::runOnce).withRootCauseInstanceOf(IllegalStateException.class);
+		assertThat(this.told).containsExactly("passed on");
 	}
 
 	@Test
