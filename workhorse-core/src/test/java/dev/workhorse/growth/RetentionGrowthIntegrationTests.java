@@ -1,10 +1,14 @@
 package dev.workhorse.growth;
 
+import java.util.UUID;
+
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,16 +42,65 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
-	void jobsWithoutRelativesCostNoLookupForAnErasure() {
+	void jobThatGoesWhenItsKeyExpiresIsNotUpdated() {
+		seedFinishedJobs(1_500);
+		sql("update workhorse.job set key_expires_at = now()");
+		long updates = updatedRows();
+		assertThat(maintain()).isEqualTo(new Removed(1_500, 1_500));
+		assertThat(updatedRows() - updates).isZero();
+	}
+
+	@Test
+	void jobThatStayedForItsKeyIsNotUpdatedEither() {
+		seedKeptJobs(3_500);
+		sql("update workhorse.job set key_expires_at = now() where payload > '3400'");
+		long updates = updatedRows();
+		assertThat(maintain()).isEqualTo(new Removed(100, 100));
+		assertThat(updatedRows() - updates).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "pass_on_origins", "remember_keys", "bridge_successors" })
+	void jobsWithoutRelativesCostNoLookupEvenIfOthersHaveThem(String function) {
 		seedKeptJobs(1_000);
-		String ids = "array(select id from workhorse.job order by id)";
+		seedJobs("other", 2);
+		sql("update workhorse.job set newer_id = id where type = 'other' and payload = '1'");
+		sql("""
+				update workhorse.job
+				set redrive_of = gen_random_uuid(), redrive_request = uuid_send(id)
+				where type = 'other' and payload = '2'""");
+		String ids = "array(select id from workhorse.job where type = 'kept' order by id)";
 		long listing = blocks(() -> sql("do $$ begin perform " + ids + "; end $$"));
-		assertThat(blocks(() -> sql(
-				"do $$ begin perform workhorse.pass_on_origins(workhorse.remember_keys(" + ids + ")); end $$")))
-			.isLessThan(listing + 200);
+		assertThat(blocks(() -> sql("do $$ begin perform workhorse." + function + "(" + ids + "); end $$")))
+			.isLessThan(listing + 100);
+	}
+
+	@Test
+	void redrivesAreReadOnlyUpToTheNumberOfJobsAndNoneIsMissed() {
+		assertFlat("blocks for finding a redrive among others", 500, (size) -> {
+			start((payload, job) -> null);
+			seedJobs("redrive", size);
+			sql("update workhorse.job set redrive_of = gen_random_uuid(), redrive_request = uuid_send(id)");
+			UUID last = this.jdbc.queryForObject("select id from workhorse.job order by id desc limit 1", UUID.class);
+			return blocks(() -> assertThat(
+					this.jdbc.queryForList("select unnest(workhorse.with_relatives(array[?]))", UUID.class, last))
+				.containsExactly(last));
+		});
+	}
+
+	private long updatedRows() {
+		this.jdbc.execute("select pg_stat_force_next_flush()");
+		return this.jdbc.queryForObject("""
+				select sum(n_tup_upd) from pg_stat_user_tables
+				where schemaname = 'workhorse' and relname in ('job', 'job_outcome')""", Long.class);
 	}
 
 	private void seedKeptJobs(int count) {
+		seedFinishedJobs(count);
+		assertThat(maintain().jobs()).isZero();
+	}
+
+	private void seedFinishedJobs(int count) {
 		start((payload, job) -> null);
 		seedJobs("kept", count);
 		sql("""
@@ -58,7 +111,6 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 		sql("""
 				insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
 				select id, 'succeeded', 1, date_bin('300 ms', created_at, now()) from workhorse.job""");
-		assertThat(maintain().jobs()).isZero();
 	}
 
 }

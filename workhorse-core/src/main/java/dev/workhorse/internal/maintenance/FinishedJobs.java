@@ -16,7 +16,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Frees expired keys, and removes finished jobs whose retention is over.
+ * Removes finished jobs whose retention is over, then frees the expired keys of the jobs
+ * that stay. In this order, no job is updated just before it is deleted.
  */
 final class FinishedJobs {
 
@@ -47,13 +48,13 @@ final class FinishedJobs {
 
 	FinishedJobs(SchemaJdbc jdbc, RetentionSettings settings) {
 		this.jdbc = jdbc;
-		this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_KEYS, Map.of(), this::freeKeys));
 		settings.byState().forEach((state, retention) -> {
 			this.retentionMillis.put(state, retention.toMillis());
 			Map<String, ?> parameters = Map.of("state", state, "retention_ms", retention.toMillis());
 			this.sweeps.add(new Sweep(jdbc, FIND_OLD_OUTCOMES, parameters, this::remove));
 			this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_OUTCOMES, parameters, this::remove));
 		});
+		this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_KEYS, Map.of(), this::freeKeys));
 	}
 
 	/**
@@ -68,18 +69,21 @@ final class FinishedJobs {
 	}
 
 	private int freeKeys(List<UUID> jobs) {
+		// A job that stayed for its key goes now, instead of when it is revisited.
+		int removed = remove(jobs);
 		int freed = this.jdbc.update(PRUNE_EXPIRED_KEYS, new MapSqlParameterSource("ids", SqlArrays.uuid(jobs)));
 		this.freedKeys += freed;
-		// A job that stayed for its key goes now, instead of when it is revisited.
-		remove(jobs);
-		return freed;
+		return removed + freed;
 	}
 
 	private int remove(List<UUID> jobs) {
-		int removed = this.jdbc.update(REMOVE_FINISHED_JOBS, new MapSqlParameterSource("ids", SqlArrays.uuid(jobs))
-			.addValue("retentions_ms", this.retentionMillis.toString()));
-		this.removedJobs += removed;
-		return removed;
+		Removed removed = this.jdbc.queryOne(REMOVE_FINISHED_JOBS,
+				new MapSqlParameterSource("ids", SqlArrays.uuid(jobs)).addValue("retentions_ms",
+						this.retentionMillis.toString()),
+				(row, index) -> new Removed(row.getLong("keys"), row.getLong("jobs")));
+		this.freedKeys += removed.keys();
+		this.removedJobs += removed.jobs();
+		return Math.toIntExact(removed.jobs());
 	}
 
 }

@@ -13,8 +13,8 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Frees expired keys, then removes finished jobs and dispatched events whose retention is
- * over, in short transactions of bounded size. Any node does it, one at a time: each
+ * Removes finished jobs and dispatched events whose retention is over, and frees expired
+ * keys, in short transactions of bounded size. Any node does it, one at a time: each
  * batch takes an advisory lock that ends with its transaction, so a node that dies leaves
  * nothing behind.
  */

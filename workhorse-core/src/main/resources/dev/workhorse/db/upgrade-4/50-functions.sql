@@ -280,7 +280,14 @@ begin
       or case when (select true from ${schema}.job_origin where heir_id between low and high order by heir_id limit 1)
         then (select true from ${schema}.job_origin where heir_id = given.id limit 1)
       end
-      or case when (select true from ${schema}.job where redrive_request is not null order by redrive_request limit 1)
+      or case
+        when (
+          select ${schema}.may_involve_redrives(jobs)
+          from ${schema}.job
+          where redrive_request is not null
+          order by redrive_request
+          limit 1
+        )
         then (select redrive_of is not null from ${schema}.job where id = given.id)
           or (select true from ${schema}.job_event where job_id = given.id and kind = 'redriven' limit 1)
       end
@@ -356,6 +363,10 @@ create or replace function ${schema}.bridge_successors(removing uuid[]) returns 
 language plpgsql volatile strict
 as $$
 declare
+  low uuid := (select id from unnest(removing) as given (id) order by id limit 1);
+  high uuid := (select id from unnest(removing) as given (id) order by id desc limit 1);
+  any_newer boolean := (select true from ${schema}.job where newer_id between low and high order by newer_id limit 1);
+  any_redrive boolean := ${schema}.may_involve_redrives(removing);
   successor record;
   earlier uuid[];
 begin
@@ -363,13 +374,15 @@ begin
     select distinct given.id, target.id as target_id, target.state
     from unnest(removing) as given (id)
     cross join lateral (
-      select job.redrive_of as id from ${schema}.job where job.id = given.id and job.redrive_of is not null
+      select job.redrive_of as id
+      from ${schema}.job
+      where any_redrive and job.id = given.id and job.redrive_of is not null
       union all
-      select job.id from ${schema}.job where job.newer_id = given.id and job.parent_id is null
+      select job.id from ${schema}.job where any_newer and job.newer_id = given.id and job.parent_id is null
       offset 0
     ) as before
     cross join lateral (select * from ${schema}.link_target(given.id) offset 0) as target
-    where case when (before.id in (select unnest(removing))) is not true then
+    where (any_redrive or any_newer) and case when (before.id in (select unnest(removing))) is not true then
       (select state in ('failed', 'superseded') from ${schema}.job_outcome where job_id = before.id)
     end
   loop
@@ -697,6 +710,24 @@ begin
       and coalesce(cast(job.options ->> 'deadline' as timestamptz) > new_run_at, true)
     from ${schema}.job
     where job.id = of_job
+  );
+end
+$$;
+
+create or replace function ${schema}.may_involve_redrives(jobs uuid[]) returns boolean
+language plpgsql stable strict
+as $$
+begin
+  return (
+    select count(*) = cardinality(jobs)
+      or bool_or(redrive.id in (select unnest(jobs)) or redrive.redrive_of in (select unnest(jobs))) is true
+    from (
+      select job.id, job.redrive_of
+      from ${schema}.job
+      where job.redrive_request is not null
+      order by job.redrive_request
+      limit cardinality(jobs)
+    ) as redrive
   );
 end
 $$;

@@ -1,5 +1,6 @@
 -- Deletes those of the given finished jobs whose retention is over, with their outcomes, steps, signals, progress and
--- history. A dedupe or slot key goes with its job. It keeps:
+-- history. A key goes with its job. Returns how many jobs it has deleted, and how many expired keys with them.
+-- It keeps:
 -- - a job whose idempotency, debounce or throttle key has not expired;
 -- - a child whose parent is live or has failed;
 -- - a job that a redrive created, for 14 days, so that a repeated redrive finds it;
@@ -25,10 +26,13 @@ expired as materialized (
   )
 ),
 locked as materialized (
-  select job.id, job.retry_fence, expired.state
+  select job.id, job.retry_fence, job.frees_key, expired.state
   from expired
   cross join lateral (
-    select job.id, job.retry_fence
+    select
+      job.id, job.retry_fence,
+      \ir expired-key.part.sql
+      as frees_key
     from workhorse.job
     where job.id = expired.id
       and (expired.state <> 'failed' or workhorse.failure_state(job.id) is distinct from 'failure-job-open')
@@ -116,6 +120,10 @@ origin as (
 outcome as (
   delete from workhorse.job_outcome
   where job_outcome.job_id = any (array(select old.id from old))
+),
+removed as (
+  delete from workhorse.job
+  where job.id = any (array(select old.id from old))
 )
-delete from workhorse.job
-where job.id = any (array(select old.id from old))
+select count(*) as jobs, count(*) filter (where old.frees_key) as keys
+from old

@@ -106,6 +106,21 @@ class RetentionRulesIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
+	void expiredKeysThatGoWithTheirJobsCountAsFreed() {
+		enqueue("work", EnqueueOptions.idempotencyKey("a"));
+		enqueue("call", EnqueueOptions.throttle(Throttle.key("b", HOUR)));
+		enqueue("work", EnqueueOptions.debounce(Debounce.reset("c", HOUR)));
+		// Maintenance never frees these keys, and the last job has none.
+		enqueue("call", EnqueueOptions.debounce(Debounce.reset("d", HOUR)));
+		invoke("work", InvokeOptions.dedupeKey("e"));
+		enqueueAndRun("work");
+		advanceAndRun(HOUR);
+		database.clock().advance(MONTH);
+		assertThat(new Maintenance(database.dataSource(), "workhorse", RetentionSettings.DEFAULTS).run())
+			.isEqualTo(new Maintenance.Removed(3, 6));
+	}
+
+	@Test
 	void lockedJobDelaysNoOther() {
 		UUID locked = run("work", EnqueueOptions.throttle(Throttle.key("k", HOUR)));
 		UUID other = enqueueAndRun("work");

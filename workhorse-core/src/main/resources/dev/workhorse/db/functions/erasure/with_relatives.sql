@@ -32,7 +32,14 @@ begin
       or case when (select true from workhorse.job_origin where heir_id between low and high order by heir_id limit 1)
         then (select true from workhorse.job_origin where heir_id = given.id limit 1)
       end
-      or case when (select true from workhorse.job where redrive_request is not null order by redrive_request limit 1)
+      or case
+        when (
+          select workhorse.may_involve_redrives(jobs)
+          from workhorse.job
+          where redrive_request is not null
+          order by redrive_request
+          limit 1
+        )
         then (select redrive_of is not null from workhorse.job where id = given.id)
           or (select true from workhorse.job_event where job_id = given.id and kind = 'redriven' limit 1)
       end

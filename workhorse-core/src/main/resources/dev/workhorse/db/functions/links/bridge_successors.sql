@@ -1,13 +1,18 @@
 -- Keeps links working that name an earlier job of the given ones, which retention deletes next. Such an earlier job
 -- learns that its work has succeeded, or else which job comes after the deleted one. Returns the given jobs, without
--- the successors of an earlier job that is locked.
+-- the successors of an earlier job that is locked. Like with_relatives, it first asks once whether any of the jobs can
+-- have an earlier one.
 -- The caller has locked the jobs. Locks the earlier jobs and their outcomes, and skips locked ones.
--- Indexes: job_pk, job_newer_idx, job_outcome_pk.
+-- Indexes: job_pk, job_newer_idx, job_outcome_pk, job_redrive_request_uq.
 -- A function because it loops, and runs before the caller's deletes. It relies on the caller's planner settings.
 create function workhorse.bridge_successors(removing uuid[]) returns uuid[]
 language plpgsql volatile strict
 as $$
 declare
+  low uuid := (select id from unnest(removing) as given (id) order by id limit 1);
+  high uuid := (select id from unnest(removing) as given (id) order by id desc limit 1);
+  any_newer boolean := (select true from workhorse.job where newer_id between low and high order by newer_id limit 1);
+  any_redrive boolean := workhorse.may_involve_redrives(removing);
   successor record;
   earlier uuid[];
 begin
@@ -15,13 +20,15 @@ begin
     select distinct given.id, target.id as target_id, target.state
     from unnest(removing) as given (id)
     cross join lateral (
-      select job.redrive_of as id from workhorse.job where job.id = given.id and job.redrive_of is not null
+      select job.redrive_of as id
+      from workhorse.job
+      where any_redrive and job.id = given.id and job.redrive_of is not null
       union all
-      select job.id from workhorse.job where job.newer_id = given.id and job.parent_id is null
+      select job.id from workhorse.job where any_newer and job.newer_id = given.id and job.parent_id is null
       offset 0
     ) as before
     cross join lateral (select * from workhorse.link_target(given.id) offset 0) as target
-    where case when (before.id in (select unnest(removing))) is not true then
+    where (any_redrive or any_newer) and case when (before.id in (select unnest(removing))) is not true then
       (select state in ('failed', 'superseded') from workhorse.job_outcome where job_id = before.id)
     end
   loop
