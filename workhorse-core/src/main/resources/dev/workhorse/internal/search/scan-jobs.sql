@@ -3,7 +3,7 @@
 -- Also returns whether the workflow to search has :max_walked jobs and links, which is too many.
 -- Locks: none.
 -- Indexes: job_pk, job_run_pk, job_outcome_pk, job_tags_idx, job_child_uq, job_event_pk, job_link_pk,
--- job_link_job_idx, job_newer_idx.
+-- job_link_job_idx, job_newer_idx, job_outcome_failed_idx.
 with recursive
 \ir ../link/walk-workflow.part.sql,
 walked as materialized (

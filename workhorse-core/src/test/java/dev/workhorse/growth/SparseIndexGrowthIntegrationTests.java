@@ -1,0 +1,63 @@
+package dev.workhorse.growth;
+
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests which nodes need the indexes that look redundant.
+ */
+@Tag(Kind.COST)
+class SparseIndexGrowthIntegrationTests extends AbstractGrowthTests {
+
+	@Test
+	void indexOfKeyHoldersStaysAsLongAsNodesOfVersion3AreSupported() {
+		// Without it, their bulk cancellation reads all runs for each concurrency key.
+		boolean needed = this.jdbc.queryForObject("select workhorse.oldest_supported_version() <= 3", Boolean.class);
+		assertThat(this.jdbc.queryForObject("select to_regclass('workhorse.job_run_holder_idx') is not null",
+				Boolean.class))
+			.as("job_run_holder_idx exists")
+			.isEqualTo(needed);
+	}
+
+	@Test
+	void cancellingTheJobsOfManyKeysNeedsNoIndexOfKeyHolders() {
+		assertFlat("blocks for selecting the first job of a key", 100, (size) -> {
+			start((payload, job) -> null);
+			seedJobs("keyed", size);
+			sql("""
+					insert into workhorse.job_run (job_id, queue, type, priority, state, run_at, concurrency_key)
+					select id, queue, type, priority, 'ready', created_at, cast(payload as text) from workhorse.job""");
+			long blocks = blocks(
+					() -> assertThat(this.node.jobs().prepareBulk(BulkAction.cancel(), JobSearch.all()).total())
+						.isEqualTo(size));
+			assertThat(this.jdbc.queryForObject(
+					"select coalesce(pg_stat_get_numscans(to_regclass('workhorse.job_run_holder_idx')), 0)",
+					Long.class))
+				.isZero();
+			return blocks / size;
+		});
+	}
+
+	@Test
+	void selectingDeadLettersReadsNoSucceededJobs() {
+		assertFlat("blocks for selecting dead letters among succeeded jobs", 2_000, (size) -> {
+			start((payload, job) -> {
+				throw new IllegalStateException("down");
+			});
+			this.node.run(this.node.queue().enqueue("work", ""));
+			seedJobs("done", size);
+			sql("""
+					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
+					select id, 'succeeded', 1, now() from workhorse.job where type = 'done'""");
+			sql("analyze workhorse.job_outcome");
+			return blocks(() -> assertThat(this.node.jobs().prepareBulk(BulkAction.retry(), JobSearch.all()).total())
+				.isOne());
+		});
+	}
+
+}
