@@ -61,6 +61,23 @@ order by
 limit 1
 $$;
 
+create or replace function ${schema}.ready_since(of_queue text, job_ids uuid[]) returns timestamptz
+language plpgsql stable
+as $$
+begin
+  return (
+    select min((
+      select job_run.run_at
+      from ${schema}.job_run
+      where job_run.job_id = given.job_id
+        and concat(job_run.queue) = of_queue
+        and concat(job_run.state) = 'ready'
+    ))
+    from unnest(job_ids) as given (job_id)
+  );
+end
+$$;
+
 create or replace function ${schema}.notice_event_removal() returns trigger
 language plpgsql
 set enable_seqscan = off

@@ -3,16 +3,16 @@
 -- to an asynchronous standby, whose handlers may still run.
 -- A claim ahead of free slots names :ahead_types. It leaves out jobs that have only one attempt or whose node has died.
 --
--- Expects moment (at) and claiming (row_id, job_id, ordered), with one row for each run, which the statement has
--- locked. A run that changed after the statement began is left for the next claim. ordered tells whether a job holds
--- its concurrency key until it ends; null changes nothing.
+-- Expects claiming (row_id, job_id, at, ordered), with one row for each run, which the statement has locked. A run
+-- that changed after the statement began is left for the next claim. at is the time of the claim. ordered tells whether
+-- a job holds its concurrency key until it ends; null changes nothing.
 -- Returns what a worker needs to begin. A payload above :longest_payload is null, and is read when the attempt begins.
 -- standalone means that no other job or request is known to depend on when the job ends.
--- The statement continues with further columns to return.
+-- The statement may continue with further columns to return.
 update workhorse.job_run
 set state = 'running',
     attempt = job_run.attempt + case when job_run.suspended then 0 else 1 end,
-    fence = greatest(job_run.fence + 1, (select cast(date_part('epoch', moment.at) * 1000000 as bigint) from moment)),
+    fence = greatest(job_run.fence + 1, cast(date_part('epoch', claiming.at) * 1000000 as bigint)),
     ahead = cast(:ahead_types as text[]) is not null,
     holds_key = case
       when claiming.ordered is null then job_run.holds_key
@@ -20,8 +20,8 @@ set state = 'running',
     end,
     purge_request = null,
     worker = :worker,
-    started_at = (select moment.at from moment),
-    lease_until = (select moment.at + cast(:lease_ms as bigint) * interval '1 millisecond' from moment)
+    started_at = claiming.at,
+    lease_until = claiming.at + cast(:lease_ms as bigint) * interval '1 millisecond'
 from claiming
 cross join lateral (
   select
@@ -38,11 +38,8 @@ where job_run.ctid = claiming.row_id
   )
 returning
   job_run.job_id, job_run.type, job_run.attempt, job_run.fence, job_run.suspended, job_run.crashes,
-  -job_run.priority as rank, job.parent_id, job.depth, job.options, job.occurrence, job.trace_context,
+  -job_run.priority as rank, job_run.run_at, job_run.started_at,
+  job.parent_id, job.depth, job.options, job.event, job.occurrence, job.trace_context,
   case when octet_length(job.payload) <= :longest_payload then job.payload end as payload,
-  cast(job.event ->> 'id' as uuid) as event_id, job.event ->> 'name' as event_name,
-  cast(job.event ->> 'emittedAt' as timestamptz) as event_at,
-  ceil(date_part('epoch', cast(job.options ->> 'deadline' as timestamptz) - job_run.started_at) * 1000) as deadline_ms,
-  date_part('epoch', job_run.started_at - job_run.run_at) * 1000 as overdue_ms,
   not job_run.watched and job_run.next_id is null and job.parent_id is null and job.occurrence is null
     and coalesce(job.key_mode, 'idempotency') = 'idempotency' as standalone

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.job.OccurrenceText;
 import dev.workhorse.internal.job.RunOptions;
+import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.recurring.Occurrence;
 import org.jspecify.annotations.Nullable;
@@ -38,19 +40,12 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 	public static final int MAX_CRASHES = 3;
 
 	public static ClaimedJob of(ResultSet row, String queue) throws SQLException {
-		long deadline = row.getLong("deadline_ms");
-		Duration untilDeadline = (row.wasNull()) ? null : Duration.ofMillis(deadline);
-		UUID event = row.getObject("event_id", UUID.class);
-		Origin origin = new Origin(row.getBoolean("suspended"), row.getObject("parent_id", UUID.class),
-				row.getInt("depth"),
-				(event != null)
-						? new EventMetadata(event, row.getString("event_name"), SqlValues.instant(row, "event_at"))
-						: null,
-				OccurrenceText.read(row.getString("occurrence")), row.getString("trace_context"),
-				Duration.ofMillis(Math.max(0, row.getLong("overdue_ms"))), row.getBoolean("standalone"));
+		Instant claimedAt = SqlValues.instant(row, "started_at");
+		RunOptions options = RunOptions.parse(row.getString("options"));
+		Instant deadline = options.deadline();
 		return new ClaimedJob(Lease.of(row, 0), queue, row.getString("type"), row.getInt("attempt"),
-				row.getInt("crashes"), row.getString("payload"), RunOptions.parse(row.getString("options")),
-				untilDeadline, origin, null);
+				row.getInt("crashes"), row.getString("payload"), options,
+				(deadline != null) ? Duration.between(claimedAt, deadline) : null, Origin.of(row, claimedAt), null);
 	}
 
 	public ClaimedJob limitedBy(Limited limits) {
@@ -96,6 +91,23 @@ public record ClaimedJob(Lease lease, String queue, String type, int attempt, in
 	 */
 	public record Origin(boolean resumed, @Nullable UUID parentId, int depth, @Nullable EventMetadata event,
 			@Nullable Occurrence occurrence, @Nullable String traceContext, Duration overdue, boolean standalone) {
+
+		private static Origin of(ResultSet row, Instant claimedAt) throws SQLException {
+			long overdue = Duration.between(SqlValues.instant(row, "run_at"), claimedAt).toMillis();
+			return new Origin(row.getBoolean("suspended"), row.getObject("parent_id", UUID.class), row.getInt("depth"),
+					event(row.getString("event")), OccurrenceText.read(row.getString("occurrence")),
+					row.getString("trace_context"), Duration.ofMillis(Math.max(0, overdue)),
+					row.getBoolean("standalone"));
+		}
+
+		private static @Nullable EventMetadata event(@Nullable String json) {
+			if (json == null) {
+				return null;
+			}
+			JsonNode event = JsonText.read(json);
+			return new EventMetadata(UUID.fromString(event.required("id").asText()), event.required("name").asText(),
+					Instant.parse(event.required("emittedAt").asText()));
+		}
 
 	}
 

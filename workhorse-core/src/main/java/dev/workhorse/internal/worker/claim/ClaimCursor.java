@@ -3,6 +3,7 @@ package dev.workhorse.internal.worker.claim;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.UUID;
 
 import dev.workhorse.internal.sql.SqlValues;
@@ -21,14 +22,22 @@ public record ClaimCursor(int rank, Instant runAt, UUID jobId) {
 	public static final ClaimCursor START = before(Short.MIN_VALUE, Lookback.START);
 
 	/**
+	 * The order of claims. Unlike {@link UUID}, PostgreSQL compares ids without a sign.
+	 */
+	static final Comparator<ClaimCursor> ORDER = Comparator.comparingInt(ClaimCursor::rank)
+		.thenComparing(ClaimCursor::runAt)
+		.thenComparing((cursor) -> cursor.jobId().getMostSignificantBits(), Long::compareUnsigned)
+		.thenComparing((cursor) -> cursor.jobId().getLeastSignificantBits(), Long::compareUnsigned);
+
+	/**
 	 * The position before the jobs of a priority that are due from the given time on.
 	 */
 	static ClaimCursor before(int rank, Instant runAt) {
 		return new ClaimCursor(rank, runAt, new UUID(0, 0));
 	}
 
-	public static ClaimCursor of(ResultSet row, String runAtColumn) throws SQLException {
-		return new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, runAtColumn),
+	public static ClaimCursor of(ResultSet row) throws SQLException {
+		return new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"),
 				row.getObject("job_id", UUID.class));
 	}
 

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -218,22 +219,20 @@ public final class PostgresClaims {
 	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last, @Nullable Instant leftSince) {
 
 		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
-			Map<Integer, ClaimedJob> byPosition = new TreeMap<>();
+			NavigableMap<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
 			Set<Integer> ranks = new HashSet<>();
-			ClaimCursor last = request.after().get(0);
-			Instant leftSince = null;
-			while (rows.next()) {
-				leftSince = SqlValues.instantOrNull(rows, "left_since");
-				if (rows.getObject("job_id") == null) {
-					break;
+			rows.next();
+			Instant leftSince = SqlValues.instantOrNull(rows, "left_since");
+			if (rows.getObject("job_id") != null) {
+				do {
+					ClaimCursor position = ClaimCursor.of(rows);
+					inOrder.put(position, ClaimedJob.of(rows, request.queue()));
+					ranks.add(position.rank());
 				}
-				byPosition.put(rows.getInt("position"), ClaimedJob.of(rows, request.queue()));
-				ranks.add(rows.getInt("rank"));
-				if (rows.getObject("last_run_at") != null) {
-					last = ClaimCursor.of(rows, "last_run_at");
-				}
+				while (rows.next());
 			}
-			return new Claim(List.copyOf(byPosition.values()), ranks, last, leftSince);
+			ClaimCursor last = (inOrder.isEmpty()) ? request.after().get(0) : inOrder.lastKey();
+			return new Claim(List.copyOf(inOrder.values()), ranks, last, leftSince);
 		}
 
 	}

@@ -65,7 +65,7 @@ final class CrowdedQueue {
 		}
 		this.since = row.getObject("at", OffsetDateTime.class).minus(OVERLAP);
 		this.afterKeyless = row.getBoolean("keyless");
-		this.after = (row.getObject("job_id") != null) ? ClaimCursor.of(row, "run_at") : ClaimCursor.START;
+		this.after = (row.getObject("job_id") != null) ? ClaimCursor.of(row) : ClaimCursor.START;
 		return false;
 	}
 

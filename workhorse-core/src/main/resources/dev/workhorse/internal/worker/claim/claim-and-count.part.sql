@@ -1,13 +1,17 @@
 -- Claims jobs of a queue that may have limits, and logs their starts for its rates. A job that the node will end
 -- without calling its handler uses up no rate.
--- Expects claiming, as claim.part.sql does. Defines claimed, and counted, which the statement must join.
+-- Expects picked (row_id, job_id, ordered); see claim.part.sql. Defines claimed, and counted, which the statement must
+-- join.
 -- The clock is read after the queue and the keys are locked.
 moment as materialized (
-  select workhorse.clock() as at from claiming limit 1
+  select workhorse.clock() as at from picked limit 1
+),
+claiming as (
+  select picked.*, (select moment.at from moment) as at from picked
 ),
 claimed as (
   \ir ../../state/claim.part.sql,
-    job_run.run_at, job_run.started_at, case when :in_turns then job_run.concurrency_key end as limited_key
+    case when :in_turns then job_run.concurrency_key end as limited_key
 ),
 counted as materialized (
   select workhorse.count_starts(:queue, starts.keys, :starts, :period_ms, :starts_per_key, :period_ms_per_key)
@@ -15,7 +19,8 @@ counted as materialized (
     select array(
       select claimed.limited_key
       from claimed
-      where claimed.crashes < :max_crashes and coalesce(claimed.deadline_ms > 0, true)
+      where claimed.crashes < :max_crashes
+        and coalesce(cast(claimed.options ->> 'deadline' as timestamptz) > claimed.started_at, true)
     ) as keys
   ) as starts
   where cast(:starts as integer) is not null

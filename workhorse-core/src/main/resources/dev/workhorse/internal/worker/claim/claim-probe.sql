@@ -81,7 +81,7 @@ chosen as materialized (
   limit 1
 ),
 -- A claim that began before the pause may have taken the key's capacity, so it is counted again under the key's lock.
-claiming as materialized (
+picked as materialized (
   select chosen.row_id, chosen.job_id, nullif(cast(:ordered as boolean), false) as ordered
   from chosen
   where case when chosen.key is null or not :in_turns then true else (

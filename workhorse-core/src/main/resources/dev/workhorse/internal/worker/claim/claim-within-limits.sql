@@ -49,7 +49,7 @@ keyed as (
   limit coalesce((select queue_state.capacity from queue_state), 0)
   for no key update skip locked
 ),
-claiming as materialized (
+picked as materialized (
   select job_run.ctid as row_id, job_run.job_id, cast(:ordered as boolean) as ordered
   from workhorse.job_run
   where job_run.ctid = any (array(
@@ -67,7 +67,7 @@ select
   queue_state.capacity, (turn.stop).rank as at_rank, (turn.stop).round as at_round, (turn.stop).key as at_key,
   turn.early,
   :in_turns
-    and (turn.busy or (select count(*) from claiming) < least(queue_state.capacity, cardinality(turn.row_ids))) as busy,
+    and (turn.busy or (select count(*) from picked) < least(queue_state.capacity, cardinality(turn.row_ids))) as busy,
   ceil(date_part('epoch', least(queue_state.rate_free_at, turn.rate_free_at) - workhorse.clock()) * 1000)
     as rate_free_ms,
   claimed.*

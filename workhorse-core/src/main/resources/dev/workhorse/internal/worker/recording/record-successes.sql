@@ -5,9 +5,11 @@
 with held as materialized (
   -- Without materialized, a plan made for a small table would repeat these lookups for each run.
   select run.row_id, given.result, given.retention_ms, (select workhorse.clock()) as at
-  from unnest(
-    cast(:job_ids as uuid[]), cast(:fences as bigint[]), cast(:results as text[]), cast(:retentions_ms as bigint[])
-  ) as given (job_id, fence, result, retention_ms)
+  from (
+    select
+      unnest(cast(:job_ids as uuid[])) as job_id, unnest(cast(:fences as bigint[])) as fence,
+      unnest(cast(:results as text[])) as result, unnest(cast(:retentions_ms as bigint[])) as retention_ms
+  ) as given
   cross join lateral (
     select job_run.ctid as row_id
     \ir ../leased-run.part.sql

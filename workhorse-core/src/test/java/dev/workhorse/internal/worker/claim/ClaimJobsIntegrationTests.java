@@ -1,11 +1,16 @@
 package dev.workhorse.internal.worker.claim;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
+import dev.workhorse.handler.EventMetadata;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.AbstractStatementTests;
 import dev.workhorse.internal.worker.Call;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@code claim-jobs.sql} and the parts that all claims share.
  */
 class ClaimJobsIntegrationTests extends AbstractStatementTests {
+
+	private static final String FREE_RUNS = "select job_id from workhorse.job_run for update skip locked";
 
 	@ParameterizedTest
 	@CsvSource({ "false, 3", "true, 2" })
@@ -64,7 +71,7 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		job("queue = 'other'");
 		job("type = 'unknown'");
 		job("state = 'scheduled'");
-		assertThat(claim().run().count()).isZero();
+		assertThat(claim().run().row("job_id", "left_since")).containsOnlyNulls();
 	}
 
 	@Test
@@ -89,11 +96,32 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		assertThat(claim.run().column("job_id")).containsExactlyInAnyOrder(high, next);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "null", "'a'" })
+	void allStretchesTogetherLockNoMoreRunsOfAKindThanAreWanted(String key) {
+		job("priority = 1, concurrency_key = " + key);
+		job("concurrency_key = " + key);
+		UUID left = job("concurrency_key = " + key);
+		Call claim = claim().with("max_jobs", 2)
+			.with("after_ranks", List.of(Short.MIN_VALUE, 0))
+			.with("after_run_ats", List.of("-infinity", "-infinity"))
+			.with("after_ids", List.of(NODE, NODE))
+			.with("end_ranks", List.of(0, Short.MAX_VALUE));
+		assertThat(seenDuring(claim::run, FREE_RUNS).column()).containsExactly(left);
+	}
+
+	@Test
+	void claimOfAPausedQueueLocksNothing() {
+		UUID job = job();
+		pause("probe_at = ?", NOW);
+		assertThat(seenDuring(claim()::run, FREE_RUNS).column()).containsExactly(job);
+	}
+
 	@Test
 	void lockedRunsAreSkipped() {
 		job();
 		job("concurrency_key = 'a'");
-		assertThat(whileLocked("select from workhorse.job_run for update", claim()::run).count()).isZero();
+		assertThat(whileLocked("select from workhorse.job_run for update", claim()::run).value("job_id")).isNull();
 	}
 
 	@Test
@@ -114,16 +142,38 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		UUID other = job();
 		assertThat(claim().run().row("job_id", "left_since")).containsExactly(other, at(-9));
 		setRun(held, "state = 'scheduled'");
-		assertThat(claim().run().count()).isZero();
+		assertThat(claim().run().row("job_id", "left_since")).containsOnlyNulls();
 		setRun(held, "state = 'ready', queue = 'other'");
-		assertThat(claim().run().count()).isZero();
+		assertThat(claim().run().row("job_id", "left_since")).containsOnlyNulls();
 	}
 
 	@Test
-	void onlyTheLastJobTellsWhereTheNextClaimContinues() {
-		job("run_at = ?", at(-2));
-		job("run_at = ?", at(-1));
-		assertThat(claim().run().column("last_run_at")).containsExactlyInAnyOrder(null, at(-1));
+	void jobsComeInOrderWithTheCursorOfTheLast() {
+		UUID last = new UUID(-1, 0);
+		UUID fourth = new UUID(0, -1);
+		for (UUID id : List.of(last, fourth)) {
+			UUID job = job();
+			setRun(job, "job_id = ?", id);
+			setJob(job, "id = ?", id);
+		}
+		UUID third = job("concurrency_key = 'a'");
+		UUID first = job("priority = 1");
+		UUID second = job("run_at = ?", at(-1));
+		Claim claim = claimAndRead();
+		assertThat(claim.jobs()).extracting((job) -> job.lease().jobId())
+			.containsExactly(first, second, third, fourth, last);
+		assertThat(claim.last()).isEqualTo(new ClaimCursor(0, NOW, last));
+	}
+
+	@Test
+	void jobTellsItsEventAndItsTimesByTheClockOfTheClaim() {
+		setJob(job("run_at = ?", at(-9)), """
+				options = '{"deadline": "2030-01-01T00:01:00Z"}',
+				event = '{"id": "%s", "name": "paid", "emittedAt": "2029-12-31T23:59:50.000000Z"}'""".formatted(NODE));
+		ClaimedJob job = claimAndRead().jobs().get(0);
+		assertThat(job.untilDeadline()).hasSeconds(60);
+		assertThat(job.origin().overdue()).hasSeconds(9);
+		assertThat(job.origin().event()).isEqualTo(new EventMetadata(NODE, "paid", at(-10)));
 	}
 
 	@ParameterizedTest
@@ -139,6 +189,12 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	void jobIsStandaloneUnlessOthersDependOnWhenItEnds(String run, String job, boolean standalone) {
 		setJob(job(run), job);
 		assertThat(claim().run().value("standalone")).isEqualTo(standalone);
+	}
+
+	private Claim claimAndRead() {
+		SchemaJdbc jdbc = new SchemaJdbc(this.database.dataSource(), "workhorse");
+		return new PostgresClaims(jdbc, NODE, Duration.ofSeconds(30), 100)
+			.claim(new ClaimRequest("q", List.of("work"), null, 10, ClaimRequest.FROM_START));
 	}
 
 	private Call claim() {
