@@ -45,12 +45,14 @@ class SparseIndexGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
 	void selectingDeadLettersReadsNoSucceededJobs() {
-		assertFlat("blocks for selecting dead letters among succeeded jobs", 2_000, (size) -> {
+		assertFlat("blocks for selecting dead letters among succeeded jobs", 5_000, (size) -> {
 			start((payload, job) -> {
 				throw new IllegalStateException("down");
 			});
 			this.node.run(this.node.queue().enqueue("work", ""));
 			seedJobs("done", size);
+			// A selection reads only the ids from before its start.
+			sql("update workhorse.job set id = cast(lpad(cast(payload as text), 32, '0') as uuid) where type = 'done'");
 			sql("""
 					insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
 					select id, 'succeeded', 1, now() from workhorse.job where type = 'done'""");
