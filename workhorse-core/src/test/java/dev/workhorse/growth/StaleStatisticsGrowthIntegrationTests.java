@@ -37,6 +37,26 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 			.isLessThanOrEqualTo(small.get(operation) * 3 / 2));
 	}
 
+	@Test
+	void requestThatLooksForReadyJobsReadsNoOthersWithThePlannerSettingsOfAnApplication() {
+		assertFlat("blocks of a count of ready jobs", 500, (size) -> {
+			sql("analyze workhorse.job_run");
+			sql("set enable_seqscan = on; set enable_bitmapscan = on");
+			try {
+				Runnable count = () -> this.jdbc.queryForList("select workhorse.count_ready('default', 8)");
+				count.run();
+				seedJobs("later", size);
+				sql("""
+						insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
+						select id, queue, type, 'scheduled', 0, now() + interval '1 day' from workhorse.job""");
+				return blocks(count);
+			}
+			finally {
+				sql("set enable_seqscan = off; set enable_bitmapscan = off");
+			}
+		});
+	}
+
 	private Map<String, Long> measure(int size) {
 		start((payload, job) -> {
 			if (payload.equals("parent")) {

@@ -47,10 +47,13 @@ public final class Acceptance {
 	 * Store a job, or return the job that holds its key.
 	 */
 	Decision accept(JobRequest request, Door door) {
-		return accept(List.of(request), door, (traced) -> {
-			Decision decision = this.transaction.execute((session) -> this.decider.decide(session, traced.get(0)));
-			return List.of(decision);
-		}).get(0);
+		try (DirectStart direct = new DirectStart(this.wakeUps::borrowSlot)) {
+			return accept(List.of(request), door,
+					(traced) -> List.of(this.transaction
+						.<Decision>execute((session) -> this.decider.decide(session, traced.get(0), direct))),
+					direct::close)
+				.get(0);
+		}
 	}
 
 	/**
@@ -68,6 +71,16 @@ public final class Acceptance {
 	 * @param decide stores the jobs and tells what became of each request
 	 */
 	List<Decision> accept(List<JobRequest> requests, Door door, Function<List<JobRequest>, List<Decision>> decide) {
+		return accept(requests, door, decide, () -> {
+		});
+	}
+
+	/**
+	 * Accept requests, and start a job that was claimed on the way. Listeners hear of a
+	 * job before it starts.
+	 */
+	private List<Decision> accept(List<JobRequest> requests, Door door,
+			Function<List<JobRequest>, List<Decision>> decide, Runnable startClaimed) {
 		JobDefinition first = requests.get(0).definition();
 		EnqueueCall call = new EnqueueCall(first.queue(), first.type(), requests.size());
 		return this.interceptor.aroundEnqueue(call, () -> {
@@ -82,6 +95,7 @@ public final class Acceptance {
 			}
 			call.decisions(decided);
 			this.transaction.afterCommit(() -> announce(decisions, decided, door));
+			startClaimed.run();
 			return decisions;
 		});
 	}

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome, in the words of the queue
  * @param jobId the job that stands for the request, or has its slot
  * @param dueMillis how long until the job is due, if the request was taken; {@code null}
- * if nothing new is to be run, or only once another job has ended
+ * if nothing new is to be run, only once another job has ended, or if it is claimed
  * @param supersededId the job that this request superseded, {@code null} for none
  * @param reason why a debounced request was not taken, {@code null} if it was
  * @param payloadDiffers whether the request was not taken although its payload is a new

@@ -44,7 +44,7 @@ final class KeyDecider {
 	/**
 	 * Decide one request.
 	 */
-	Decision decide(Session session, JobRequest request) {
+	Decision decide(Session session, JobRequest request, DirectStart direct) {
 		List<JobRequest> single = List.of(request);
 		for (int round = 0; round < Rounds.MAX; round++) {
 			JobRequest.secretOf(single).verify(session.jdbc(), round);
@@ -53,7 +53,7 @@ final class KeyDecider {
 				// With some settings, the driver would commit between a lock and its use.
 				session.begin();
 			}
-			Answer answer = ask(session, request, likelyHeld, waits(single, round));
+			Answer answer = ask(session, request, likelyHeld, waits(single, round), direct);
 			List<Decision> decisions = decide(session, single, List.of(answer));
 			if (!decisions.isEmpty()) {
 				refuseConflict(decisions.get(0), null);
@@ -72,7 +72,7 @@ final class KeyDecider {
 				|| requests.stream().anyMatch((request) -> request.key() != null && request.key().isReplaceable());
 	}
 
-	private Answer ask(Session session, JobRequest request, boolean likelyHeld, boolean waits) {
+	private Answer ask(Session session, JobRequest request, boolean likelyHeld, boolean waits, DirectStart direct) {
 		Answer held = (likelyHeld) ? this.statements.findHolder(session, request) : null;
 		if (held != null) {
 			return held;
@@ -86,7 +86,7 @@ final class KeyDecider {
 			if (!request.isPlain()) {
 				return this.statements.acceptAll(session, single, waits);
 			}
-			Answer answer = this.statements.accept(session, request);
+			Answer answer = this.statements.accept(session, request, direct);
 			if (answer == null) {
 				answer = this.statements.findHolder(session, request);
 			}

@@ -53,8 +53,8 @@ final class LinkedRequests {
 
 	Decision accept(JobRequest request, EnqueueOptions options) {
 		return write(List.of(request), (session, traced) -> {
-			Supplier<List<Decision>> work = () -> link(session, List.of(this.decider.decide(session, traced.get(0))),
-					List.of(options));
+			Supplier<List<Decision>> work = () -> link(session,
+					List.of(this.decider.decide(session, traced.get(0), DirectStart.never())), List.of(options));
 			// a transaction of our own rolls back whole, so it needs no savepoint
 			session.begin();
 			return (session.isOwn()) ? work.get() : session.allOrNothing(work);

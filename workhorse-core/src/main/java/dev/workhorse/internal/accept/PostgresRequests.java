@@ -15,6 +15,7 @@ import java.util.UUID;
 
 import dev.workhorse.Labeled;
 import dev.workhorse.NonReplaceableReason;
+import dev.workhorse.internal.accept.DirectStart.NewRun;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.json.JsonCanonicalizer;
 import dev.workhorse.internal.maintenance.RetentionSettings;
@@ -22,6 +23,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.FreeSlot;
 import dev.workhorse.observation.RequestOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 final class PostgresRequests {
 
 	private static final SqlStatement ACCEPT_JOB = SqlStatement.load(PostgresRequests.class, "accept-job.sql");
+
+	private static final SqlStatement ACCEPT_AND_CLAIM = SqlStatement.load(PostgresRequests.class,
+			"accept-and-claim.sql");
 
 	private static final SqlStatement ACCEPT_JOBS = SqlStatement.load(PostgresRequests.class, "accept-jobs.sql");
 
@@ -85,20 +90,33 @@ final class PostgresRequests {
 	 * Accept a request whose job waits for no point in time, unless its key is held.
 	 * @return the answer, or {@code null} if the key is held
 	 */
-	@Nullable Answer accept(Session session, JobRequest request) {
+	@Nullable Answer accept(Session session, JobRequest request, DirectStart direct) {
+		NewRun run = direct.insert(session, request, (slot) -> insert(session, request, slot));
+		if (run == null) {
+			return null;
+		}
+		if (request.key() != null && run.waited()) {
+			restart(session, List.of(request.id()));
+		}
+		Long dueMillis = (run.claim() != null) ? null : request.delayMillis();
+		return Answer.of(new Decision(RequestOutcome.ACCEPTED, request.id(), dueMillis));
+	}
+
+	private static @Nullable NewRun insert(Session session, JobRequest request, @Nullable FreeSlot slot) {
 		// measured on the server, from the job's due time, so that a slow network is no
 		// wait
 		MapSqlParameterSource values = bounded(RequestColumn.parameters(request), session).addValue("waited_after_ms",
 				SINGLE_WAIT_MILLIS - request.delayMillis(), Types.BIGINT);
-		List<Boolean> waited = session.jdbc()
-			.query(ACCEPT_JOB, JobRequest.secretOf(List.of(request)).addTo(values), (row, index) -> row.getBoolean(1));
-		if (waited.isEmpty()) {
-			return null;
-		}
-		if (request.key() != null && waited.get(0)) {
-			restart(session, List.of(request.id()));
-		}
-		return Answer.of(new Decision(RequestOutcome.ACCEPTED, request.id(), request.delayMillis()));
+		JobRequest.secretOf(List.of(request)).addTo(values);
+		return DataAccessUtils.singleResult((slot != null)
+				? session.jdbc().query(ACCEPT_AND_CLAIM, slot.addTo(values), PostgresRequests::claimedRun)
+				: session.jdbc().query(ACCEPT_JOB, values, (row, index) -> new NewRun(row.getBoolean("waited"), null)));
+	}
+
+	private static NewRun claimedRun(ResultSet row, int index) throws SQLException {
+		long fence = row.getLong("fence");
+		return new NewRun(row.getBoolean("waited"), (fence != 0)
+				? new FreeSlot.Claim(fence, row.getString("payload"), row.getBoolean("others_ready")) : null);
 	}
 
 	/**

@@ -7,6 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Passes on that a queue has work: to the workers of this process at once, and to the
  * other nodes by a notification. Only ever a hint; polling finds what a hint misses.
@@ -55,6 +57,22 @@ public final class WakeUps {
 		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue));
 		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, passOn));
 		tell((listener) -> !(taken && listener instanceof Channel), (listener) -> listener.onReady(queue));
+	}
+
+	/**
+	 * Ask this node's worker for a slot in which a new job can start at once.
+	 * @return the slot, {@code null} if there is none
+	 */
+	public @Nullable FreeSlot borrowSlot(FreeSlot.NewJob job) {
+		for (Listener lender : this.listeners) {
+			FreeSlot slot = lender.lendSlot(job);
+			if (slot != null) {
+				// no hint will say that this store is in use
+				tell((listener) -> !(listener instanceof Channel), Listener::onChange);
+				return slot;
+			}
+		}
+		return null;
 	}
 
 	/**
@@ -111,6 +129,14 @@ public final class WakeUps {
 		 */
 		default boolean offer(String queue, List<String> types, Runnable passOn) {
 			return false;
+		}
+
+		/**
+		 * Lend a slot to the request for a job.
+		 * @return the slot, {@code null} for none
+		 */
+		default @Nullable FreeSlot lendSlot(FreeSlot.NewJob job) {
+			return null;
 		}
 
 		/**

@@ -32,6 +32,7 @@ import dev.workhorse.internal.worker.claim.PostgresClaims;
 import dev.workhorse.internal.worker.claim.QueueSettings;
 import dev.workhorse.internal.worker.claim.SlotClaim;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.internal.worker.dispatch.SlotLender;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
@@ -163,6 +164,7 @@ public final class WorkerPool {
 				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
+		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
 		List<Loop> loops = new ArrayList<>(loops());
 		loops.addAll(store.loops());
 		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer());

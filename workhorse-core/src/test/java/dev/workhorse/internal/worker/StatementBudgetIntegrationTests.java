@@ -89,7 +89,7 @@ class StatementBudgetIntegrationTests {
 	}
 
 	@Test
-	void claimsOnceForEachJobThatComesAlone() {
+	void claimsOnceForEachJobThatComesAloneInATransaction() {
 		int jobs = 20;
 		StatementCounter counter = StatementCounter.on(database.dataSource());
 		Workhorse node = this.nodes.start((builder) -> builder.workerDataSource(counter.dataSource())
@@ -100,7 +100,9 @@ class StatementBudgetIntegrationTests {
 		this.nodes.pollAndClaim();
 		int ofTheStart = claims(counter);
 		for (int i = 0; i < jobs; i++) {
-			node.queue().enqueue("single", i, EnqueueOptions.defaults().queue("calm"));
+			database.transaction()
+				.executeWithoutResult(
+						(status) -> node.queue().enqueue("single", 1, EnqueueOptions.defaults().queue("calm")));
 			Polling.await("ended").until(() -> database.count("job_run") == 0);
 		}
 		assertThat(claims(counter) - ofTheStart).as("claims for %d jobs", jobs).isBetween(jobs, jobs + 5);

@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
@@ -76,6 +77,13 @@ public final class AttemptRunner {
 		this.held.add(attempts);
 		this.listeners.tell((listener) -> listener.onClaim(queue, attempts.size()));
 		return attempts;
+	}
+
+	/**
+	 * The leases of the attempts that this node knows of.
+	 */
+	public List<Lease> knownLeases() {
+		return this.held.known();
 	}
 
 	public BatchRunner batches() {

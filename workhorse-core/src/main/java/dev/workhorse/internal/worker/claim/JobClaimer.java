@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import dev.workhorse.internal.worker.pause.Breaker;
@@ -33,6 +34,9 @@ public final class JobClaimer {
 	 * await vacuum. A sweep then finds the jobs that have appeared behind them.
 	 */
 	private static final Duration LARGE_CLAIMS_SWEEP = Duration.ofMillis(200);
+
+	/** A request that claims its job waits while the payload is sent back. */
+	private static final int LONGEST_RETURNED_PAYLOAD = 8 * 1024;
 
 	private final String queue;
 
@@ -137,6 +141,20 @@ public final class JobClaimer {
 	 */
 	public boolean claimsFreely(List<String> types) {
 		return this.limited == null && this.types.containsAll(types);
+	}
+
+	/**
+	 * How the statement that accepts a job can claim it.
+	 * @return the claims, {@code null} if the job needs an ordinary one
+	 */
+	public @Nullable DirectClaims directClaimsFor(JobDefinition job) {
+		// An old snapshot would make each request read the dead entries of ready jobs.
+		boolean plainQueue = this.limited == null && !this.snapshot.exists();
+		// If this node dies with the caller, a job with one attempt would never run.
+		boolean plainJob = this.repeatable.contains(job.type()) && job.options().maxAttempts() > 1
+				&& job.options().deadline() == null && job.concurrencyKey() == null
+				&& job.payload().length() <= LONGEST_RETURNED_PAYLOAD;
+		return (plainQueue && plainJob) ? this.claims.direct() : null;
 	}
 
 	@Nullable LimitedClaims limited() {

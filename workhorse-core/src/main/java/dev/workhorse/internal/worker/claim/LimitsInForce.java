@@ -45,6 +45,13 @@ public final class LimitsInForce {
 		return this.wanted != null;
 	}
 
+	/**
+	 * Whether the latest override is in force.
+	 */
+	public boolean areCurrent() {
+		return this.settings.equals(this.wanted);
+	}
+
 	public int slots() {
 		return this.settings.concurrency();
 	}

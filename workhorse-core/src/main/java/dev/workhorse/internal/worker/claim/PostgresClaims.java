@@ -74,6 +74,10 @@ public final class PostgresClaims {
 		return this.jdbc;
 	}
 
+	DirectClaims direct() {
+		return new DirectClaims(this.jdbc, this.worker, this.lease);
+	}
+
 	UnlimitedKeys unlimitedKeys() {
 		return this.unlimitedKeys;
 	}

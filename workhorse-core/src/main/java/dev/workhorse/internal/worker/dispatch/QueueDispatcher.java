@@ -10,11 +10,13 @@ import java.util.function.Function;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.FreeSlot;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.claim.Batch;
+import dev.workhorse.internal.worker.claim.DirectClaims;
 import dev.workhorse.internal.worker.claim.JobClaimer;
 import dev.workhorse.internal.worker.claim.LimitsInForce;
 import dev.workhorse.internal.worker.claim.QueueSettings;
@@ -52,6 +54,8 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final DispatchedJobs dispatched;
 
+	private final LentSlots lent;
+
 	private final QueuePauses pauses;
 
 	private final Breaker breaker;
@@ -77,6 +81,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.runner = runner;
 		this.nodeSlots = nodeSlots;
 		this.dispatched = new DispatchedJobs(this, runner, nodeSlots, this.speed);
+		this.lent = new LentSlots(this, this.dispatched, runner);
 		this.breaker.onRecall(this::onRecall);
 	}
 
@@ -108,6 +113,16 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		return this.limits.areKnown() && isRunning() && !isFailing();
 	}
 
+	/**
+	 * Lend a slot to the request for a job of this queue, unless others may need it.
+	 */
+	@Nullable FreeSlot lend(FreeSlot.NewJob job) {
+		boolean calm = !this.moreToClaim && !isFailing() && this.limits.areCurrent() && this.breaker.isAtRest()
+				&& !this.nodeSlots.areInDemand();
+		DirectClaims claims = (calm) ? claimer().directClaimsFor(job.definition()) : null;
+		return (claims != null) ? this.lent.lend(job, claims) : null;
+	}
+
 	public void onPromoted(Instant since) {
 		claimer().onPromoted(since);
 	}
@@ -135,7 +150,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	/**
-	 * Claim nothing more, and wait for a claim that is under way.
+	 * Claim nothing more, and wait for the claims that are under way.
 	 */
 	@Override
 	public void stop(long deadline) {
@@ -146,6 +161,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	protected void last() {
 		passOn(this.offered.get());
+		this.lent.finish();
 	}
 
 	private static void passOn(@Nullable Runnable offer) {
@@ -209,16 +225,27 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		if (!this.limits.areKnown()) {
 			return SlotClaim.UNTIL_WOKEN;
 		}
-		applyLimits();
-		this.pauses.storeOpening(this.queue);
-		this.dispatched.releaseStale();
-		claimer().lateStarts().store(this.queue);
-		Duration untilNext = claimInTurn();
-		this.dispatched.untilStale().ifPresent(this::wake);
-		if (usableSlots() < slots()) {
-			wake(Breaker.STEP);
+		this.lent.beginRound();
+		try {
+			applyLimits();
+			this.pauses.storeOpening(this.queue);
+			this.lent.releaseUnanswered();
+			this.dispatched.releaseStale();
+			claimer().lateStarts().store(this.queue);
+			Duration untilNext = claimInTurn();
+			if (usableSlots() < slots()) {
+				wake(Breaker.STEP);
+			}
+			return claimer().limit(untilNext);
 		}
-		return claimer().limit(untilNext);
+		finally {
+			this.lent.endRound();
+			wakeForStaleJobs();
+		}
+	}
+
+	void wakeForStaleJobs() {
+		this.dispatched.untilStale().ifPresent(this::wake);
 	}
 
 	void applyLimits() {

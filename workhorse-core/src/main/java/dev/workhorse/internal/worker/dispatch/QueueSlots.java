@@ -99,6 +99,13 @@ public final class QueueSlots {
 		return this.shared;
 	}
 
+	/**
+	 * Whether any store claims for these slots, or waits for its turn.
+	 */
+	synchronized boolean areInDemand() {
+		return !this.waiting.isEmpty() || !this.invited.isEmpty();
+	}
+
 	ThreadPoolExecutor executor() {
 		return this.executor;
 	}

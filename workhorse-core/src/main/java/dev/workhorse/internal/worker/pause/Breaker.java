@@ -111,6 +111,13 @@ public final class Breaker {
 		return this.open;
 	}
 
+	/**
+	 * Whether it is neither open, about to open, nor recovering.
+	 */
+	public boolean isAtRest() {
+		return !this.open && this.trippedBy.get() == null && !this.recovering;
+	}
+
 	public boolean isProbeDue() {
 		return this.probeDue;
 	}

@@ -33,6 +33,10 @@ final class ResultPace {
 		this.lastBatchAt = NodeClock.nanos();
 	}
 
+	Duration sinceBatch() {
+		return Duration.ofNanos(NodeClock.nanos() - this.lastBatchAt);
+	}
+
 	/**
 	 * How long a result may wait; not positive if it must be stored at once.
 	 * @param unrecorded how many results wait, including this one
@@ -40,7 +44,7 @@ final class ResultPace {
 	Duration delay(AttemptResult result, int unrecorded) {
 		boolean mayWait = result.outcome() == AttemptOutcome.SUCCEEDED && unrecorded < ENOUGH
 				&& couldRunAgain(result.attempt()) && !holdsUpOthers(result.attempt());
-		return (mayWait) ? INTERVAL.minusNanos(NodeClock.nanos() - this.lastBatchAt) : Duration.ZERO;
+		return (mayWait) ? INTERVAL.minus(sinceBatch()) : Duration.ZERO;
 	}
 
 	/**

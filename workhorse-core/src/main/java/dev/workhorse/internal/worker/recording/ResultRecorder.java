@@ -40,6 +40,8 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	/** How soon a row that another transaction has locked is tried again. */
 	private static final Duration LOCKED_ROW_DELAY = Duration.ofMillis(50);
 
+	private static final Duration HANGING = Duration.ofMillis(500);
+
 	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
 	private static final String LIMIT_EXCEEDED = "54";
@@ -109,6 +111,14 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	 */
 	public boolean isSaturated() {
 		return this.unrecorded.get() >= MOST_UNRECORDED || isFull();
+	}
+
+	/**
+	 * Whether results reach the database without a noticeable delay.
+	 */
+	public boolean keepsUp() {
+		boolean hangs = this.unrecorded.get() > 0 && this.pace.sinceBatch().compareTo(HANGING) > 0;
+		return !hangs && !isFailing() && !isSaturated();
 	}
 
 	public boolean isFull() {

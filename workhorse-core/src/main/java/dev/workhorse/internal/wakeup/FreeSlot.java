@@ -1,0 +1,59 @@
+package dev.workhorse.internal.wakeup;
+
+import java.util.UUID;
+
+import dev.workhorse.internal.job.JobDefinition;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * A slot that this node's worker lends to a request, so that the statement which accepts
+ * the job can claim it, too. The request ends the loan with exactly one call.
+ */
+public interface FreeSlot {
+
+	/**
+	 * Add the parameters of the claim: {@code worker}, {@code lease_ms}, and
+	 * {@code spare_slots}, which is how many other ready jobs could start as well.
+	 */
+	MapSqlParameterSource addTo(MapSqlParameterSource values);
+
+	/**
+	 * End the loan by running the job, whose claim is committed.
+	 */
+	void start(Claim claim);
+
+	/**
+	 * End the loan, because nothing was claimed.
+	 */
+	void giveBack();
+
+	/**
+	 * End the loan after a statement that failed, but may have committed a claim.
+	 */
+	void giveBackInDoubt();
+
+	/**
+	 * A job that is about to be accepted.
+	 *
+	 * @param id the id that it gets
+	 * @param definition the job
+	 * @param traceContext the context of its trace as JSON text, {@code null} for none
+	 */
+	record NewJob(UUID id, JobDefinition definition, @Nullable String traceContext) {
+
+	}
+
+	/**
+	 * The claim of a new job.
+	 *
+	 * @param fence the fence of its lease
+	 * @param payload the payload as it is stored, which is what every later attempt gets
+	 * @param othersReady whether other jobs of its queue were ready
+	 */
+	record Claim(long fence, String payload, boolean othersReady) {
+
+	}
+
+}

@@ -1,0 +1,223 @@
+package dev.workhorse.internal.worker.dispatch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.job.JobDefinition;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.FreeSlot;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.call.AttemptRunner;
+import dev.workhorse.internal.worker.claim.DirectClaims;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * The slots of one queue that requests have borrowed to claim their own jobs.
+ * <p>
+ * A loan reserves nothing, since a request may wait long for its key. If the dispatcher
+ * has filled the slot meanwhile, the job waits like one that was claimed ahead. It never
+ * gets a thread during a round of the dispatcher, whose claim counts on that thread.
+ */
+final class LentSlots {
+
+	/** Stays free for a job that becomes ready while a request is under way. */
+	private static final int KEPT_FREE = 1;
+
+	private static final Duration DOUBT_CHECK = Duration.ofSeconds(1);
+
+	private final QueueDispatcher dispatcher;
+
+	private final DispatchedJobs dispatched;
+
+	private final AttemptRunner runner;
+
+	/** The loans whose statements gave no answer, by their jobs. */
+	private final Map<UUID, Loan> inDoubt = new ConcurrentHashMap<>();
+
+	/** Claimed jobs that wait for the end of a round; guarded like the fields below. */
+	private final List<Arrival> arrived = new ArrayList<>();
+
+	/** Guarded by this object's monitor. */
+	private int open;
+
+	private boolean inRound;
+
+	LentSlots(QueueDispatcher dispatcher, DispatchedJobs dispatched, AttemptRunner runner) {
+		this.dispatcher = dispatcher;
+		this.dispatched = dispatched;
+		this.runner = runner;
+	}
+
+	synchronized @Nullable FreeSlot lend(FreeSlot.NewJob job, DirectClaims claims) {
+		int spare = this.dispatcher.freeSlots() - this.open - this.arrived.size() - this.inDoubt.size() - KEPT_FREE - 1;
+		if (spare < 0 || !this.dispatcher.isRunning()) {
+			return null;
+		}
+		this.open++;
+		return new Loan(job, claims, spare);
+	}
+
+	synchronized void beginRound() {
+		this.inRound = true;
+	}
+
+	synchronized void endRound() {
+		this.inRound = false;
+		startArrived();
+	}
+
+	private synchronized void arrive(Arrival arrival, boolean othersReady) {
+		this.arrived.add(arrival);
+		if (othersReady && this.dispatcher.isRunning()) {
+			// they go first, and may be unknown to this node
+			this.dispatcher.wake();
+		}
+		else if (!this.inRound && this.arrived.size() == 1) {
+			startArrived();
+			this.dispatcher.wakeForStaleJobs();
+		}
+	}
+
+	private void startArrived() {
+		for (Arrival arrival : this.arrived) {
+			if (this.dispatcher.isRunning()) {
+				this.dispatched.add(List.of(arrival.attempt()), true, arrival.sentAt());
+			}
+			else {
+				arrival.attempt().release();
+			}
+		}
+		this.arrived.clear();
+	}
+
+	private synchronized void close() {
+		this.open--;
+		notifyAll();
+	}
+
+	/**
+	 * Release the jobs that were claimed without an answer, so that they lose no attempt.
+	 * A statement may commit after its connection has failed, so this looks until the
+	 * lease would be over. Call it on the dispatcher's thread, between claims.
+	 */
+	void releaseUnanswered() {
+		if (this.inDoubt.isEmpty()) {
+			return;
+		}
+		List<Loan> loans = List.copyOf(this.inDoubt.values());
+		// A job that was only accepted may since have been claimed in the usual way.
+		List<Lease> known = this.runner.knownLeases();
+		for (Lease lease : loans.get(0).claims.findLeases(loans.stream().map((loan) -> loan.job.id()).toList())) {
+			Loan loan = Objects.requireNonNull(this.inDoubt.remove(lease.jobId()));
+			if (!known.contains(lease)) {
+				loan.hold(lease.fence(), null).release();
+			}
+		}
+		loans.stream().filter(Loan::isBeyondDoubt).forEach((loan) -> this.inDoubt.remove(loan.job.id()));
+		if (!this.inDoubt.isEmpty()) {
+			this.dispatcher.wake(DOUBT_CHECK);
+		}
+	}
+
+	/**
+	 * Wait for the requests that are under way, and release what they have claimed.
+	 */
+	void finish() {
+		try {
+			awaitRequests();
+			releaseUnanswered();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private synchronized void awaitRequests() throws InterruptedException {
+		startArrived();
+		while (this.open > 0) {
+			wait();
+		}
+	}
+
+	private record Arrival(Attempt attempt, long sentAt) {
+
+	}
+
+	private final class Loan implements FreeSlot {
+
+		private final NewJob job;
+
+		private final DirectClaims claims;
+
+		private final int spare;
+
+		private final long sentAt = NodeClock.nanos();
+
+		private volatile long failedAt;
+
+		Loan(NewJob job, DirectClaims claims, int spare) {
+			this.job = job;
+			this.claims = claims;
+			this.spare = spare;
+		}
+
+		@Override
+		public MapSqlParameterSource addTo(MapSqlParameterSource values) {
+			return this.claims.addWorkerTo(values).addValue("spare_slots", this.spare);
+		}
+
+		@Override
+		public void start(Claim claim) {
+			try {
+				Attempt attempt = hold(claim.fence(), claim.payload());
+				// no heartbeat has renewed the lease while the caller was held up
+				if (NodeClock.nanos() - this.sentAt > this.claims.lease().toNanos() / 2) {
+					attempt.release();
+				}
+				else {
+					arrive(new Arrival(attempt, this.sentAt), claim.othersReady());
+				}
+			}
+			finally {
+				close();
+			}
+		}
+
+		private Attempt hold(long fence, @Nullable String payload) {
+			JobDefinition definition = this.job.definition();
+			ClaimedJob.Origin origin = new ClaimedJob.Origin(false, null, 0, null, null, this.job.traceContext(),
+					Duration.ZERO, true);
+			ClaimedJob claimed = new ClaimedJob(new Lease(this.job.id(), fence), definition.queue(), definition.type(),
+					1, 0, payload, definition.options(), null, origin, null);
+			return LentSlots.this.runner.accept(definition.queue(), List.of(claimed)).get(0);
+		}
+
+		@Override
+		public void giveBack() {
+			close();
+		}
+
+		@Override
+		public void giveBackInDoubt() {
+			this.failedAt = NodeClock.nanos();
+			LentSlots.this.inDoubt.put(this.job.id(), this);
+			close();
+			LentSlots.this.dispatcher.wake();
+		}
+
+		private boolean isBeyondDoubt() {
+			return NodeClock.nanos() - this.failedAt > this.claims.lease().toNanos();
+		}
+
+	}
+
+}

@@ -1,0 +1,19 @@
+-- Defines new_job for insert-job.part.sql from the parameters of one request whose job waits for no point in time. It
+-- has no row if the key was hashed with an outdated secret. Also limits the wait for a lock to :max_wait.
+moment as materialized (
+  select
+    workhorse.clock() as at,
+    \ir limit-wait.part.sql
+),
+new_job as (
+  select
+    cast(:id as uuid) as id, :queue as queue, :type as type, :payload as payload, cast(:priority as bigint) as priority,
+    :concurrency_key as concurrency_key, :tags as tags, :options as options, :trace_context as trace_context,
+    cast(:key_hash as bytea) as key_hash, :key_mode as key_mode, :key_scope as key_scope, :key_preview as key_preview,
+    cast(:key_length as bigint) as key_length, cast(:key_fingerprint as bytea) as key_fingerprint,
+    cast(:key_window_ms as bigint) as key_window_ms, cast(:hold_ms as bigint) as hold_ms,
+    cast(:secret_tag as bytea) as secret_tag, cast(:follow_up as boolean) as follow_up, moment.at as created_at
+  from moment
+  where
+    \ir secret-is-current.part.sql
+)
