@@ -134,18 +134,18 @@ class DirectStartIntegrationTests {
 
 	@Test
 	void repeatsStartNothingAndKeepNoSlot() {
-		start(3);
+		start(4);
 		EnqueueOptions keyed = EnqueueOptions.idempotencyKey(this.queue).queue(this.queue);
 		UUID first = this.node.queue().enqueue("work", "a", keyed);
 		assertThat(wasClaimedOnAcceptance(first)).isTrue();
 		EnqueueOptions elsewhere = EnqueueOptions.idempotencyKey(this.queue + "-2").queue(this.queue);
 		UUID unseen = database.queue().enqueue("work", "b", elsewhere);
-		database.jobs().cancel(unseen, AUDIT);
+		this.nodes.pollAndClaim();
 		assertThat(this.node.queue().enqueue("work", "a", keyed)).isEqualTo(first);
 		assertThat(this.node.queue().enqueue("work", "b", elsewhere)).isEqualTo(unseen);
 		assertThat(wasClaimedOnAcceptance(enqueue("c"))).isTrue();
-		awaitCalls(2);
-		assertThat(this.calls).containsExactlyInAnyOrder("a 1", "c 1");
+		awaitCalls(3);
+		assertThat(this.calls).containsExactlyInAnyOrder("a 1", "b 1", "c 1");
 	}
 
 	static Stream<Arguments> requestsThatNeedAnOrdinaryClaim() {
