@@ -40,7 +40,8 @@ class BatchCostIntegrationTests {
 			"suspend-attempts.sql", "renew-leases.sql", "recover-leases.sql", "find-endings.sql", "store-progress.sql",
 			"release-unbegun.sql");
 
-	private static final List<String> CLAIMS = List.of("claim-jobs.sql", "claim-within-limits.sql", "promote-jobs.sql");
+	private static final List<String> CLAIMS = List.of("claim-jobs.sql", "claim-from-start.sql",
+			"claim-within-limits.sql", "promote-jobs.sql");
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.unused();
@@ -148,6 +149,7 @@ class BatchCostIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "claim-jobs.sql, delete from workhorse.job_run where state = 'running'",
+			"claim-from-start.sql, delete from workhorse.job_run where state = 'running'",
 			"claim-within-limits.sql, delete from workhorse.job_run where state = 'running'",
 			// half of the ready jobs have a key that is full
 			"claim-within-limits.sql, update workhorse.job_run set concurrency_key ="

@@ -178,9 +178,13 @@ public final class JobClaimer {
 			return claimable.adjust(SlotClaim.NOTHING);
 		}
 		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
-		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs, cursors(Duration.ZERO));
+		// Without an old snapshot, each of these claims is a sweep and needs no cursors.
+		boolean fromStart = this.limited == null && !this.snapshot.exists();
+		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs,
+				(fromStart) ? ClaimRequest.FROM_START : cursors(Duration.ZERO));
 		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
-				: new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
+				: new SlotClaim((fromStart) ? this.claims.claimFromStart(request) : claimAndAdvance(request).jobs(),
+						SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
 		jobs.forEach((job) -> this.claims.unlimitedKeys().check(job, this.settings));
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));

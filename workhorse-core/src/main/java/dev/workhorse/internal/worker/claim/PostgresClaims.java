@@ -35,6 +35,9 @@ public final class PostgresClaims {
 
 	private static final SqlStatement CLAIM_JOBS = SqlStatement.load(PostgresClaims.class, "claim-jobs.sql");
 
+	private static final SqlStatement CLAIM_FROM_START = SqlStatement.load(PostgresClaims.class,
+			"claim-from-start.sql");
+
 	private static final SqlStatement CLAIM_WITHIN_LIMITS = SqlStatement.load(PostgresClaims.class,
 			"claim-within-limits.sql");
 
@@ -84,6 +87,20 @@ public final class PostgresClaims {
 
 	PostgresClaims withLongestPayload(int bytes) {
 		return new PostgresClaims(this.jdbc, this.worker, this.lease, bytes);
+	}
+
+	/**
+	 * Claim the first jobs of a queue, whatever the cursors of the request.
+	 * @return the jobs, in their order
+	 */
+	List<ClaimedJob> claimFromStart(ClaimRequest request) {
+		return this.jdbc.extract(CLAIM_FROM_START, values(request), (rows) -> {
+			Map<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
+			while (rows.next()) {
+				inOrder.put(ClaimCursor.of(rows), ClaimedJob.of(rows, request.queue()));
+			}
+			return List.copyOf(inOrder.values());
+		});
 	}
 
 	public Claim claim(ClaimRequest request) {

@@ -7,19 +7,8 @@
 -- serves both kinds of jobs, and rare work is left to functions.
 -- Locks: up to :max_jobs runs with a concurrency key and as many without; skips locked ones.
 -- Indexes: job_run_ready_idx, job_run_pk, queue_control_pk, job_pk.
-with queue_state as materialized (
-  select
-    workhorse.clock() as at,
-    \ir held-back.part.sql
-    as held_back,
-    case
-      when
-        \ir queue-is-open.part.sql
-      then cast(:max_jobs as integer)
-      else 0
-    end as capacity
-  from (select cast(:queue as text) as queue) as asked
-),
+with
+\ir queue-state.part.sql,
 picked as materialized (
   select of_kind.row_id, of_kind.job_id, queue_state.at
   from queue_state

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@code claim-jobs.sql} and the parts that all claims share.
+ * Tests for {@code claim-jobs.sql}, its fast form, and the parts that all claims share.
  */
 class ClaimJobsIntegrationTests extends AbstractStatementTests {
 
@@ -191,10 +191,43 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		assertThat(claim().run().value("standalone")).isEqualTo(standalone);
 	}
 
+	@Test
+	void fastFormTakesTheSameJobsInTheSameOrder() {
+		job("queue = 'other'");
+		job("type = 'unknown'");
+		job("state = 'scheduled'");
+		node(NODE, at(30));
+		lingering("key_hash = sha256('key')");
+		setJob(job("priority = 9"), "key_hash = sha256('key'), key_exclusive = true");
+		UUID locked = job("priority = 8");
+		job();
+		UUID second = job("run_at = ?, concurrency_key = 'a'", at(-2));
+		UUID first = job("priority = 1");
+		UUID third = job("run_at = ?", at(-2));
+		assertThat(whileLocked("select from workhorse.job_run where job_id = '%s' for update".formatted(locked),
+				() -> claims().claimFromStart(request(3))))
+			.extracting((job) -> job.lease().jobId())
+			.containsExactly(first, second, third);
+	}
+
+	@Test
+	void fastFormClaimsNothingFromAPausedQueue() {
+		job();
+		pause("probe_at = ?", NOW);
+		assertThat(claims().claimFromStart(request(10))).isEmpty();
+	}
+
 	private Claim claimAndRead() {
-		SchemaJdbc jdbc = new SchemaJdbc(this.database.dataSource(), "workhorse");
-		return new PostgresClaims(jdbc, NODE, Duration.ofSeconds(30), 100)
-			.claim(new ClaimRequest("q", List.of("work"), null, 10, ClaimRequest.FROM_START));
+		return claims().claim(request(10));
+	}
+
+	private PostgresClaims claims() {
+		return new PostgresClaims(new SchemaJdbc(this.database.dataSource(), "workhorse"), NODE, Duration.ofSeconds(30),
+				100);
+	}
+
+	private static ClaimRequest request(int maxJobs) {
+		return new ClaimRequest("q", List.of("work"), null, maxJobs, ClaimRequest.FROM_START);
 	}
 
 	private Call claim() {
