@@ -94,8 +94,10 @@ public final class Acceptance {
 				decided.add(door.decided(requests.get(i), decisions.get(i)));
 			}
 			call.decisions(decided);
-			this.transaction.afterCommit(() -> announce(decisions, decided, door));
-			startClaimed.run();
+			this.transaction.afterCommit(() -> {
+				announce(decisions, decided, door);
+				startClaimed.run();
+			});
 			return decisions;
 		});
 	}

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.observation.WorkhorseListener;
@@ -79,6 +81,8 @@ class DirectStartIntegrationTests {
 
 	private volatile Runnable onEnqueue = () -> {
 	};
+
+	private ThreadFactory threads = SharedThreads.factory("handler");
 
 	private Workhorse node;
 
@@ -290,6 +294,16 @@ class DirectStartIntegrationTests {
 	}
 
 	@Test
+	void callerIsNotToldThatItsJobGotNoThread() {
+		this.threads = (task) -> {
+			throw new IllegalStateException("No threads are left");
+		};
+		start(10);
+		UUID job = enqueue("a");
+		assertThat(wasClaimedOnAcceptance(job)).isTrue();
+	}
+
+	@Test
 	void workerThatCannotReachTheDatabaseGetsNoJob() {
 		start(10);
 		this.worker.begin();
@@ -319,6 +333,7 @@ class DirectStartIntegrationTests {
 		this.node = this.nodes.start(this.callers,
 				(builder) -> builder.workerDataSource(this.worker)
 					.lease(LEASE)
+					.handlerThreads(this.threads)
 					.pollInterval(Duration.ofMinutes(1))
 					.workOn(this.queue, slots)
 					.listener(new Spy())

@@ -1,10 +1,11 @@
 package dev.workhorse.internal.worker.dispatch;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -44,7 +45,7 @@ final class LentSlots {
 	private final Map<UUID, Loan> inDoubt = new ConcurrentHashMap<>();
 
 	/** Claimed jobs that wait for the end of a round; guarded like the fields below. */
-	private final List<Arrival> arrived = new ArrayList<>();
+	private final Queue<Arrival> arrived = new ArrayDeque<>();
 
 	/** Guarded by this object's monitor. */
 	private int open;
@@ -88,7 +89,8 @@ final class LentSlots {
 	}
 
 	private void startArrived() {
-		for (Arrival arrival : this.arrived) {
+		while (!this.arrived.isEmpty()) {
+			Arrival arrival = this.arrived.remove();
 			if (this.dispatcher.isRunning()) {
 				this.dispatched.add(List.of(arrival.attempt()), true, arrival.sentAt());
 			}
@@ -96,7 +98,6 @@ final class LentSlots {
 				arrival.attempt().release();
 			}
 		}
-		this.arrived.clear();
 	}
 
 	private synchronized void close() {
