@@ -1,6 +1,6 @@
--- As accept-job.sql, for a job that is due at once and for which :worker has a free slot. The job is inserted as claimed
--- if an ordinary claim would take it now: its queue is open, and has at most :spare_slots other ready jobs. After a wait
--- for the key it is only ready, because the statement's snapshot and time are outdated.
+-- As accept-job.sql, for a job that is due at once and for which :worker has a free slot. The job is inserted as
+-- claimed if an ordinary claim would take it now: its queue is open, and has at most :spare_slots other ready jobs.
+-- After a wait for the key it is only ready, because the statement's snapshot and time are outdated.
 -- Returns the fence, which is 0 for a ready job, and the payload as it is stored. Run it outside transactions only.
 -- Locks: no existing row. Waits up to :max_wait for an open transaction that inserts the same key.
 -- Indexes: job_key_hash_uq, job_run_ready_idx, queue_control_pk.

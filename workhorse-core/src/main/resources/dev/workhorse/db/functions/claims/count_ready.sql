@@ -11,7 +11,9 @@ as $$
 begin
   return (
     select count(*)
-    from (select from workhorse.job_run where job_run.queue = of_queue and job_run.state = 'ready' limit max_jobs) as ready
+    from (
+      select from workhorse.job_run where job_run.queue = of_queue and job_run.state = 'ready' limit max_jobs
+    ) as ready
   );
 end
 $$;
