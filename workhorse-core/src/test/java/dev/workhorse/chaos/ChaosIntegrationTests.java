@@ -73,6 +73,10 @@ class ChaosIntegrationTests {
 				}
 				// races need no faults, but many requests
 				Polling.await("many requests").until(() -> callers.requests().count() > REQUESTS);
+				// under an old snapshot, no request claims its job
+				Polling.await("a request that claims its job")
+					.until(() -> oldSnapshot || DirectTraffic.hasClaimed(direct));
+				System.out.println("Claimed by requests before the faults: " + DirectTraffic.counts(direct));
 				faults.inject(DURATION);
 				callers.stop();
 				Evidence.awaitEnd(direct);
@@ -136,6 +140,7 @@ class ChaosIntegrationTests {
 	private static void report(JdbcTemplate jdbc, Faults faults, Callers callers) {
 		System.out.println("Injected: " + faults);
 		System.out.println("Asked for: " + callers.requests());
+		System.out.println("Claimed by requests: " + DirectTraffic.counts(jdbc));
 		System.out.println("Stored: " + jdbc.queryForMap(
 				"""
 						select

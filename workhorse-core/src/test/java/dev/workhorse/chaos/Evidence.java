@@ -197,7 +197,7 @@ final class Evidence {
 	}
 
 	static void createTables(DataSource dataSource) {
-		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES);
+		new JdbcTemplate(dataSource).execute(TABLES + Timeline.TABLES + DirectTraffic.TABLES);
 	}
 
 	/**

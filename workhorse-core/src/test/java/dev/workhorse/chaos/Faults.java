@@ -66,6 +66,8 @@ final class Faults {
 
 	private final Map<ChildJvm, String> names = new HashMap<>();
 
+	private final Map<ChildJvm, Pools> poolsOfNodes = new HashMap<>();
+
 	private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
 	private final Deque<Kind> next = new ArrayDeque<>();
@@ -88,7 +90,7 @@ final class Faults {
 		this.directUrl = directUrl;
 		this.jdbcUrl = proxy.jdbcUrl(directUrl);
 		for (int i = 0; i < nodes; i++) {
-			startNode();
+			startNode(POOLS.get(i % POOLS.size()));
 		}
 	}
 
@@ -96,11 +98,11 @@ final class Faults {
 		return this.nodes;
 	}
 
-	private void startNode() {
+	private void startNode(Pools pools) {
 		String name = "node-" + ++this.started;
-		Pools pools = POOLS.get(this.started % POOLS.size());
 		ChildJvm node = ChaosWorker.start(this.jdbcUrl, name, Nature.WILD, pools);
 		this.names.put(node, name);
+		this.poolsOfNodes.put(node, pools);
 		this.nodes.add(node);
 	}
 
@@ -197,7 +199,9 @@ final class Faults {
 		awaitJobsInHand(victim);
 		countLost(victim);
 		victim.close();
-		startNode();
+		// all kinds of pools stay in use: only with auto-commit do requests claim their
+		// jobs
+		startNode(Objects.requireNonNull(this.poolsOfNodes.get(victim)));
 	}
 
 	/**

@@ -9,6 +9,8 @@ import org.springframework.util.StringUtils;
  */
 final class Call {
 
+	static final String NO_TRANSACTION = "no transaction";
+
 	final String name;
 
 	final String arguments;
@@ -19,7 +21,7 @@ final class Call {
 
 	long end = Time.NEVER;
 
-	String transaction = "no transaction";
+	String transaction = NO_TRANSACTION;
 
 	/** Whether the call returned, and its transaction committed. */
 	boolean committed;

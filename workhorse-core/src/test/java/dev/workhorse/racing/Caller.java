@@ -57,6 +57,11 @@ final class Caller {
 		return new Caller(this.round, this.random.nextLong());
 	}
 
+	/** Return a caller whose calls have no transaction. */
+	Caller withoutTransaction() {
+		return fork().afterTheRace();
+	}
+
 	/** Return a caller whose calls have a transaction, which stays open for this long. */
 	Caller stayingOpen(Duration time) {
 		Caller caller = fork();

@@ -21,7 +21,7 @@ final class Erasures implements Feature {
 
 	static final String CALL = "erase";
 
-	private static final String TYPE = "storing";
+	static final String TYPE = "storing";
 
 	private static final String REACHES_ALL = "An erasure reaches every selected job";
 
@@ -67,8 +67,11 @@ final class Erasures implements Feature {
 	@Override
 	public void check(History history, Verdict verdict) {
 		for (Call call : history.calls(CALL)) {
+			Selection selection = this.selections.get(call);
 			for (Request request : history.onlyRequests()) {
-				if (request.call.end < call.start && this.selections.get(call).includes(request)) {
+				boolean selected = (selection != null) ? selection.includes(request)
+						: call.arguments.equals(request.job.toString());
+				if (request.call.end < call.start && selected) {
 					long gone = history.next(request.job, 0, (change) -> change.is(Kind.ERASED, Kind.PURGED));
 					verdict.require(gone <= call.end, REACHES_ALL, call, request.job);
 				}

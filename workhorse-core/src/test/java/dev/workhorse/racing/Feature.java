@@ -14,7 +14,8 @@ interface Feature {
 	static List<Feature> all() {
 		return List.of(new Handlers(), new DueTimes(), new Keys(), new OrderedKeys(), new Limits(), new Dependents(),
 				new OpenPrerequisites(), new Groups(), new Children(), new Signals(), new Removals(), new Recoveries(),
-				new Pauses(), new Failures(), new Outages(), new Erasures(), new Transactions(), new OldSnapshots());
+				new Pauses(), new Failures(), new Outages(), new Erasures(), new DirectStarts(), new Transactions(),
+				new OldSnapshots());
 	}
 
 	/** Add handlers and queues to a node. */

@@ -52,6 +52,8 @@ class RacingIntegrationTests {
 	/** The first report of each broken rule. */
 	private final Map<String, String> violations = new LinkedHashMap<>();
 
+	private int directStarts;
+
 	@BeforeEach
 	void muteAndShrinkSlices() {
 		BulkSlices.resize(Round.SLICE);
@@ -73,7 +75,8 @@ class RacingIntegrationTests {
 				note(new Round(database, SEED + rounds++).run());
 			}
 		}
-		logger.info("{} rounds from seed {}. Rounds by situation: {}", rounds, SEED, this.sightings);
+		logger.info("{} rounds from seed {}, in which {} requests claimed their jobs. Rounds by situation: {}", rounds,
+				SEED, this.directStarts, this.sightings);
 		if (!this.violations.isEmpty()) {
 			fail(String.join("\n\n", this.violations.values()));
 		}
@@ -81,6 +84,7 @@ class RacingIntegrationTests {
 	}
 
 	private void note(Verdict verdict) {
+		this.directStarts += verdict.timesSeen(DirectStarts.CLAIMED);
 		verdict.seen().forEach((situation) -> this.sightings.merge(situation, 1, Integer::sum));
 		verdict.reports().forEach((rule, report) -> {
 			logger.error(report);

@@ -41,6 +41,9 @@ final class Round {
 
 	static final List<String> QUEUES = List.of(FREE, OrderedKeys.QUEUE, Limits.QUEUE);
 
+	/** How many handlers each node runs for each queue. */
+	static final int SLOTS = 3;
+
 	private static final int CALLERS = 5;
 
 	private static final int MOVES_PER_CALLER = 20;
@@ -125,7 +128,7 @@ final class Round {
 			.pollInterval(Duration.ofMillis(100))
 			.maxAttempts(2)
 			.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(40)));
-		QUEUES.forEach((queue) -> node.workOn(queue, 3));
+		QUEUES.forEach((queue) -> node.workOn(queue, SLOTS));
 		this.features.forEach((feature) -> feature.configure(node, this));
 		return node.build();
 	}

@@ -2,7 +2,7 @@ package dev.workhorse.racing;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ final class Verdict {
 	/** Only the first violation of each rule, since one fault often hits many jobs. */
 	private final Map<String, Violation> violations = new LinkedHashMap<>();
 
-	private final Set<String> seen = new HashSet<>();
+	private final Map<String, Integer> seen = new HashMap<>();
 
 	Verdict(long seed, History history) {
 		this.seed = seed;
@@ -33,11 +33,15 @@ final class Verdict {
 	}
 
 	void saw(String situation) {
-		this.seen.add(situation);
+		this.seen.merge(situation, 1, Integer::sum);
 	}
 
 	Set<String> seen() {
-		return this.seen;
+		return this.seen.keySet();
+	}
+
+	int timesSeen(String situation) {
+		return this.seen.getOrDefault(situation, 0);
 	}
 
 	/**
