@@ -31,6 +31,9 @@ final class Claim {
 	/** Whether it was claimed ahead, and no heartbeat has reported that it has begun. */
 	boolean ahead;
 
+	/** Whether the request for its job made it. */
+	boolean direct;
+
 	/** Whether its node was dead for a while, so that limits may ignore its handler. */
 	boolean presumedDead;
 

@@ -71,7 +71,8 @@ enum Decision {
 			return CREATE;
 		}
 		if (holder.isNew() && !holder.recovered) {
-			return (open || holder.isBehind()) ? REPLACE : CREATE;
+			// it stays behind a job that has ended until the next poll
+			return (open || holder.after != null) ? REPLACE : CREATE;
 		}
 		return (!open && (holder.forced || holder.recovered)) ? overtake(holder) : CREATE;
 	}

@@ -18,7 +18,8 @@ final class Draw {
 		.of(Requests.moves(), Links.moves(), Claims.moves(), Handlers.moves(), Results.moves(), Cluster.moves(),
 				Operators.moves(), Bulk.moves(), Overrides.moves(), Lingering.moves(), Recovery.moves(),
 				Retries.moves(), Redrives.moves(), Events.moves(), Signals.moves(), AwaitResult.moves(),
-				Schedules.moves(), Outages.moves(), Failures.moves(), Retention.moves(), Erasures.moves())
+				Schedules.moves(), Outages.moves(), Failures.moves(), Retention.moves(), Erasures.moves(),
+				DirectStarts.moves())
 		.flatMap(List::stream)
 		.toList();
 
@@ -113,12 +114,23 @@ final class Draw {
 		return (oneIn(this.optionRarity)) ? value : 0;
 	}
 
+	Mode mode() {
+		return oneOf(this.modes);
+	}
+
 	Program program() {
 		return oneOf(this.programs);
 	}
 
 	String queue() {
 		return (oneIn(6)) ? "b" : "a";
+	}
+
+	String unlimitedQueue() {
+		return oneOf(this.world.queues.keySet()
+			.stream()
+			.filter((queue) -> !this.world.queues.get(queue).hasLimits())
+			.toList());
 	}
 
 	/** Mostly a queue with a due job. */

@@ -49,6 +49,7 @@ final class Erasures {
 					world.reached("erased with relatives");
 				}
 				family.forEach((each) -> erase(world, each));
+				family.forEach(world.limits::onErasure);
 			};
 		}
 

@@ -21,6 +21,9 @@ final class Limits {
 	/** The claims that may have used up a rate. */
 	private final List<Claim> charged = new ArrayList<>();
 
+	/** The starts that an erasure has removed from the rates of their keys. */
+	private final List<Claim> erased = new ArrayList<>();
+
 	Limits(World world) {
 		this.world = world;
 	}
@@ -34,7 +37,10 @@ final class Limits {
 		check("total concurrency", kind.total(), inQueue(running, options.queue()));
 		check("concurrency per key", kind.perKey(), inGroup(running, options));
 		check("rate", kind.rate(), inQueue(recent(this.starts, kind, 0), options.queue()));
-		check("rate per key", kind.ratePerKey(), inGroup(recent(this.starts, kind, 0), options));
+		check("rate per key", kind.ratePerKey(),
+				inGroup(recent(this.starts, kind, 0), options).stream()
+					.filter((start) -> !this.erased.contains(start))
+					.toList());
 		if (this.world.keys.isExclusive(claim.job)) {
 			check("one handler per latest key", 1,
 					running.stream().filter((other) -> other.job.sharesKeyWith(claim.job)).toList());
@@ -52,6 +58,13 @@ final class Limits {
 
 	void onRefusal(Claim claim) {
 		this.charged.add(claim);
+	}
+
+	/** The rate of an erased job's key starts over, unless a live job has the key. */
+	void onErasure(Job job) {
+		if (this.world.jobs((other) -> other.isLive() && other.options.sharesGroupWith(job.options)).isEmpty()) {
+			this.erased.addAll(inGroup(this.starts, job.options));
+		}
 	}
 
 	void onRateChange() {
@@ -80,11 +93,18 @@ final class Limits {
 	}
 
 	private boolean mayWaitForHandler(Job job) {
-		if (job.isRecoveredOccurrence()) {
+		if (job.isRecoveredOccurrence() || followsRecoveredOccurrence(job)) {
 			return true;
 		}
 		return mayCount().stream()
 			.anyMatch((claim) -> claim.job == job || claim.job.sharesKeyWith(job) || claim.job.sharesScheduleWith(job));
+	}
+
+	/** Such an occurrence is held with the recovered one, until a poll releases it. */
+	private boolean followsRecoveredOccurrence(Job job) {
+		return job.claims == 0 && !this.world.jobs((other) -> other.recovered && other.sharesScheduleWith(job)
+				&& other.options.sharesGroupWith(job.options) && (other.isLive() || other.finishedAt > job.acceptedAt))
+			.isEmpty();
 	}
 
 	private List<Claim> mayCount() {

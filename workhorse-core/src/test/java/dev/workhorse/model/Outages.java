@@ -116,7 +116,9 @@ final class Outages {
 				claim.delay = Time.minutes(this.minutes);
 				claim.postpones = true;
 				claim.postponement = claim.delay;
-				extend(world, claim.options.queue(), world.now + claim.delay);
+				if (!claim.job.erased) {
+					extend(world, claim.options.queue(), world.now + claim.delay);
+				}
 			}
 			if (this.recordAtOnce) {
 				Results.record(world, claim.node);

@@ -26,6 +26,10 @@ record QueueKind(boolean ordered, int total, int perKey, int rate, int ratePerKe
 				(this.ratePerKey > 0) ? starts : 0, minutes);
 	}
 
+	boolean hasLimits() {
+		return this.total > 0 || this.perKey > 0 || hasRate();
+	}
+
 	boolean hasRate() {
 		return this.rate > 0 || this.ratePerKey > 0;
 	}

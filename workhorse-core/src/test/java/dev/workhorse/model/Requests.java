@@ -14,6 +14,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
+import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
 
 /** Steps of callers: single requests, batches and transactions. */
@@ -52,9 +53,13 @@ final class Requests {
 
 		@Override
 		public Runnable send(World world) {
+			return send(world, world.api());
+		}
+
+		Runnable send(World world, Workhorse node) {
 			try {
-				List<Answer> answers = (this.requests.get(0).mode().usesConductor()) ? invoke(world.api().conductor())
-						: enqueue(world.api().queue());
+				List<Answer> answers = (this.requests.get(0).mode().usesConductor()) ? invoke(node.conductor())
+						: enqueue(node.queue());
 				return () -> check(world, answers);
 			}
 			catch (EnqueueIdempotencyConflictException ex) {

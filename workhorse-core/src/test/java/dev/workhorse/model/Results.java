@@ -45,6 +45,9 @@ final class Results {
 			fail(world, claim);
 		}
 		world.reached("attempt " + result + ", job " + job.state);
+		if (claim.direct) {
+			world.reached("claim of a request ends as " + result);
+		}
 	}
 
 	private static void release(World world, Claim claim) {
@@ -107,6 +110,9 @@ final class Results {
 			}
 		}
 		world.reached("lease recovered, job " + job.state);
+		if (claim.direct) {
+			world.reached("claim of a request is recovered");
+		}
 	}
 
 	private static void requeue(Job job) {

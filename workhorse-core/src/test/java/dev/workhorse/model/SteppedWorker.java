@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.dispatch.SteppedLoan;
 import dev.workhorse.internal.worker.recording.HeldAttempts;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Loops;
@@ -36,6 +37,18 @@ final class SteppedWorker {
 
 	List<Held> claimAhead(String queue, int max) {
 		return held(this.loops.queue(queue).claimAhead(max));
+	}
+
+	/** Make a request while a queue has so many free slots. */
+	Loan lend(String queue, int freeSlots, boolean losesAnswer, Runnable request) {
+		SteppedLoan loan = new SteppedLoan(this.loops.parts(), queue, freeSlots, losesAnswer);
+		List<Held> claimed = held(loan.offerTo(request));
+		return new Loan(loan.wasLent(), claimed);
+	}
+
+	/** Whether the node's breaker is neither open, about to open, nor recovering. */
+	boolean isAtRest(String queue) {
+		return this.loops.parts().pauses().breaker(queue).isAtRest();
 	}
 
 	void storeOpening(String queue) {
@@ -98,6 +111,11 @@ final class SteppedWorker {
 
 	void maintain() {
 		this.loops.maintain();
+	}
+
+	/** Whether a request got a slot, and what it claimed. */
+	record Loan(boolean lent, List<Held> claimed) {
+
 	}
 
 	/** Collects tasks instead of running them. */

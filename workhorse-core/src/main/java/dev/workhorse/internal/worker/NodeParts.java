@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 
 import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.pause.QueuePauses;
@@ -21,7 +22,8 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
  * @param pauses the pauses and breakers
  * @param snapshot what polls have learned about an old snapshot
  * @param timer runs the timeouts of handlers
+ * @param wakeUps connects requests to the worker
  */
 public record NodeParts(List<Loop> loops, Map<String, QueueDispatcher> dispatchers, AttemptRunner runner,
-		HeldAttempts held, QueuePauses pauses, OldSnapshot snapshot, ScheduledExecutorService timer) {
+		HeldAttempts held, QueuePauses pauses, OldSnapshot snapshot, ScheduledExecutorService timer, WakeUps wakeUps) {
 }

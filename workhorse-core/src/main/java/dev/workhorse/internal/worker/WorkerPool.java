@@ -167,7 +167,7 @@ public final class WorkerPool {
 		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
 		List<Loop> loops = new ArrayList<>(loops());
 		loops.addAll(store.loops());
-		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer());
+		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer(), wakeUps);
 	}
 
 	/**

@@ -79,7 +79,7 @@ public final class SteppedQueue {
 		return KeyRounds.takeOutdated(claimer);
 	}
 
-	private JobClaimer claimer() {
+	JobClaimer claimer() {
 		this.dispatcher.applyLimits();
 		return this.dispatcher.claimer();
 	}
