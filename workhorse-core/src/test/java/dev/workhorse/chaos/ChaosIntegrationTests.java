@@ -134,6 +134,12 @@ class ChaosIntegrationTests {
 				  select id from workhorse.job where payload ->> 'subject' in (select subject from given_up)
 				)
 				""");
+		direct.update("""
+				delete from workhorse.job_run
+				where job_id in (
+				  select id from workhorse.job where payload ->> 'subject' in (select subject from given_up)
+				)
+				""");
 		direct.update("delete from workhorse.job where payload ->> 'subject' in (select subject from given_up)");
 	}
 

@@ -55,10 +55,19 @@ final class Evidence {
 			left join workhorse.job_outcome on job_outcome.job_id = job.id;
 			""";
 
+	/** A job waits in vain for the signals of a child that three nodes have died with. */
 	private static final String LEFT_OVER = """
 			select string_agg(left_over, ', ')
 			from (
-			  select job_run::text as left_over from workhorse.job_run
+			  select concat(job_run, ' with children ', children.outcomes) as left_over
+			  from workhorse.job_run
+			  cross join lateral (
+			    select array_agg(job_outcome) as outcomes, bool_or(error ->> 'type' = 'node-died') as given_up
+			    from workhorse.job
+			    join workhorse.job_outcome on job_outcome.job_id = job.id
+			    where job.parent_id = job_run.job_id
+			  ) as children
+			  where (job_run.type = 'signalled' and job_run.state = 'waiting' and children.given_up) is not true
 			  union all
 			  select event::text from workhorse.event where dispatched_at is null
 			  union all

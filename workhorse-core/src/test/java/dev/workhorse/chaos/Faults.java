@@ -199,8 +199,7 @@ final class Faults {
 		awaitJobsInHand(victim);
 		countLost(victim);
 		victim.close();
-		// all kinds of pools stay in use: only with auto-commit do requests claim their
-		// jobs
+		// all kinds of pools stay in use
 		startNode(Objects.requireNonNull(this.poolsOfNodes.get(victim)));
 	}
 

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
@@ -105,6 +106,16 @@ class DirectStartIntegrationTests {
 		assertThat(run(direct)).isEqualTo(run(ordinary));
 		this.go.countDown();
 		assertThat(this.nodes.await(direct, JobState.SUCCEEDED).attempt()).isOne();
+	}
+
+	@Test
+	void poolWithoutAutoCommitMakesNoDifference() {
+		try (HikariDataSource pool = database.database().newDataSource((config) -> config.setAutoCommit(false))) {
+			this.callers.setTargetDataSource(pool);
+			start(10);
+			assertThat(wasClaimedOnAcceptance(enqueue("a"))).isTrue();
+			stop();
+		}
 	}
 
 	@Test
