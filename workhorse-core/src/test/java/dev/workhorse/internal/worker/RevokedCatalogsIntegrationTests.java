@@ -17,6 +17,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -107,6 +108,8 @@ class RevokedCatalogsIntegrationTests {
 					assertThat(this.admin.update("update account set balance = 10 where balance = 0")).isOne();
 				});
 			assertThat(attempt).succeedsWithin(Polling.TIMEOUT);
+			// the caller may still have had the run when the attempt ended
+			Loops.of(node).recordResults();
 			assertThat(node.jobs().find(job).orElseThrow().errors()).singleElement()
 				.satisfies((entry) -> assertThat(entry.kind()).isEqualTo("attempt-released"));
 		}
