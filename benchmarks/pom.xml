@@ -29,6 +29,10 @@
 			<artifactId>workhorse-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-actuator</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>dev.workhorse</groupId>
 			<artifactId>workhorse-test-support</artifactId>
 		</dependency>

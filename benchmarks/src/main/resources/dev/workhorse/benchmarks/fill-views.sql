@@ -1,18 +1,50 @@
--- Of 100 jobs, 10 wait in the queue mail, 1 is being retried, 1 has failed, and 88 have succeeded. The first job is the
--- parent of 2 in 100, and 5 in 100 hold a key. One job was accepted every 50 ms.
-with seed as materialized (
-  select
-    i, i % 100 as share, at,
-    cast(lpad(to_hex(cast(extract(epoch from at) * 1000 as bigint)), 12, '0') || '70008' || left(md5(i::text), 15) as uuid) as id,
-    case when i % 100 between 2 and 11 then 'mail' else 'default' end as queue,
-    case when i % 100 between 2 and 11 then 'newsletter' else 'order.sync' end as type
-  from generate_series(1, ?) as i, lateral (select now() - interval '1 day' + i * interval '50 ms' as at) as accepted
+-- One job was accepted every 50 ms. The first three tenths are the members of three groups: one has not begun, one is
+-- half done, and one has ended with 3 in 100 members failed. Of 1,000 other jobs, 143 wait in the queue mail, 14 are
+-- being retried, 10 have failed, 14 are the last job of a schedule, 2 wait for a signal, and the rest have succeeded.
+-- The first of them is the parent of 29 in 1,000, and 70 hold a key. Twenty nodes serve all queues.
+with size as (
+  select jobs, jobs / 10 as members from (select cast(? as integer) as jobs) as given
 ),
+seed as materialized (
+  select
+    i, at, batch, place, share, role,
+    cast(lpad(to_hex(cast(extract(epoch from at) * 1000 as bigint)), 12, '0') || '70008' || left(md5(i::text), 15) as uuid) as id,
+    case when batch is not null then 'import' when share between 100 and 242 then 'mail' else 'default' end as queue,
+    case
+      when place = 0 then 'import.' || (array['waiting', 'half-done', 'failed'])[batch]
+      when batch is not null then 'import.row'
+      when share between 100 and 242 then 'newsletter'
+      when role = 'signal' then 'order.approve'
+      when share between 400 and 413 then 'report'
+      else 'order.sync'
+    end as type
+  from size
+  cross join generate_series(0, jobs - 1) as i
+  cross join lateral (
+    select
+      now() - interval '1 day' + i * interval '50 ms' as at,
+      case when i < 3 * (members + 1) then i / (members + 1) + 1 end as batch,
+      case when i < 3 * (members + 1) then i % (members + 1) end as place,
+      case when i >= 3 * (members + 1) then (i - 3 * (members + 1)) % 1000 end as share
+  ) as position
+  cross join lateral (
+    select case
+      when place = 0 then case when batch < 3 then 'held' else 'succeeded' end
+      when batch = 1 or (batch = 2 and place > members / 2) or share between 100 and 242 then 'ready'
+      when (batch = 3 and place % 100 < 3) or share between 1 and 10 then 'failed'
+      when share between 300 and 313 then 'retrying'
+      when share in (500, 501) then 'signal'
+      else 'succeeded'
+    end as role
+  ) as role
+),
+-- A stack trace of this length is stored compressed, as most real ones are.
 error as (
   select jsonb_build_object(
     'type', 'java.lang.IllegalStateException', 'message', 'The provider is down', 'cause', 'java.net.ConnectException',
-    'stack', repeat(E'\n\tat com.example.Provider.call(Provider.java:42)', 30)
+    'stack', string_agg(format(E'\n\tat com.example.orders.P%1$s.call(P%1$s.java:%s)', left(md5(line::text), 8), line), '')
   ) as details
+  from generate_series(1, 60) as line
 ),
 job as (
   insert into workhorse.job (
@@ -23,24 +55,68 @@ job as (
     id, queue, type, jsonb_build_object('order', 'A' || i || 'Z', 'text', repeat('x', 170)), 0,
     '{"maxAttempts": "25", "retryPolicy": "polynomial"}', at, child.*, key.*
   from seed
-  left join lateral (select (select id from seed where i = 1), 'part-' || i) as child (parent_id, name) on share in (13, 14)
   left join lateral (
-    select sha256(uuid_send(id)), 'idempotency', 'orders', 'ord…1', 16, at + interval '2 days'
-  ) as key on share >= 95
+    select (select id from seed where share = 0 order by i limit 1), 'part-' || i
+  ) as child (parent_id, name) on share between 1 and 29
+  left join lateral (
+    select sha256(uuid_send(id)), 'idempotency', 'orders', 'ord…1', 16, at + interval '9 days'
+  ) as key on share >= 930
 ),
 run as (
-  insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, attempt)
-  select id, queue, type, 'ready', 0, at, 0 from seed where queue = 'mail'
+  insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, attempt, fence, suspended, after_id)
+  select id, queue, type, 'ready', 0, at, 0, 0, false, cast(null as uuid) from seed where role = 'ready'
   union all
-  select id, queue, type, 'scheduled', 0, now() + interval '1 hour', 3 from seed where share = 12
+  select id, queue, type, 'scheduled', 0, now() + interval '1 day', 3, 3, false, null from seed where role = 'retrying'
+  union all
+  select id, queue, type, 'waiting', 0, 'infinity', 1, 1, true, null from seed where role = 'signal'
+  union all
+  select id, queue, type, 'waiting', 0, 'infinity', 0, 0, false, id from seed where role = 'held'
+),
+wait as (
+  insert into workhorse.job_wait (job_id, name, seq, kind, fence, since, event, filter, emitted_from)
+  select id, 'approval', 1, 'event', 1, at, 'workhorse.signal/' || id || '/approval', '{}', at
+  from seed
+  where role = 'signal'
+),
+callback as materialized (
+  select id, batch, role, (array[0, members / 2, members])[batch] as checked from seed, size where place = 0
+),
+link as (
+  insert into workhorse.job_link (waiter_id, place, job_id, kind, own, ended)
+  select callback.id, place, seed.id, 'member', true, case when seed.role = 'failed' then 'failed' end
+  from seed
+  join callback using (batch)
+  where place > 0
+),
+waiter as (
+  insert into workhorse.job_waiter (job_id, checked, released, watched_id)
+  select id, checked, role <> 'held', (select id from seed where batch = callback.batch and place = checked + 1)
+  from callback
+),
+schedule as (
+  insert into workhorse.recurring_job (
+    name, type, queue, payload, priority, options, every_s, zone, overlap, catch_up, next_at, last_at, last_job_id
+  )
+  select 'report-' || i, type, queue, '{}', 0, '{}', 172800, 'UTC', false, false, at + interval '2 days', at, id
+  from seed
+  where type = 'report'
+),
+node as (
+  insert into workhorse.worker (
+    id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until
+  )
+  select
+    gen_random_uuid(), 'node-' || node, '{default,mail,import}', (select array_agg(distinct type) from seed), '{}', '{}',
+    10, now(), now() + interval '9 days'
+  from generate_series(1, 20) as node
 ),
 failure as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)
   select id, now() - (4 - attempt) * interval '1 minute', 'attempt-failed', attempt, details
   from seed, error, generate_series(1, 3) as attempt
-  where share in (12, 13)
+  where role in ('retrying', 'failed')
 )
 insert into workhorse.job_outcome (job_id, state, attempt, error, started_at, finished_at)
-select id, case share when 13 then 'failed' else 'succeeded' end, 1, case share when 13 then details end, at, at
+select id, role, case role when 'failed' then 3 else 1 end, case role when 'failed' then details end, at, at
 from seed, error
-where share not between 2 and 12
+where role in ('succeeded', 'failed')

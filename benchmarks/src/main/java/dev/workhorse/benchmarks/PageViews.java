@@ -1,0 +1,103 @@
+package dev.workhorse.benchmarks;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.runtime.Workhorse;
+
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The requests that each view of the page sends, for the jobs of {@code fill-views.sql}.
+ * The endpoint's own routes answer them, without HTTP. Keep them in step with the
+ * {@code load} functions of the page's scripts.
+ */
+final class PageViews {
+
+	private static final String ROUTES = "dev.workhorse.autoconfigure.internal.endpoint.RoutesConfiguration";
+
+	private final Router router;
+
+	private final JdbcTemplate jdbc;
+
+	PageViews(Workhorse workhorse, JdbcTemplate jdbc) {
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			context.getBeanFactory().registerSingleton("workhorse", workhorse);
+			context.registerBean(Jobs.class, workhorse::jobs);
+			context.register(ClassUtils.resolveClassName(ROUTES, null));
+			context.refresh();
+			this.router = new Router(context.getBean(RouteTable.class), workhorse,
+					(caller) -> new Values(List.of(), true));
+		}
+		this.jdbc = jdbc;
+	}
+
+	/**
+	 * Return the requests of each view, as paths with a query.
+	 */
+	Map<String, List<String>> requests() {
+		String parent = id("select parent_id from workhorse.job where parent_id is not null limit 1");
+		String waiting = callback("import.waiting");
+		String halfDone = callback("import.half-done");
+		String failed = callback("import.failed");
+		Map<String, List<String>> views = new LinkedHashMap<>();
+		views.put("overview", List.of("issues", "queues", "dead-letter-causes", "activity", "limits"));
+		views.put("queue", List.of("queues", "limits/mail"));
+		views.put("jobs", List.of("search?size=50"));
+		views.put("jobs of a queue", List.of("queues", "search?size=50&queue=mail"));
+		views.put("jobs by state", List.of("search?size=50&state=failed"));
+		views.put("jobs by error", List.of("search?size=50&retrying=true&errorType=ConnectException"));
+		views.put("children", List.of("search?size=50&parent=" + parent));
+		views.put("members of a group", List.of("search?size=50&group=" + halfDone));
+		views.put("failed members of a group", List.of("search?size=50&state=failed&group=" + failed));
+		views.put("jobs of a workflow", List.of("search?size=50&workflow=" + halfDone));
+		views.put("step of a search", List.of("search?size=50&q=A2Z"));
+		views.put("job with 2% as children", job(parent));
+		views.put("callback of a group, half done", job(halfDone));
+		views.put("callback of a group, 3% failed", job(failed));
+		views.put("failed", List.of("dead-letter-causes", "dead-letters"));
+		views.put("workflows", List.of("workflows?size=100"));
+		views.put("picture of a group, not begun", List.of("workflows/" + waiting));
+		views.put("picture of a group, half done", List.of("workflows/" + halfDone));
+		views.put("picture of a group, 3% failed", List.of("workflows/" + failed));
+		views.put("recurring", List.of("recurring-jobs"));
+		views.put("signals", List.of("signal-waits"));
+		views.put("keys", List.of("keys"));
+		views.put("nodes", List.of("nodes"));
+		views.put("the menu's count, after another view", List.of("dead-letter-causes"));
+		return views;
+	}
+
+	private static List<String> job(String id) {
+		return List.of("diagnoses/" + id, "links/" + id);
+	}
+
+	private String callback(String type) {
+		return id("select id from workhorse.job_waiter join workhorse.job on id = job_id where type = ?", type);
+	}
+
+	private String id(String query, Object... values) {
+		return Objects.requireNonNull(this.jdbc.queryForObject(query, String.class, values));
+	}
+
+	Object get(String request) {
+		List<String> parts = List.of(request.split("[?&]", -1));
+		Map<String, Object> arguments = new LinkedHashMap<>();
+		parts.stream().skip(1).map((part) -> part.split("=", 2)).forEach((pair) -> arguments.put(pair[0], pair[1]));
+		Call call = new Call(Call.Channel.HTTP, SecurityContext.NONE, OperationType.READ,
+				List.of(parts.get(0).split("/", -1)), new LinkedHashMap<>(arguments));
+		return Objects.requireNonNull(this.router.answer(call), () -> "The endpoint does not know " + request);
+	}
+
+}
