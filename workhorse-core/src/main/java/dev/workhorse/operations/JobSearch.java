@@ -1,5 +1,6 @@
 package dev.workhorse.operations;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +21,12 @@ public final class JobSearch {
 	private final JobFilter filter;
 
 	private boolean retrying;
+
+	private boolean troubled;
+
+	private @Nullable Instant activeFrom;
+
+	private @Nullable Instant activeUntil;
 
 	private @Nullable String error;
 
@@ -69,6 +76,41 @@ public final class JobSearch {
 	public JobSearch retrying() {
 		JobSearch copy = copy();
 		copy.retrying = true;
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that have failed, had a failed attempt, lost a lease or were
+	 * postponed, whatever became of them. With {@link #activeFrom(Instant)} or
+	 * {@link #activeUntil(Instant)}, that must have happened in this period.
+	 * @return the narrowed search
+	 */
+	public JobSearch troubled() {
+		JobSearch copy = copy();
+		copy.troubled = true;
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that were accepted, were {@linkplain #troubled() troubled} or
+	 * finished in a period, such as that of a {@link JobHistory.Report}.
+	 * @param from when the period begins
+	 * @return the narrowed search
+	 */
+	public JobSearch activeFrom(Instant from) {
+		JobSearch copy = copy();
+		copy.activeFrom = Bounds.time("activeFrom", from);
+		return copy;
+	}
+
+	/**
+	 * Set the end of the period that {@link #activeFrom(Instant)} describes.
+	 * @param until when the period ends, exclusive
+	 * @return the narrowed search
+	 */
+	public JobSearch activeUntil(Instant until) {
+		JobSearch copy = copy();
+		copy.activeUntil = Bounds.time("activeUntil", until);
 		return copy;
 	}
 
@@ -209,6 +251,30 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Whether only troubled jobs are selected.
+	 * @return true after {@link #troubled()}
+	 */
+	public boolean isTroubled() {
+		return this.troubled;
+	}
+
+	/**
+	 * When the period begins in which the jobs were active.
+	 * @return the time, or {@code null} for any
+	 */
+	public @Nullable Instant activeFrom() {
+		return this.activeFrom;
+	}
+
+	/**
+	 * When the period ends in which the jobs were active.
+	 * @return the time, or {@code null} for any
+	 */
+	public @Nullable Instant activeUntil() {
+		return this.activeUntil;
+	}
+
+	/**
 	 * The name of the last error.
 	 * @return the name, or {@code null} for any
 	 */
@@ -283,6 +349,9 @@ public final class JobSearch {
 	private JobSearch copy() {
 		JobSearch copy = new JobSearch(this.filter);
 		copy.retrying = this.retrying;
+		copy.troubled = this.troubled;
+		copy.activeFrom = this.activeFrom;
+		copy.activeUntil = this.activeUntil;
 		copy.error = this.error;
 		copy.parentId = this.parentId;
 		copy.groupId = this.groupId;

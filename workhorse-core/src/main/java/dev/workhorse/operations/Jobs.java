@@ -243,6 +243,15 @@ public interface Jobs {
 	}
 
 	/**
+	 * Return the figures of the last eight days, by job type.
+	 * @return the history; with several job stores, each of its calls goes to the current
+	 * one
+	 */
+	default JobHistory history() {
+		throw notImplemented("history");
+	}
+
+	/**
 	 * Count the live jobs by queue and state.
 	 * @return the counts, sorted by queue; the ready ones of each queue, and those of
 	 * each other state, are counted up to {@link #COUNT_LIMIT}

@@ -22,14 +22,25 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.worker.NodeWorker;
+import dev.workhorse.operations.Internal;
+import dev.workhorse.operations.JobHistory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Serves the stores that the application declares, and sends each call to the current
  * one.
  */
 final class DeclaredStores implements Stores {
+
+	/**
+	 * The sealed interfaces behind accessors, and what a proxy implements in their place.
+	 * They follow the current store too, so that an application can keep one in a field.
+	 */
+	private static final Map<Class<?>, Class<?>> ACCESSED_APIS = Map.of(JobHistory.class, Internal.History.class);
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
@@ -49,6 +60,10 @@ final class DeclaredStores implements Stores {
 
 	@Override
 	public <T> T route(Class<T> api, Function<StoreRuntime, T> part) {
+		return api.cast(proxy(api, part::apply));
+	}
+
+	private Object proxy(Class<?> api, Function<StoreRuntime, @Nullable Object> part) {
 		InvocationHandler router = (proxy, method, arguments) -> {
 			if (method.getDeclaringClass() == Object.class) {
 				return switch (method.getName()) {
@@ -57,6 +72,10 @@ final class DeclaredStores implements Stores {
 					default -> api.getSimpleName() + " of the current job store";
 				};
 			}
+			Class<?> accessed = ACCESSED_APIS.get(method.getReturnType());
+			if (accessed != null) {
+				return proxy(accessed, (store) -> ReflectionUtils.invokeMethod(method, part.apply(store)));
+			}
 			try {
 				return method.invoke(part.apply(current()), arguments);
 			}
@@ -64,7 +83,7 @@ final class DeclaredStores implements Stores {
 				throw ex.getTargetException();
 			}
 		};
-		return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] { api }, router));
+		return Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] { api }, router);
 	}
 
 	@Override

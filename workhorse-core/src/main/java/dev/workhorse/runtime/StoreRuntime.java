@@ -29,6 +29,9 @@ import dev.workhorse.internal.durable.StepWarnings;
 import dev.workhorse.internal.event.PostgresEvents;
 import dev.workhorse.internal.event.PostgresSubscriptions;
 import dev.workhorse.internal.failure.FailureHandlers;
+import dev.workhorse.internal.history.HistoryCounter;
+import dev.workhorse.internal.history.HistoryWriter;
+import dev.workhorse.internal.history.PostgresHistory;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.JobReader;
 import dev.workhorse.internal.job.TypeDefaults;
@@ -169,9 +172,11 @@ final class StoreRuntime {
 		this.callerTransaction = transaction;
 		OwnConnections workerConnections = database.workerConnections;
 		SchemaJdbc workerJdbc = new SchemaJdbc(workerConnections, schema);
-		this.activity = new PostgresActivity(workerJdbc, transaction);
+		HistoryCounter history = new HistoryCounter();
+		this.activity = new PostgresActivity(workerJdbc, transaction, new HistoryWriter(workerJdbc, history));
 		List<WorkhorseListener> told = new ArrayList<>(configuration.listenersOf(declared));
 		told.add(this.activity);
+		told.add(history);
 		this.awaited = new AwaitedJobs(workerJdbc, this.wakeUps);
 		told.add(this.awaited);
 		Listeners listeners = new Listeners(told);
@@ -193,7 +198,7 @@ final class StoreRuntime {
 				hasher, this.wakeUps, listeners, interceptor);
 		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
 		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity,
-				(max) -> recurringJobs().findTroubled(max));
+				new PostgresHistory(transaction, history), (max) -> recurringJobs().findTroubled(max));
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
 				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
 				new LinkQueries(transaction, codec),

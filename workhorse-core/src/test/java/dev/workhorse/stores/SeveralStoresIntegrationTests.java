@@ -28,6 +28,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
@@ -94,6 +95,17 @@ class SeveralStoresIntegrationTests {
 				.containsExactly(store);
 		}
 		awaitRuns("a in a", "b in b", "c in c");
+	}
+
+	@Test
+	void historyThatIsKeptInAFieldFollowsTheCurrentStore() {
+		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
+		JobHistory history = node.jobs().history();
+		node.inStore("c", () -> node.run(node.queue().enqueue(this.type, "x")));
+		assertThat(List.of("a", "b", "c"))
+			.filteredOn((store) -> node.inStore(store, () -> history.last(MINUTE).byType().containsKey(this.type)))
+			.containsExactly("c");
+		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> history.last(MINUTE));
 	}
 
 	@Test

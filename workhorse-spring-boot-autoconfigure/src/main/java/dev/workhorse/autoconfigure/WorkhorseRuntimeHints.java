@@ -8,6 +8,7 @@ import java.util.List;
 
 import dev.workhorse.Queue;
 import dev.workhorse.conductor.Conductor;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.RecurringJobs;
 import dev.workhorse.workflow.Workflows;
@@ -48,8 +49,8 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 			.forEach(hints.proxies()::registerJdkProxy);
 		hints.reflection().registerType(ConnectionHolder.class, (type) -> type.withField("connectionHandle"));
 		// with several job stores, proxies send these to the current one
-		for (Class<?> routed : List.of(Queue.class, Conductor.class, Jobs.class, RecurringJobs.class,
-				Workflows.class)) {
+		for (Class<?> routed : List.of(Queue.class, Conductor.class, Jobs.class, RecurringJobs.class, Workflows.class,
+				Internal.History.class)) {
 			hints.proxies().registerJdkProxy(routed);
 			hints.reflection().registerType(routed, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}

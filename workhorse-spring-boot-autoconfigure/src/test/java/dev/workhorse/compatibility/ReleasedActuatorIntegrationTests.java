@@ -198,6 +198,7 @@ class ReleasedActuatorIntegrationTests {
 		// a node that stops stores its activity
 		stopWorker();
 		responses.get(ENDPOINT + "/activity");
+		responses.get(ENDPOINT + "/history?last=1h");
 		workflows.callWhileStopped();
 		act(responses);
 		misuseIdempotencyKey(responses);

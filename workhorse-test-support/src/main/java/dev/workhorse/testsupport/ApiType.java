@@ -44,6 +44,7 @@ final class ApiType {
 
 	static boolean isVisible(Class<?> type) {
 		return isVisible(type.getModifiers()) && !type.getPackageName().contains(".internal")
+				&& !type.getSimpleName().equals("Internal")
 				&& (type.getEnclosingClass() == null || isVisible(type.getEnclosingClass()));
 	}
 

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import dev.workhorse.internal.observation.RequestEffect;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobActivity.Minutes;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +23,6 @@ final class ActivityReader {
 	 * releases ignore unknown kinds only under this prefix.
 	 */
 	static final String LONGEST_WAIT = "attempt.longest-wait";
-
-	private static final Set<String> ACCEPTED = Set.of("accepted", "created", "superseded");
-
-	private static final Set<String> REFUSED = Set.of("conflict", "non-replaceable");
 
 	private final Curves total = new Curves();
 
@@ -70,8 +66,9 @@ final class ActivityReader {
 		void add(int minute, String[] kind, long count) {
 			switch (kind[0]) {
 				case "request" -> {
-					if (!REFUSED.contains(kind[2])) {
-						line(this.lines, (ACCEPTED.contains(kind[2])) ? "accepted" : "repeated")[minute] += count;
+					RequestEffect effect = RequestEffect.of(kind[2]);
+					if (effect != RequestEffect.REFUSED) {
+						line(this.lines, (effect == RequestEffect.ACCEPTED) ? "accepted" : "repeated")[minute] += count;
 					}
 				}
 				case "attempt" -> line(this.lines, kind[1])[minute] += count;

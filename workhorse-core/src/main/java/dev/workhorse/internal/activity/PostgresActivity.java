@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.workhorse.internal.history.HistoryWriter;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -41,6 +42,8 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 
 	private final CallerTransaction transaction;
 
+	private final HistoryWriter history;
+
 	/** What this node has counted and not yet stored. */
 	private final Map<Counter, Long> counts = new ConcurrentHashMap<>();
 
@@ -48,11 +51,13 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	 * Create the loop.
 	 * @param jdbc stores the counts
 	 * @param transaction where callers read them
+	 * @param history stored at the same times
 	 */
-	public PostgresActivity(SchemaJdbc jdbc, CallerTransaction transaction) {
+	public PostgresActivity(SchemaJdbc jdbc, CallerTransaction transaction, HistoryWriter history) {
 		super("activity");
 		this.jdbc = jdbc;
 		this.transaction = transaction;
+		this.history = history;
 	}
 
 	@Override
@@ -115,6 +120,7 @@ public final class PostgresActivity extends Loop implements WorkhorseListener {
 	 * the next time.
 	 */
 	void store() {
+		this.history.store();
 		Map<Counter, Long> taken = Map.copyOf(this.counts);
 		if (taken.isEmpty()) {
 			return;

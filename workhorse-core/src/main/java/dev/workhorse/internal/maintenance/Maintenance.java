@@ -2,9 +2,11 @@ package dev.workhorse.internal.maintenance;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.history.HistoryRetention;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -126,6 +128,8 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_EXPIRED_BULK_ACTIONS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
+		repeat(() -> HistoryRetention.foldMinutes(this.jdbc, BATCH));
+		repeat(() -> HistoryRetention.removeHours(this.jdbc, BATCH));
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
 		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
 
@@ -149,11 +153,13 @@ public final class Maintenance extends Loop {
 	}
 
 	private void repeat(SqlStatement statement, MapSqlParameterSource values) {
-		values.addValue("max_rows", BATCH);
+		repeat(() -> this.jdbc.update(statement, values.addValue("max_rows", BATCH)));
+	}
+
+	private void repeat(IntSupplier batch) {
 		int rows = BATCH;
 		while (rows >= BATCH && !this.stopping) {
-			rows = this.jdbc
-				.inTransaction(() -> this.jdbc.tryLock("maintenance") ? this.jdbc.update(statement, values) : 0);
+			rows = this.jdbc.inTransaction(() -> this.jdbc.tryLock("maintenance") ? batch.getAsInt() : 0);
 		}
 	}
 

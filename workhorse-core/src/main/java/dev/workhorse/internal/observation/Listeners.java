@@ -20,6 +20,14 @@ public final class Listeners {
 		this.listeners = List.copyOf(listeners);
 	}
 
+	public void tellAttemptLost(String type) {
+		tell((listener) -> {
+			if (listener instanceof LostAttemptListener interested) {
+				interested.onAttemptLost(type);
+			}
+		});
+	}
+
 	/**
 	 * Tell each listener what happened; one that throws hurts nobody else.
 	 */

@@ -47,6 +47,7 @@ import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobActivity;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobHold;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobStatistics;
@@ -107,8 +108,10 @@ public final class PostgresJobs extends JobQueries {
 
 	private final PostgresActivity activity;
 
+	private final JobHistory history;
+
 	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity,
-			IntFunction<List<RecurringJob>> troubledRecurringJobs) {
+			JobHistory history, IntFunction<List<RecurringJob>> troubledRecurringJobs) {
 		super(transaction);
 		this.jobControl = new JobControl(transaction, wakeUps);
 		this.queueControl = new QueueControl(transaction, wakeUps);
@@ -128,6 +131,7 @@ public final class PostgresJobs extends JobQueries {
 		this.counts = new JobCounts(transaction);
 		this.vacuumBlockers = new VacuumBlockers(transaction);
 		this.activity = activity;
+		this.history = history;
 	}
 
 	@Override
@@ -148,6 +152,11 @@ public final class PostgresJobs extends JobQueries {
 	@Override
 	public JobActivity lastHour() {
 		return this.activity.lastHour();
+	}
+
+	@Override
+	public JobHistory history() {
+		return this.history;
 	}
 
 	@Override

@@ -4,12 +4,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
@@ -184,7 +188,7 @@ public final class JobScanner {
 		JobFilter filter = search.filter();
 		JobState state = filter.state();
 		return new MapSqlParameterSource("source", source.label()).addValue("needed", Source.ALL.label())
-			.addValue("before_id", (after != null) ? after : firstId(filter.acceptedUntil(), new UUID(-1, -1)))
+			.addValue("before_id", (after != null) ? after : firstId(acceptedUntil(search), new UUID(-1, -1)))
 			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
 			.addValue("ids", SqlArrays.uuid(Objects.requireNonNullElse(search.ids(), Set.of())))
 			.addValue("queue", filter.queue(), Types.VARCHAR)
@@ -197,8 +201,23 @@ public final class JobScanner {
 			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
 			.addValue("max_walked", this.maxWalked)
 			.addValue("retrying", search.isRetrying())
+			.addValue("troubled", search.isTroubled())
+			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))
+			.addValue("active_until", timeOr(search.activeUntil(), OffsetDateTime.MAX))
 			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
+	}
+
+	private static OffsetDateTime timeOr(@Nullable Instant time, OffsetDateTime unbounded) {
+		return (time != null) ? time.atOffset(ZoneOffset.UTC) : unbounded;
+	}
+
+	// No job is active before it is accepted.
+	private static @Nullable Instant acceptedUntil(JobSearch search) {
+		return Stream.of(search.filter().acceptedUntil(), search.activeUntil())
+			.filter(Objects::nonNull)
+			.min(Comparator.naturalOrder())
+			.orElse(null);
 	}
 
 	// Ids begin with the time of acceptance.

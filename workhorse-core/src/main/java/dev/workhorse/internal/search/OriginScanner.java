@@ -54,10 +54,11 @@ public final class OriginScanner {
 	 */
 	public void forEachPage(Consumer<List<Origin>> action) {
 		JobSearch search = this.search;
-		if (search.isRetrying() || Stream
-			.of(search.filter().state(), search.error(), search.parentId(), search.groupId(), search.workflowJobId(),
-					search.recurringJob())
-			.anyMatch(Objects::nonNull)) {
+		if (search.isRetrying() || search.isTroubled()
+				|| Stream
+					.of(search.filter().state(), search.error(), search.parentId(), search.groupId(),
+							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
+					.anyMatch(Objects::nonNull)) {
 			return;
 		}
 		List<Scanned> page = read(new UUID(0, 0));

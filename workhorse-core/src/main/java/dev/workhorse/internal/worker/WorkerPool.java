@@ -159,7 +159,7 @@ public final class WorkerPool {
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
 				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, pauses, wakeUps),
-				new LeaseRecoverer(leases, this.heartbeat), links, snapshot);
+				new LeaseRecoverer(leases, this.heartbeat, store.listeners()), links, snapshot);
 		this.manualRuns = new ManualRuns(node, claims, pauses, runner,
 				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
 		this.woken = new ArrayList<>(this.dispatchers.values());

@@ -66,7 +66,7 @@ passing as materialized (
     end
   ) as candidate
   cross join lateral (
-    select job.id
+    select job.id, job.created_at
     from workhorse.job
     where job.id = candidate.id
       and (cast(:queue as text) is null or job.queue = :queue)
@@ -98,6 +98,8 @@ passing as materialized (
       -- A subquery hides the size of the array, which keeps the lookup hashed.
       or candidate.id in (select unnest((select array_agg(id) from walked where kind is null)))
     )
+    and
+      \ir was-active.part.sql
     and (not :retrying or (select fence > 0 from workhorse.job_run where job_id = candidate.id))
     and (
       (not :retrying and cast(:error as text) is null)

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.history.HistoryCounter;
+import dev.workhorse.internal.history.HistoryWriter;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -111,8 +113,9 @@ class PostgresActivityIntegrationTests {
 	}
 
 	private static PostgresActivity activity() {
-		return new PostgresActivity(new SchemaJdbc(database.dataSource(), "workhorse"),
-				new CallerTransaction(database.dataSource(), "workhorse"));
+		SchemaJdbc jdbc = new SchemaJdbc(database.dataSource(), "workhorse");
+		return new PostgresActivity(jdbc, new CallerTransaction(database.dataSource(), "workhorse"),
+				new HistoryWriter(jdbc, new HistoryCounter()));
 	}
 
 }

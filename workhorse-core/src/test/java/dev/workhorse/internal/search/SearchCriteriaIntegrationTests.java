@@ -1,5 +1,6 @@
 package dev.workhorse.internal.search;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -44,6 +45,27 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 		UUID letter = enqueueAndRun("call");
 		UUID retrying = run("call", TWICE);
 		assertThat(hits(JobSearch.all().retrying(), letter, retrying)).containsExactly(retrying);
+	}
+
+	@Test
+	void periodSelectsTheJobsThatWereAcceptedTroubledOrFinishedInIt() {
+		UUID before = run("work", NOW);
+		UUID finished = enqueue("work", LATER);
+		UUID failedAgain = run("call", TWICE);
+		UUID postponed = run("busy", NOW);
+		UUID idle = enqueue("work", NOW.delay(DAY));
+		Instant from = database.clock().now().plus(HOUR);
+		database.clock().advance(HOUR);
+		UUID accepted = enqueue("work", NOW.delay(DAY));
+		runDue();
+		database.clock().advance(HOUR);
+		UUID after = run("call", TWICE);
+		UUID[] all = { before, finished, failedAgain, postponed, idle, accepted, after };
+		JobSearch period = JobSearch.all().activeFrom(from).activeUntil(from.plus(HOUR));
+		assertThat(hits(period, all)).containsExactlyInAnyOrder(finished, failedAgain, postponed, accepted);
+		assertThat(hits(period.troubled(), all)).containsExactlyInAnyOrder(failedAgain, postponed);
+		assertThat(hits(JobSearch.all().troubled(), all)).containsExactlyInAnyOrder(failedAgain, postponed, after);
+		assertThat(hits(JobSearch.all().activeFrom(from.plus(HOUR)), all)).containsExactlyInAnyOrder(postponed, after);
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,22 @@ class NodeDeathIntegrationTests {
 		assertThat(this.nodes.job(job).errors()).hasSize(2)
 			.extracting(JobDetails.AttemptError::kind)
 			.containsOnly("lease-expired");
+	}
+
+	@Test
+	void historyCountsALostAttemptButNoJobThatWasOnlyClaimedAhead() {
+		database.jdbc().update("delete from workhorse.type_history");
+		UUID begun = enqueue("work", EnqueueOptions.defaults());
+		assertThat(forFreeSlots()).containsExactly(begun);
+		UUID unbegun = enqueue("work", EnqueueOptions.defaults());
+		assertThat(ahead()).containsExactly(unbegun);
+		database.jdbc().update("update workhorse.job_run set lease_until = workhorse.clock() - interval '1 s'");
+		JobHistory history = this.nodes
+			.start((node) -> node.handler(HandlerDefinition.of("work", String.class, (payload, context) -> "ran")))
+			.jobs()
+			.history();
+		List.of(begun, unbegun).forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
+		assertThat(history.last(Duration.ofHours(1)).total().failedAttempts()).isEqualTo(1);
 	}
 
 	@ParameterizedTest

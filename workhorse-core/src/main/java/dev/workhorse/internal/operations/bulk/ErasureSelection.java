@@ -100,10 +100,10 @@ final class ErasureSelection {
 	}
 
 	private static void requireCriterion(JobSearch search) {
-		if (search.filter().equals(JobFilter.all()) && !search.isRetrying()
+		if (search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isTroubled()
 				&& Stream
 					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
-							search.workflowJobId(), search.recurringJob())
+							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
 					.allMatch(Objects::isNull)) {
 			throw new InvalidRequestException("search",
 					"narrowed by at least one criterion for an erasure, such as a tag, a text or ids", "all jobs");

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.lease.PostgresLeases.ExpiredLease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,12 +25,15 @@ public final class LeaseRecoverer {
 
 	private final Heartbeat heartbeat;
 
+	private final Listeners listeners;
+
 	/** The leases that were expired at the last look, with the time of the first one. */
 	private Map<Lease, Long> suspects = Map.of();
 
-	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat) {
+	public LeaseRecoverer(PostgresLeases leases, Heartbeat heartbeat, Listeners listeners) {
 		this.leases = leases;
 		this.heartbeat = heartbeat;
+		this.listeners = listeners;
 	}
 
 	public Duration lease() {
@@ -58,7 +62,7 @@ public final class LeaseRecoverer {
 			.filter((expired) -> !expired.workerAlive() || now - seen.getOrDefault(expired.lease(), now) > patience)
 			.map(ExpiredLease::lease)
 			.toList();
-		List<String> queues = (lost.isEmpty()) ? List.of() : this.leases.recover(lost);
+		List<String> queues = (lost.isEmpty()) ? List.of() : this.leases.recover(lost, this.listeners::tellAttemptLost);
 		if (!queues.isEmpty()) {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -145,14 +147,20 @@ public final class PostgresLeases {
 	/**
 	 * Make jobs ready again, after ending the transactions that their attempts have left
 	 * open.
+	 * @param lost gets the job type of each attempt that had begun
 	 * @return the queue of each that has not ended instead
 	 */
-	public List<String> recover(Collection<Lease> leases) {
+	public List<String> recover(Collection<Lease> leases, Consumer<String> lost) {
 		endTransactions(leases);
-		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> row.getString("queue"))
-			.stream()
-			.filter(Objects::nonNull)
-			.toList();
+		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> {
+			Optional.ofNullable(row.getString("lost_type")).ifPresent(lost);
+			return row.getString("queue");
+		}).stream().filter(Objects::nonNull).toList();
+	}
+
+	public List<String> recover(Collection<Lease> leases) {
+		return recover(leases, (type) -> {
+		});
 	}
 
 	// Most attempts have no transaction, so a missing right must not stop their recovery.

@@ -1,5 +1,5 @@
--- Takes back jobs whose lease has expired, and returns them, with the queue of those that are ready again. Raises
--- their fence, so the old attempt can write nothing more.
+-- Takes back jobs whose lease has expired, and returns them, with the queue of those that are ready again and the
+-- type of those that had begun. Raises their fence, so the old attempt can write nothing more.
 -- A job that was claimed ahead and has not begun, as far as heartbeats and steps show, gets its attempt back. If the
 -- node has died, the job counts a crash. If the node is live, its handler counts as lingering until it returns.
 -- A job ends instead if it is overruled, or as cancelled if it was purged and has not begun.
@@ -99,6 +99,7 @@ event as (
   returning job_id
 )
 -- Reading event stores it before the history of end.part.sql, which PostgreSQL writes last because nothing reads it.
-select event.job_id, recovered.queue
+select event.job_id, recovered.queue, case when not taken.unbegun then taken.type end as lost_type
 from event
+join taken using (job_id)
 left join recovered using (job_id)

@@ -42,7 +42,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 				new PostgresLeases.Node(NODE, "node", Map.of("q", QueueSettings.DEFAULTS.toJson()), 1, this.handlers),
 				LEASE, leases, this.held, this.attempts);
 		this.heartbeat.assumeSteady();
-		this.recoverer = new LeaseRecoverer(leases, this.heartbeat);
+		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners);
 	}
 
 	@Test

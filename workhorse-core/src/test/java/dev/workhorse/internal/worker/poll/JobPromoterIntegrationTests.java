@@ -52,8 +52,8 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		Heartbeat heartbeat = new Heartbeat(null, LEASE, leases, this.held, this.attempts);
 		heartbeat.assumeSteady();
 		this.promoter = new JobPromoter(this.jdbc, Duration.ofHours(1), this.handlers.keySet(), this.dispatchers,
-				new LeaseRecoverer(leases, heartbeat), new LinkChecker(this.jdbc, this.wakeUps::ready, this.listeners),
-				this.snapshot);
+				new LeaseRecoverer(leases, heartbeat, this.listeners),
+				new LinkChecker(this.jdbc, this.wakeUps::ready, this.listeners), this.snapshot);
 	}
 
 	@Test

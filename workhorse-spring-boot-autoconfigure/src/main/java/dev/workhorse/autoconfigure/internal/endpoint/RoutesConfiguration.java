@@ -12,6 +12,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.queue.QueueRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.recovery.DeadLetterRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.recovery.RecoveryRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
+import dev.workhorse.autoconfigure.internal.endpoint.store.HistoryRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.store.NodeRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.store.OutcomeCounts;
 import dev.workhorse.autoconfigure.internal.endpoint.store.StoreRoutes;
@@ -40,10 +41,10 @@ final class RoutesConfiguration {
 	@Bean
 	RouteTable workhorseRouteTable(Workhorse workhorse, Jobs jobs, OutcomeCounts counts) {
 		return new RouteTable(Stream.of(new StoreRoutes(workhorse, jobs, counts).routes(),
-				new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(), new KeyRoutes(jobs).routes(),
-				new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(), new DeadLetterRoutes(jobs).routes(),
-				new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
-				new WorkflowRoutes(workhorse.workflows(), jobs).routes(),
+				new HistoryRoutes(jobs).routes(), new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(),
+				new KeyRoutes(jobs).routes(), new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(),
+				new DeadLetterRoutes(jobs).routes(), new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(),
+				new LimitRoutes(jobs).routes(), new WorkflowRoutes(workhorse.workflows(), jobs).routes(),
 				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
 				new RecurringJobRoutes(jobs, workhorse.recurringJobs()).routes())
 			.flatMap(List::stream)

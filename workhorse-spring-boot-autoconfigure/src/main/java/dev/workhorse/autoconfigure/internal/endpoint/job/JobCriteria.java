@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.endpoint.job;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -39,14 +40,20 @@ final class JobCriteria {
 		.shaped(Parameter.Shape.LIST)
 		.asFilter();
 
-	private static final Parameter<Boolean> RETRYING = Parameter.parsed("retrying", JobCriteria::retrying).asFilter();
+	private static final Parameter<Boolean> RETRYING = flag("retrying");
+
+	private static final Parameter<Boolean> TROUBLED = flag("troubled");
+
+	private static final Parameter<Instant> ACTIVE_FROM = Parameter.time("activeFrom").asFilter();
+
+	private static final Parameter<Instant> ACTIVE_UNTIL = Parameter.time("activeUntil").asFilter();
 
 	static final List<Parameter<?>> FILTER = List.of(Parameters.QUEUE, Parameters.TYPE, STATE, TAG, Parameters.FROM,
 			Parameters.UNTIL);
 
 	static final List<Parameter<?>> SEARCH = Stream
-		.<Parameter<?>>concat(FILTER.stream(),
-				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING))
+		.<Parameter<?>>concat(FILTER.stream(), Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW,
+				RECURRING_JOB, IDS, RETRYING, TROUBLED, ACTIVE_FROM, ACTIVE_UNTIL))
 		.toList();
 
 	private JobCriteria() {
@@ -70,6 +77,9 @@ final class JobCriteria {
 		search = with(search, request.get(RECURRING_JOB), JobSearch::occurrencesOf);
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
+		search = (request.get(TROUBLED, false)) ? search.troubled() : search;
+		search = with(search, request.get(ACTIVE_FROM), JobSearch::activeFrom);
+		search = with(search, request.get(ACTIVE_UNTIL), JobSearch::activeUntil);
 		Values values = request.values();
 		search = search.inConcurrencyKeys((key) -> values.isUnmasked("concurrencyKey", key));
 		return (values.areShown()) ? search.inPayloads(values::isUnmasked) : search;
@@ -93,11 +103,13 @@ final class JobCriteria {
 		return Stream.of(Parameter.convert("ids", text, UUID[].class)).filter(Objects::nonNull).toList();
 	}
 
-	private static Boolean retrying(String text) {
-		if (!text.equals("true")) {
-			throw Refusal.of("retrying", "must be true or left out");
-		}
-		return true;
+	private static Parameter<Boolean> flag(String name) {
+		return Parameter.parsed(name, (text) -> {
+			if (!text.equals("true")) {
+				throw Refusal.of(name, "must be true or left out");
+			}
+			return true;
+		}).asFilter();
 	}
 
 }

@@ -1,0 +1,145 @@
+package dev.workhorse.internal.history;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import dev.workhorse.internal.observation.LostAttemptListener;
+import dev.workhorse.internal.observation.RequestEffect;
+import dev.workhorse.observation.AttemptOutcome;
+import dev.workhorse.observation.DependentOutcome;
+
+/**
+ * Counts by job type what happens on this node, in memory.
+ */
+public final class HistoryCounter implements LostAttemptListener {
+
+	/** Further types are counted as {@link #UNNAMED}. */
+	static final int MAX_TYPES = 1_000;
+
+	/** No job has this type. */
+	static final String UNNAMED = "";
+
+	/** A tally is read and changed only under the map's lock for its type. */
+	private final Map<String, Tally> tallies = new ConcurrentHashMap<>();
+
+	private final Set<String> namedTypes = ConcurrentHashMap.newKeySet();
+
+	@Override
+	public void onEnqueue(EnqueueDecided decided) {
+		RequestEffect effect = RequestEffect.of(decided.outcome().label());
+		if (effect == RequestEffect.ACCEPTED) {
+			count(decided.type(), (tally) -> tally.accepted++);
+		}
+		else if (effect == RequestEffect.REPEATED) {
+			count(decided.type(), (tally) -> tally.repeated++);
+		}
+	}
+
+	@Override
+	public void onInvoke(EnqueueDecided decided) {
+		onEnqueue(decided);
+	}
+
+	@Override
+	public void onAttemptStart(AttemptStarted started) {
+		count(started.type(), (tally) -> tally.waits.add(started.waited()));
+	}
+
+	@Override
+	public void onAttemptEnd(AttemptEnded ended) {
+		AttemptOutcome outcome = ended.outcome();
+		// A job can end without a call of its handler, for example at its deadline.
+		boolean ran = !ended.duration().isZero();
+		count(ended.type(), (tally) -> {
+			if (ran) {
+				tally.runs.add(ended.duration());
+			}
+			if (outcome == AttemptOutcome.SUCCEEDED) {
+				tally.succeeded++;
+			}
+			if (outcome == AttemptOutcome.FAILED) {
+				tally.failed++;
+			}
+			if (outcome == AttemptOutcome.RETRIED
+					|| (ran && (outcome == AttemptOutcome.FAILED || outcome == AttemptOutcome.SUPERSEDED))) {
+				tally.failedAttempts++;
+			}
+		});
+	}
+
+	@Override
+	public void onAttemptLost(String type) {
+		count(type, (tally) -> tally.failedAttempts++);
+	}
+
+	@Override
+	public void onPostponement(AttemptEnded ended) {
+		count(ended.type(), (tally) -> tally.postponements++);
+	}
+
+	@Override
+	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
+		if (outcome == DependentOutcome.FAILED) {
+			count(type, (tally) -> tally.failed++);
+		}
+	}
+
+	private void count(String type, Consumer<Tally> change) {
+		this.tallies.compute(nameOf(type), (name, found) -> {
+			Tally tally = (found != null) ? found : new Tally();
+			change.accept(tally);
+			return tally;
+		});
+	}
+
+	private String nameOf(String type) {
+		if (this.namedTypes.contains(type)) {
+			return type;
+		}
+		if (this.namedTypes.size() >= MAX_TYPES) {
+			return UNNAMED;
+		}
+		this.namedTypes.add(type);
+		return type;
+	}
+
+	/**
+	 * Make room for other types than those seen so far.
+	 */
+	void forgetTypes() {
+		this.namedTypes.clear();
+	}
+
+	/**
+	 * Return the counts and begin again at zero.
+	 */
+	Map<String, Tally> take() {
+		Map<String, Tally> taken = new HashMap<>();
+		for (String type : Set.copyOf(this.tallies.keySet())) {
+			Tally tally = this.tallies.remove(type);
+			if (tally != null) {
+				taken.put(type, tally);
+			}
+		}
+		return taken;
+	}
+
+	/**
+	 * Return a copy of the counts.
+	 */
+	Map<String, Tally> peek() {
+		Map<String, Tally> copies = new HashMap<>();
+		for (String type : this.tallies.keySet()) {
+			this.tallies.computeIfPresent(type, (name, tally) -> {
+				copies.computeIfAbsent(name, (same) -> new Tally()).add(tally);
+				return tally;
+			});
+		}
+		return copies;
+	}
+
+}

@@ -1,0 +1,72 @@
+package dev.workhorse.internal.history;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Adds this node's counts to those of all nodes.
+ */
+public final class HistoryWriter {
+
+	private static final SqlStatement ADD_HISTORY = SqlStatement.load(HistoryWriter.class, "add-history.sql");
+
+	private static final long HOUR = Duration.ofHours(1).toNanos();
+
+	private final SchemaJdbc jdbc;
+
+	private final HistoryCounter counter;
+
+	private Map<String, Tally> unstored = Map.of();
+
+	private long takenAt;
+
+	private long forgotTypesAt = NodeClock.nanos();
+
+	public HistoryWriter(SchemaJdbc jdbc, HistoryCounter counter) {
+		this.jdbc = jdbc;
+		this.counter = counter;
+	}
+
+	/**
+	 * Store what was counted since the last time. Counts that cannot be stored wait for
+	 * the next time, and keep their minute.
+	 */
+	public synchronized void store() {
+		storeTaken();
+		this.unstored = this.counter.take();
+		this.takenAt = NodeClock.nanos();
+		if (this.takenAt - this.forgotTypesAt >= HOUR) {
+			this.forgotTypesAt = this.takenAt;
+			this.counter.forgetTypes();
+		}
+		storeTaken();
+	}
+
+	private void storeTaken() {
+		if (this.unstored.isEmpty()) {
+			return;
+		}
+		Collection<Tally> tallies = this.unstored.values();
+		this.jdbc.update(ADD_HISTORY,
+				new MapSqlParameterSource("age_ms", Duration.ofNanos(NodeClock.nanos() - this.takenAt).toMillis())
+					.addValue("types", SqlArrays.text(this.unstored.keySet()))
+					.addValue("accepted", SqlArrays.of("bigint", tallies, Tally::accepted))
+					.addValue("repeated", SqlArrays.of("bigint", tallies, Tally::repeated))
+					.addValue("succeeded", SqlArrays.of("bigint", tallies, Tally::succeeded))
+					.addValue("failed", SqlArrays.of("bigint", tallies, Tally::failed))
+					.addValue("failed_attempts", SqlArrays.of("bigint", tallies, Tally::failedAttempts))
+					.addValue("postponements", SqlArrays.of("bigint", tallies, Tally::postponements))
+					.addValue("waits", SqlArrays.of("text", tallies, (tally) -> tally.waits.digits()))
+					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits())));
+		this.unstored = Map.of();
+	}
+
+}

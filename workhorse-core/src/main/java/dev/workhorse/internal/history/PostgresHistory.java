@@ -1,0 +1,158 @@
+package dev.workhorse.internal.history;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.InvalidRequestException;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Internal;
+import dev.workhorse.operations.JobHistory;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * {@link JobHistory} on PostgreSQL. What this node has not yet stored belongs to the
+ * current step.
+ */
+public final class PostgresHistory implements Internal.History {
+
+	private static final SqlStatement SUM_HISTORY = SqlStatement.load(PostgresHistory.class, "sum-history.sql");
+
+	private final CallerTransaction transaction;
+
+	private final HistoryCounter counter;
+
+	public PostgresHistory(CallerTransaction transaction, HistoryCounter counter) {
+		this.transaction = transaction;
+		this.counter = counter;
+	}
+
+	@Override
+	public Report last(Duration length) {
+		Bounds.window("length", length);
+		return report((now) -> Period.covering(now.minus(length), now.plusNanos(1), now));
+	}
+
+	@Override
+	public Report between(Instant from, Instant until) {
+		if (!Bounds.time("until", until).isAfter(Bounds.time("from", from))) {
+			throw new InvalidRequestException("until", "a time after from (" + from + ")", until.toString());
+		}
+		return report((now) -> Period.covering(from, until, now));
+	}
+
+	private Report report(Function<Instant, Period> periodAt) {
+		return this.transaction.execute((session) -> {
+			Instant now = session.jdbc().now();
+			Period period = periodAt.apply(now);
+			Sums sums = new Sums(period);
+			session.jdbc()
+				.forEachRow(SUM_HISTORY,
+						new MapSqlParameterSource("from", period.from().atOffset(ZoneOffset.UTC))
+							.addValue("until", period.until().atOffset(ZoneOffset.UTC))
+							.addValue("step_seconds", period.step().toSeconds())
+							.addValue("max_rows", period.steps() + HistoryCounter.MAX_TYPES + 1),
+						sums::addRow);
+			if (period.contains(now)) {
+				this.counter.peek().forEach(sums::addToLastStep);
+			}
+			return sums;
+		});
+	}
+
+	private static final class Sums implements Internal.HistoryReport {
+
+		private final Period period;
+
+		private final List<Tally> steps;
+
+		private final Map<String, Tally> types = new TreeMap<>();
+
+		private boolean capped;
+
+		Sums(Period period) {
+			this.period = period;
+			this.steps = Stream.generate(Tally::new).limit(period.steps()).toList();
+		}
+
+		void addRow(ResultSet row) throws SQLException {
+			String type = row.getString("type");
+			if (type != null) {
+				addToType(type, Tally.read(row));
+			}
+			else {
+				this.steps.get(row.getInt("step_no")).add(Tally.read(row));
+			}
+		}
+
+		void addToLastStep(String type, Tally tally) {
+			this.steps.get(this.steps.size() - 1).add(tally);
+			addToType(type, tally);
+		}
+
+		private void addToType(String type, Tally tally) {
+			boolean fits = this.types.size() < HistoryCounter.MAX_TYPES || this.types.containsKey(type);
+			if (fits && !type.equals(HistoryCounter.UNNAMED)) {
+				this.types.computeIfAbsent(type, (name) -> new Tally()).add(tally);
+			}
+			else {
+				this.capped = true;
+			}
+		}
+
+		@Override
+		public Instant from() {
+			return this.period.from();
+		}
+
+		@Override
+		public Instant until() {
+			return this.period.until();
+		}
+
+		@Override
+		public Duration step() {
+			return this.period.step();
+		}
+
+		@Override
+		public Figures total() {
+			Tally total = new Tally();
+			this.steps.forEach(total::add);
+			return total;
+		}
+
+		@Override
+		public List<Figures> overTime() {
+			return List.copyOf(this.steps);
+		}
+
+		@Override
+		public Map<String, Figures> byType() {
+			return Collections.unmodifiableMap(this.types);
+		}
+
+		@Override
+		public boolean isCapped() {
+			return this.capped;
+		}
+
+		@Override
+		public String toString() {
+			return from() + " to " + until() + ": " + total();
+		}
+
+	}
+
+}

@@ -1,0 +1,28 @@
+package dev.workhorse.internal.observation;
+
+/**
+ * Groups the outcomes of requests for charts.
+ */
+public enum RequestEffect {
+
+	/** The request created a job. */
+	ACCEPTED,
+
+	/** The request got an existing job, or was throttled. */
+	REPEATED,
+
+	/** The caller got an exception. */
+	REFUSED;
+
+	/**
+	 * Takes a label, because stored counts may come from a newer release.
+	 */
+	public static RequestEffect of(String outcome) {
+		return switch (outcome) {
+			case "accepted", "created", "superseded" -> ACCEPTED;
+			case "conflict", "non-replaceable" -> REFUSED;
+			default -> REPEATED;
+		};
+	}
+
+}

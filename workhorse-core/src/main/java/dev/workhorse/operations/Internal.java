@@ -1,0 +1,34 @@
+package dev.workhorse.operations;
+
+/**
+ * Not part of the API. A sealed interface can have subtypes only in its own package, so
+ * Workhorse implements it through one of these. They gain methods without notice; do not
+ * implement or name them.
+ */
+public final class Internal {
+
+	private Internal() {
+	}
+
+	/**
+	 * Implements {@link JobHistory}.
+	 */
+	public non-sealed interface History extends JobHistory {
+
+	}
+
+	/**
+	 * Implements {@link JobHistory.Report}.
+	 */
+	public non-sealed interface HistoryReport extends JobHistory.Report {
+
+	}
+
+	/**
+	 * Implements {@link JobHistory.Figures}.
+	 */
+	public non-sealed interface HistoryFigures extends JobHistory.Figures {
+
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.workhorse.operations;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports what the jobs of all nodes did in the last eight days, over time and by type.
+ * The figures outlive the jobs. Each node adds its own once a minute, so the current
+ * minute lacks those of other nodes, and a node that is killed loses up to a minute.
+ *
+ * @see Jobs#history()
+ */
+public sealed interface JobHistory permits Internal.History {
+
+	/**
+	 * Report on the time up to now, by the database's clock.
+	 * @param length how far to look back, 1 ms to 365 days
+	 * @return the report
+	 */
+	Report last(Duration length);
+
+	/**
+	 * Report on a period.
+	 * @param from when it begins
+	 * @param until when it ends, exclusive; after {@code from}
+	 * @return the report
+	 */
+	Report between(Instant from, Instant until);
+
+	/**
+	 * The figures of a period. The period is widened to whole steps, and ends with the
+	 * current step at the latest. It is empty if it lies in the future or is no longer
+	 * kept.
+	 */
+	sealed interface Report permits Internal.HistoryReport {
+
+		/**
+		 * Return when the first step begins.
+		 * @return the time, at most eight days and an hour ago
+		 */
+		Instant from();
+
+		/**
+		 * Return when the last step ends.
+		 * @return the time, which is in the future if that step is the current one
+		 */
+		Instant until();
+
+		/**
+		 * Return the length of a step.
+		 * @return a minute if the period begins within the last hour, otherwise an hour
+		 */
+		Duration step();
+
+		/**
+		 * Return the figures of the whole period.
+		 * @return the figures of all types together
+		 */
+		Figures total();
+
+		/**
+		 * Return the figures of each step.
+		 * @return the figures of all types together, oldest first and without gaps
+		 */
+		List<Figures> overTime();
+
+		/**
+		 * Return the figures of each job type for the whole period.
+		 * @return up to 1,000 types, sorted by name
+		 */
+		Map<String, Figures> byType();
+
+		/**
+		 * Return whether there were too many types to list them all.
+		 * @return whether the total includes jobs that {@link #byType()} lacks
+		 */
+		boolean isCapped();
+
+	}
+
+	/**
+	 * What happened to some jobs in some time.
+	 */
+	sealed interface Figures permits Internal.HistoryFigures {
+
+		/**
+		 * Count the requests that created a job.
+		 * @return the number of requests
+		 */
+		long accepted();
+
+		/**
+		 * Count the requests that got an existing job.
+		 * @return the number of requests
+		 */
+		long repeated();
+
+		/**
+		 * Count the jobs that succeeded.
+		 * @return the number of jobs
+		 */
+		long succeeded();
+
+		/**
+		 * Count the jobs that became dead letters, including those that never ran.
+		 * @return the number of jobs; one that fails again after a retry counts again
+		 */
+		long failed();
+
+		/**
+		 * Count the attempts that failed, timed out or lost their lease.
+		 * @return the number of attempts, whether or not another one followed
+		 */
+		long failedAttempts();
+
+		/**
+		 * Count how often a job was postponed without using an attempt.
+		 * @return the number of postponements
+		 */
+		long postponements();
+
+		/**
+		 * Estimate how long attempts waited from being due until they started.
+		 * @param percentile above 0 and up to 100, such as 95
+		 * @return the time, exact to 10% from 1 ms to 30 days; {@code null} if none
+		 * started
+		 */
+		@Nullable Duration waited(double percentile);
+
+		/**
+		 * Estimate how long handlers ran, until they returned, failed or began to wait.
+		 * @param percentile above 0 and up to 100, such as 95
+		 * @return the time, exact to 10% from 1 ms to 30 days; {@code null} if none ran
+		 */
+		@Nullable Duration ran(double percentile);
+
+	}
+
+}

@@ -1,0 +1,10 @@
+-- Ends an insert into type_history as history: adds the figures, histograms included, to a row that exists.
+on conflict (minutes, at, type) do update
+set accepted = history.accepted + excluded.accepted,
+    repeated = history.repeated + excluded.repeated,
+    succeeded = history.succeeded + excluded.succeeded,
+    failed = history.failed + excluded.failed,
+    failed_attempts = history.failed_attempts + excluded.failed_attempts,
+    postponements = history.postponements + excluded.postponements,
+    waits = history.waits + excluded.waits,
+    runs = history.runs + excluded.runs

@@ -1,0 +1,28 @@
+-- Moves up to :max_rows minutes that are older than :kept_ms into their hours, and returns their number.
+-- Locks: those minutes, then their hours.
+-- Index: type_history_pk.
+with moved as (
+  delete from workhorse.type_history
+  where ctid = any (array(
+    select ctid
+    from workhorse.type_history
+    where minutes = 1
+      and at < (select workhorse.clock() - cast(:kept_ms as bigint) * interval '1 millisecond')
+    order by minutes, at, type
+    limit :max_rows
+  ))
+  returning *
+),
+added as (
+  insert into workhorse.type_history as history (
+    minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs
+  )
+  select
+    60, date_trunc('hour', at, 'UTC'), type, sum(accepted), sum(repeated), sum(succeeded), sum(failed),
+    sum(failed_attempts), sum(postponements), sum(waits), sum(runs)
+  from moved
+  group by 2, type
+  \ir add-figures.part.sql
+)
+select count(*) as folded
+from moved

@@ -1,0 +1,21 @@
+-- Sums the figures of a period twice: by step, with a null type, and then by type. If :max_rows leaves out types, those
+-- with the most failures and then the most jobs stay.
+-- Locks: none.
+-- Index: type_history_pk.
+select
+  step_no, type, sum(accepted) as accepted, sum(repeated) as repeated, sum(succeeded) as succeeded,
+  sum(failed) as failed, sum(failed_attempts) as failed_attempts, sum(postponements) as postponements,
+  cast(sum(waits) as text) as waits, cast(sum(runs) as text) as runs
+from (
+  select
+    cast(floor(date_part('epoch', at - cast(:from as timestamptz)) / cast(:step_seconds as integer)) as integer)
+      as step_no,
+    type_history.*
+  from workhorse.type_history
+  where minutes in (1, 60)
+    and at >= cast(:from as timestamptz)
+    and at < cast(:until as timestamptz)
+) as history
+group by grouping sets ((step_no), (type))
+order by step_no, sum(failed) + sum(failed_attempts) desc, sum(succeeded) desc, type
+limit :max_rows

@@ -1,0 +1,27 @@
+-- Whether the row job had a setback from :active_from until :active_until or, unless :troubled, was accepted or
+-- finished then. Only the latest postponement is stored, so it counts from the first one of its series.
+(
+  (
+    not :troubled
+    and (
+      (job.created_at >= cast(:active_from as timestamptz) and job.created_at < cast(:active_until as timestamptz))
+      or (
+        select finished_at >= cast(:active_from as timestamptz) and finished_at < cast(:active_until as timestamptz)
+        from workhorse.job_outcome
+        where job_id = job.id
+      )
+    )
+  )
+  or (
+    select true
+    from workhorse.job_event
+    where job_event.job_id = job.id
+      and job_event.kind in ('attempt-failed', 'lease-expired', 'postponed')
+      and job_event.at >= cast(:active_from as timestamptz)
+      and case
+        when job_event.kind = 'postponed' then cast(job_event.details ->> 'since' as timestamptz)
+        else job_event.at
+      end < cast(:active_until as timestamptz)
+    limit 1
+  )
+)

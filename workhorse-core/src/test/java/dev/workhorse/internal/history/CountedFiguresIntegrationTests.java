@@ -1,0 +1,91 @@
+package dev.workhorse.internal.history;
+
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueIdempotencyConflictException;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.internal.operations.AbstractStoreTests;
+import dev.workhorse.operations.JobHistory.Figures;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+/**
+ * How the history counts each way in which a request or an attempt ends.
+ */
+class CountedFiguresIntegrationTests extends AbstractStoreTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
+
+	CountedFiguresIntegrationTests() {
+		super(database);
+	}
+
+	@AfterEach
+	void emptyTheHistory() {
+		database.jdbc().update("delete from workhorse.type_history");
+	}
+
+	@Test
+	void requestIsAcceptedOrRepeatedUnlessItIsRefusedOrRolledBack() {
+		EnqueueOptions keyed = EnqueueOptions.idempotencyKey("order-1");
+		enqueue("work", keyed);
+		enqueue("work", keyed);
+		assertThatExceptionOfType(EnqueueIdempotencyConflictException.class)
+			.isThrownBy(() -> this.node.queue().enqueue("work", "another payload", keyed));
+		invoke("work", InvokeOptions.defaults());
+		database.transaction().executeWithoutResult((status) -> {
+			enqueue("work", NOW);
+			status.setRollbackOnly();
+		});
+		assertThat(figures("work")).returns(2L, Figures::accepted).returns(1L, Figures::repeated);
+	}
+
+	@Test
+	void failedAttemptCountsWhetherOrNotItsJobFails() {
+		run("call", TWICE);
+		assertThat(figures("call")).returns(1L, Figures::failedAttempts).returns(0L, Figures::failed);
+		advanceAndRun(HOUR);
+		assertThat(figures("call")).returns(2L, Figures::failedAttempts).returns(1L, Figures::failed);
+	}
+
+	@Test
+	void postponementAndSleepAreNoFailures() {
+		run("busy", NOW);
+		run("nap", NOW);
+		advanceAndRun(HOUR);
+		assertThat(figures("busy")).returns(2L, Figures::postponements).returns(0L, Figures::failedAttempts);
+		assertThat(figures("nap")).returns(1L, Figures::succeeded).returns(0L, Figures::failedAttempts);
+	}
+
+	@Test
+	void jobThatFailsWithoutRunningHasNoFailedAttemptAndNoDuration() {
+		UUID prerequisite = enqueue("call", NOW);
+		enqueue("work", NOW.after(prerequisite));
+		enqueue("work", LATER.deadline(database.clock().now().plus(HOUR).plusSeconds(1)));
+		advanceAndRun(HOUR.multipliedBy(2));
+		assertThat(figures("work")).returns(2L, Figures::failed).returns(0L, Figures::failedAttempts);
+		assertThat(figures("work").ran(100)).isNull();
+	}
+
+	@Test
+	void waitBeginsWhenAJobIsDue() {
+		enqueue("work", LATER);
+		advanceAndRun(HOUR.plusMinutes(10));
+		assertThat(figures("work").waited(50).toSeconds()).isCloseTo(600, withinPercentage(10));
+		assertThat(figures("work").ran(50)).isPositive().isLessThan(Duration.ofMinutes(5));
+	}
+
+	private Figures figures(String type) {
+		return this.jobs.history().last(DAY).byType().get(type);
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.workhorse.autoconfigure.internal.endpoint.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.DoubleFunction;
+
+import dev.workhorse.operations.JobHistory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/**
+ * The JSON form of a {@link JobHistory.Report}.
+ *
+ * @param from when the first step begins
+ * @param until when the last step ends
+ * @param stepSeconds the length of a step
+ * @param total the whole period
+ * @param overTime each step
+ * @param byType each job type
+ * @param capped whether types are missing
+ */
+record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures total, List<Figures> overTime,
+		Map<String, Figures> byType, boolean capped) implements OperationResponseBody {
+
+	static HistoryDescriptor of(JobHistory.Report report) {
+		Map<String, Figures> byType = new TreeMap<>();
+		report.byType().forEach((type, figures) -> byType.put(type, Figures.of(figures)));
+		return new HistoryDescriptor(report.from(), report.until(), report.step().toSeconds(),
+				Figures.of(report.total()), report.overTime().stream().map(Figures::of).toList(), byType,
+				report.isCapped());
+	}
+
+	/**
+	 * The JSON form of {@link JobHistory.Figures}.
+	 *
+	 * @param accepted requests that created a job
+	 * @param repeated requests that got an existing job
+	 * @param succeeded jobs that succeeded
+	 * @param failed jobs that became dead letters
+	 * @param failedAttempts attempts that failed
+	 * @param postponements how often a job was postponed
+	 * @param waitedMs from due to started; {@code null} if nothing started
+	 * @param ranMs how long handlers ran; {@code null} if none did
+	 */
+	record Figures(long accepted, long repeated, long succeeded, long failed, long failedAttempts, long postponements,
+			@Nullable Percentiles waitedMs, @Nullable Percentiles ranMs) {
+
+		static Figures of(JobHistory.Figures figures) {
+			return new Figures(figures.accepted(), figures.repeated(), figures.succeeded(), figures.failed(),
+					figures.failedAttempts(), figures.postponements(), Percentiles.of(figures::waited),
+					Percentiles.of(figures::ran));
+		}
+
+	}
+
+	/**
+	 * Two percentiles of a time, in whole milliseconds.
+	 *
+	 * @param p50 the median
+	 * @param p95 the 95th percentile
+	 */
+	record Percentiles(long p50, long p95) {
+
+		static @Nullable Percentiles of(DoubleFunction<@Nullable Duration> percentile) {
+			Duration median = percentile.apply(50);
+			Duration high = percentile.apply(95);
+			return (median != null && high != null) ? new Percentiles(median.toMillis(), high.toMillis()) : null;
+		}
+
+	}
+
+}

@@ -1,0 +1,55 @@
+package dev.workhorse.autoconfigure.internal.endpoint.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
+import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.operations.JobHistory;
+import dev.workhorse.operations.Jobs;
+
+/**
+ * Reports the figures of a period, over time and by job type.
+ */
+public final class HistoryRoutes {
+
+	private static final Parameter<Duration> LAST = Parameter.parsed("last", HistoryRoutes::length);
+
+	private final Jobs jobs;
+
+	public HistoryRoutes(Jobs jobs) {
+		this.jobs = jobs;
+	}
+
+	public List<Route> routes() {
+		return List.of(Route.get("history")
+			.reading(LAST, Parameters.FROM, Parameters.UNTIL)
+			.to((request) -> HistoryDescriptor.of(report(request))));
+	}
+
+	private JobHistory.Report report(RouteRequest request) {
+		Instant from = request.get(Parameters.FROM);
+		Instant until = request.get(Parameters.UNTIL);
+		if (from == null && until == null) {
+			return this.jobs.history().last(request.get(LAST, Duration.ofHours(1)));
+		}
+		if (request.get(LAST) != null) {
+			throw Refusal.of("last", "cannot be combined with from or until");
+		}
+		return this.jobs.history().between(request.require(Parameters.FROM), request.require(Parameters.UNTIL));
+	}
+
+	private static Duration length(String text) {
+		// Spring Boot would read a number as milliseconds.
+		if (text.matches("\\s*[+-]?\\d+\\s*")) {
+			throw Refusal.of("last", "must have a unit, such as 1h, 7d or PT30M");
+		}
+		return Bounds.window("last", Parameter.convert("last", text, Duration.class));
+	}
+
+}
