@@ -28,6 +28,8 @@ public final class JobSearch {
 
 	private @Nullable Instant activeUntil;
 
+	private boolean waitingToRun;
+
 	private @Nullable String error;
 
 	private @Nullable UUID parentId;
@@ -111,6 +113,17 @@ public final class JobSearch {
 	public JobSearch activeUntil(Instant until) {
 		JobSearch copy = copy();
 		copy.activeUntil = Bounds.time("activeUntil", until);
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that are {@code SCHEDULED}, {@code READY} or {@code WAITING},
+	 * including those that wait for a retry.
+	 * @return the new search
+	 */
+	public JobSearch waitingToRun() {
+		JobSearch copy = copy();
+		copy.waitingToRun = true;
 		return copy;
 	}
 
@@ -275,6 +288,14 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Whether only jobs that are waiting to run are selected.
+	 * @return true after {@link #waitingToRun()}
+	 */
+	public boolean isWaitingToRun() {
+		return this.waitingToRun;
+	}
+
+	/**
 	 * The name of the last error.
 	 * @return the name, or {@code null} for any
 	 */
@@ -352,6 +373,7 @@ public final class JobSearch {
 		copy.troubled = this.troubled;
 		copy.activeFrom = this.activeFrom;
 		copy.activeUntil = this.activeUntil;
+		copy.waitingToRun = this.waitingToRun;
 		copy.error = this.error;
 		copy.parentId = this.parentId;
 		copy.groupId = this.groupId;

@@ -1,5 +1,6 @@
 package dev.workhorse.operations;
 
+import java.time.Instant;
 import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
@@ -48,5 +49,47 @@ public interface SearchHit extends JobSummary {
 	 * @return true if it needs no attention
 	 */
 	boolean isDismissed();
+
+	/**
+	 * The preview of the key that the job holds.
+	 * @return the preview, or {@code null} if the job holds no key or was erased
+	 */
+	default @Nullable String keyPreview() {
+		return null;
+	}
+
+	/**
+	 * When the running or the final attempt started, or resumed after its last wait.
+	 * @return the time, or {@code null} if the job is not running, or ended while it was
+	 * not
+	 */
+	default @Nullable Instant startedAt() {
+		return null;
+	}
+
+	/**
+	 * The recurring job that this job is an occurrence of.
+	 * @return its name, or {@code null} for none
+	 */
+	default @Nullable String recurringJob() {
+		return null;
+	}
+
+	/**
+	 * How many occurrences this hit stands for in a folded search. It is the newest of
+	 * them.
+	 * @return the number including this one, or 0 if the hit is not a fold
+	 */
+	default int foldedRuns() {
+		return 0;
+	}
+
+	/**
+	 * When the oldest occurrence of the fold was accepted.
+	 * @return the time, or {@code null} if the hit is not a fold
+	 */
+	default @Nullable Instant foldedSince() {
+		return null;
+	}
 
 }

@@ -54,6 +54,9 @@ class SearchByStateIntegrationTests {
 				.isEqualTo(finds(JobSearch.of(filter), job))
 				.isEqualTo(state == expected);
 		}
+		assertThat(finds(JobSearch.all().waitingToRun().among(List.of(job)), job)).as("waiting to run")
+			.isEqualTo(finds(JobSearch.all().waitingToRun(), job))
+			.isEqualTo(!expected.isFinished() && expected != JobState.RUNNING);
 	}
 
 	@ParameterizedTest

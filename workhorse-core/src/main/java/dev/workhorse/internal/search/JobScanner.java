@@ -22,12 +22,10 @@ import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +38,7 @@ public final class JobScanner {
 
 	private static final SqlStatement SCAN_JOBS = SqlStatement.load(JobScanner.class, "scan-jobs.sql");
 
-	private static final SqlStatement DESCRIBE_HITS = SqlStatement.load(JobScanner.class, "describe-hits.sql");
-
-	private static final int MAX_JOBS = 10_000;
-
-	private static final int MAX_SHOWN_BYTES = 16 * 1024;
+	static final int MAX_JOBS = 10_000;
 
 	/** With fewer matches in a step, reading all jobs of a tag beats scanning on. */
 	private static final int RARE_TAG = 100;
@@ -72,17 +66,41 @@ public final class JobScanner {
 		this.hasher = hasher;
 	}
 
+	/**
+	 * Return whether a search has no criterion.
+	 */
+	public static boolean selectsAll(JobSearch search) {
+		return search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isWaitingToRun()
+				&& !search.isTroubled()
+				&& Stream
+					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
+							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
+					.allMatch(Objects::isNull);
+	}
+
 	public SearchStep search(JobSearch search, @Nullable String after, int max) {
 		Bounds.page(max);
-		JobState state = search.filter().state();
-		boolean live = search.isRetrying() || (state != null && !state.isFinished());
-		Scan scan = scan(search, (live) ? Source.LIVE : Source.ALL, cursor(after));
+		Scan scan = step(search, after);
 		List<UUID> ids = scan.ids().stream().limit(max).toList();
 		UUID next = (scan.ids().size() > max) ? ids.get(max - 1) : scan.lastId();
-		List<SearchHit> hits = this.transaction.query(DESCRIBE_HITS,
-				new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_bytes", MAX_SHOWN_BYTES),
-				(row, index) -> FoundHit.read(row, scan.matches()));
-		return new Result(hits, (next != null) ? next.toString() : null, scan.scanned());
+		return new FoundStep(FoundHit.describe(this.transaction, ids, scan.matches(), Map.of()), next, scan.scanned());
+	}
+
+	/**
+	 * Take one step of a list, and return all of its matches.
+	 */
+	Scan step(JobSearch search, @Nullable String after) {
+		JobState state = search.filter().state();
+		boolean live = search.isRetrying() || search.isWaitingToRun() || (state != null && !state.isFinished());
+		return scan(search, (live) ? Source.LIVE : Source.ALL, cursor(after));
+	}
+
+	/**
+	 * Return those of the given jobs that meet all criteria except the text and the ids.
+	 */
+	List<UUID> passing(JobSearch search, Set<UUID> ids) {
+		return read(values(search, Source.GIVEN, null).addValue("ids", SqlArrays.uuid(ids))
+			.addValue("max_jobs", ids.size())).ids();
 	}
 
 	/**
@@ -144,7 +162,7 @@ public final class JobScanner {
 		return scan.narrowTo(match(search, text, scan.ids()));
 	}
 
-	private TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
+	TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
 		return matcher(search, text, this.bounds).match(ids);
 	}
 
@@ -204,6 +222,7 @@ public final class JobScanner {
 			.addValue("troubled", search.isTroubled())
 			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))
 			.addValue("active_until", timeOr(search.activeUntil(), OffsetDateTime.MAX))
+			.addValue("waiting_to_run", search.isWaitingToRun())
 			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
 	}
@@ -275,8 +294,7 @@ public final class JobScanner {
 	 * @param scanned the number of scanned jobs
 	 * @param lastId the last scanned job, or {@code null} if the scan is complete
 	 */
-	private record Scan(List<UUID> ids, List<Long> positions, Map<UUID, String> matches, int scanned,
-			@Nullable UUID lastId) {
+	record Scan(List<UUID> ids, List<Long> positions, Map<UUID, String> matches, int scanned, @Nullable UUID lastId) {
 
 		static Scan read(ResultSet row, int maxWalked) throws SQLException {
 			if (row.getBoolean("too_large")) {
@@ -299,24 +317,6 @@ public final class JobScanner {
 					this.ids.get(last));
 		}
 
-	}
-
-	private record Result(List<SearchHit> hits, @Nullable String next, int scanned) implements SearchStep {
-	}
-
-	private record FoundHit(UUID id, String queue, String type, JobState state, int priority, int attempt,
-			List<String> tags, Instant createdAt, @Nullable Instant runAt, @Nullable Instant finishedAt,
-			@Nullable String matchedBy, @Nullable UUID originId, @Nullable String name, @Nullable String payload,
-			@Nullable String errorType, boolean isDismissed) implements SearchHit {
-		static SearchHit read(ResultSet row, Map<UUID, String> matches) throws SQLException {
-			UUID id = row.getObject("id", UUID.class);
-			return new FoundHit(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
-					row.getInt("priority"), row.getInt("attempt"), SqlValues.texts(row, "tags"),
-					SqlValues.instant(row, "created_at"), SqlValues.instantOrNull(row, "run_at"),
-					SqlValues.instantOrNull(row, "finished_at"), matches.get(id),
-					row.getObject("origin_id", UUID.class), row.getString("name"), row.getString("payload"),
-					row.getString("error_type"), row.getBoolean("dismissed"));
-		}
 	}
 
 }

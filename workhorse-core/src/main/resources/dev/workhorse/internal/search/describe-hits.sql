@@ -6,6 +6,9 @@ select
   coalesce(run.state, outcome.state) as state, coalesce(run.attempt, outcome.attempt) as attempt, outcome.dismissed,
   coalesce(job.parent_id, cast(job.event ->> 'emittedBy' as uuid)) as origin_id,
   coalesce(job.child_name, job.event ->> 'name', job.occurrence ->> 'name') as name,
+  job.occurrence ->> 'name' as schedule, coalesce(run.started_at, outcome.started_at) as started_at,
+  case when job.key_hash is not null and job.key_mode not like 'released-%' then nullif(job.key_preview, '') end
+    as key_preview,
   case
     when pg_column_size(job.payload) > :max_bytes then null
     when octet_length(cast(job.payload as text)) <= :max_bytes then job.payload

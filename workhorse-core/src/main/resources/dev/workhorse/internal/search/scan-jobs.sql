@@ -87,6 +87,7 @@ passing as materialized (
         )
       )
     )
+    and (not :waiting_to_run or (select state <> 'running' or ahead from workhorse.job_run where job_id = candidate.id))
     and (
       cast(:group_id as uuid) is null
       or :source = 'members'

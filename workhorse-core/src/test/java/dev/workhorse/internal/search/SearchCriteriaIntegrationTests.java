@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
@@ -87,6 +88,29 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.search(JobSearch.all().among(List.of(large)), null, 1).hits())
 			.extracting(SearchHit::payload)
 			.containsOnlyNulls();
+	}
+
+	@Test
+	void hitHasThePreviewOfItsKeyUntilThatIsReleasedOrErased() {
+		UUID released = enqueue("work", EnqueueOptions.idempotencyKey("invoice-2031-000000000017"));
+		UUID erased = enqueue("work", EnqueueOptions.idempotencyKey("invoice-2031-000000000018"));
+		assertThat(hit(released).keyPreview()).isEqualTo("invo…17");
+		this.jobs.releaseKeyOf(released, ADA);
+		this.jobs.erase(JobSearch.all().among(List.of(erased)), ADA);
+		assertThat(hit(released).keyPreview()).isNull();
+		assertThat(hit(erased).keyPreview()).isNull();
+	}
+
+	@Test
+	void hitHasAStartOnlyIfItIsRunningOrHasEndedSo() {
+		UUID succeeded = run("work", NOW);
+		assertThat(hit(succeeded).startedAt()).isNotNull().isEqualTo(job(succeeded).startedAt());
+		assertThat(hit(run("call", TWICE)).startedAt()).isNull();
+		assertThat(hit(run("nap", NOW)).startedAt()).isNull();
+	}
+
+	private SearchHit hit(UUID id) {
+		return this.jobs.search(JobSearch.all().among(List.of(id)), null, 1).hits().get(0);
 	}
 
 	private List<UUID> hits(JobSearch search, UUID... among) {

@@ -2,17 +2,16 @@ package dev.workhorse.internal.operations.bulk;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.removal.JobErasure;
 import dev.workhorse.internal.search.ErasureCriteria;
 import dev.workhorse.internal.search.ErasureScanner;
+import dev.workhorse.internal.search.JobScanner;
 import dev.workhorse.internal.search.OriginScanner;
 import dev.workhorse.internal.search.ScheduleScanner;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -23,7 +22,6 @@ import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.Consequence;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.HeldKey;
-import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -100,11 +98,7 @@ final class ErasureSelection {
 	}
 
 	private static void requireCriterion(JobSearch search) {
-		if (search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isTroubled()
-				&& Stream
-					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
-							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
-					.allMatch(Objects::isNull)) {
+		if (JobScanner.selectsAll(search)) {
 			throw new InvalidRequestException("search",
 					"narrowed by at least one criterion for an erasure, such as a tag, a text or ids", "all jobs");
 		}

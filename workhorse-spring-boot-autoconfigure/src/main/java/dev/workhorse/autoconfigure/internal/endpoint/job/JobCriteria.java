@@ -48,12 +48,15 @@ final class JobCriteria {
 
 	private static final Parameter<Instant> ACTIVE_UNTIL = Parameter.time("activeUntil").asFilter();
 
+	private static final Parameter<Boolean> WAITING_TO_RUN = flag("waitingToRun");
+
 	static final List<Parameter<?>> FILTER = List.of(Parameters.QUEUE, Parameters.TYPE, STATE, TAG, Parameters.FROM,
 			Parameters.UNTIL);
 
 	static final List<Parameter<?>> SEARCH = Stream
-		.<Parameter<?>>concat(FILTER.stream(), Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW,
-				RECURRING_JOB, IDS, RETRYING, TROUBLED, ACTIVE_FROM, ACTIVE_UNTIL))
+		.<Parameter<?>>concat(FILTER.stream(),
+				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING,
+						WAITING_TO_RUN, TROUBLED, ACTIVE_FROM, ACTIVE_UNTIL))
 		.toList();
 
 	private JobCriteria() {
@@ -80,6 +83,7 @@ final class JobCriteria {
 		search = (request.get(TROUBLED, false)) ? search.troubled() : search;
 		search = with(search, request.get(ACTIVE_FROM), JobSearch::activeFrom);
 		search = with(search, request.get(ACTIVE_UNTIL), JobSearch::activeUntil);
+		search = (request.get(WAITING_TO_RUN, false)) ? search.waitingToRun() : search;
 		Values values = request.values();
 		search = search.inConcurrencyKeys((key) -> values.isUnmasked("concurrencyKey", key));
 		return (values.areShown()) ? search.inPayloads(values::isUnmasked) : search;

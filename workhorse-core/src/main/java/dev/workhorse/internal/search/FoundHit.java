@@ -1,0 +1,86 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.SearchHit;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * What a list shows of a job.
+ *
+ * @param id the job
+ * @param queue its queue
+ * @param type its type
+ * @param state its state
+ * @param priority its priority
+ * @param attempt how many attempts have started
+ * @param tags its tags
+ * @param createdAt when it was accepted
+ * @param runAt when it is due
+ * @param startedAt when its running or final attempt started
+ * @param finishedAt when it ended
+ * @param matchedBy where it has the text
+ * @param originId its parent or emitter
+ * @param name the name of its child step, event or schedule
+ * @param payload its payload, unless that is large
+ * @param errorType the class of its last error
+ * @param isDismissed whether it was dismissed
+ * @param keyPreview the preview of the key that it holds
+ * @param recurringJob its schedule
+ * @param foldedRuns how many occurrences it stands for
+ * @param foldedSince when the oldest of those was accepted
+ */
+record FoundHit(UUID id, String queue, String type, JobState state, int priority, int attempt, List<String> tags,
+		Instant createdAt, @Nullable Instant runAt, @Nullable Instant startedAt, @Nullable Instant finishedAt,
+		@Nullable String matchedBy, @Nullable UUID originId, @Nullable String name, @Nullable String payload,
+		@Nullable String errorType, boolean isDismissed, @Nullable String keyPreview, @Nullable String recurringJob,
+		int foldedRuns, @Nullable Instant foldedSince) implements SearchHit {
+
+	private static final SqlStatement DESCRIBE_HITS = SqlStatement.load(FoundHit.class, "describe-hits.sql");
+
+	private static final int MAX_SHOWN_BYTES = 16 * 1024;
+
+	/**
+	 * Read jobs, newest first.
+	 * @param matches the field in which each job matches the text
+	 * @param folds the occurrences that some of the jobs stand for, newest first
+	 */
+	static List<SearchHit> describe(CallerTransaction transaction, List<UUID> ids, Map<UUID, String> matches,
+			Map<UUID, List<UUID>> folds) {
+		return transaction.query(DESCRIBE_HITS,
+				new MapSqlParameterSource("ids", SqlArrays.uuid(ids)).addValue("max_bytes", MAX_SHOWN_BYTES),
+				(row, index) -> read(row, matches, folds));
+	}
+
+	private static SearchHit read(ResultSet row, Map<UUID, String> matches, Map<UUID, List<UUID>> folds)
+			throws SQLException {
+		UUID id = row.getObject("id", UUID.class);
+		List<UUID> runs = folds.getOrDefault(id, List.of());
+		return new FoundHit(id, row.getString("queue"), row.getString("type"), JobState.of(row.getString("state")),
+				row.getInt("priority"), row.getInt("attempt"), SqlValues.texts(row, "tags"),
+				SqlValues.instant(row, "created_at"), SqlValues.instantOrNull(row, "run_at"),
+				SqlValues.instantOrNull(row, "started_at"), SqlValues.instantOrNull(row, "finished_at"),
+				matches.get(id), row.getObject("origin_id", UUID.class), row.getString("name"),
+				row.getString("payload"), row.getString("error_type"), row.getBoolean("dismissed"),
+				row.getString("key_preview"), row.getString("schedule"), runs.size(),
+				(runs.isEmpty()) ? null : acceptedAt(runs.get(runs.size() - 1)));
+	}
+
+	// A filter by time compares ids, so it finds the job from this time on.
+	private static Instant acceptedAt(UUID id) {
+		return Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
+	}
+
+}

@@ -1,0 +1,25 @@
+package dev.workhorse.internal.search;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.operations.SearchHit;
+import dev.workhorse.operations.SearchStep;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one step of a search.
+ *
+ * @param hits the jobs, newest first
+ * @param lastId the job after which the next step begins, or {@code null} if the search
+ * is complete
+ * @param scanned the number of scanned jobs
+ */
+record FoundStep(List<SearchHit> hits, @Nullable UUID lastId, int scanned) implements SearchStep {
+
+	@Override
+	public @Nullable String next() {
+		return (this.lastId != null) ? this.lastId.toString() : null;
+	}
+
+}
