@@ -6,6 +6,7 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -231,9 +232,10 @@ public final class JobScanner {
 		return (time != null) ? time.atOffset(ZoneOffset.UTC) : unbounded;
 	}
 
-	// No job is active before it is accepted.
+	// No job is active before it is accepted, but its id has the time of a node's clock.
 	private static @Nullable Instant acceptedUntil(JobSearch search) {
-		return Stream.of(search.filter().acceptedUntil(), search.activeUntil())
+		Instant active = search.activeUntil();
+		return Stream.of(search.filter().acceptedUntil(), (active != null) ? active.plus(1, ChronoUnit.HOURS) : null)
 			.filter(Objects::nonNull)
 			.min(Comparator.naturalOrder())
 			.orElse(null);

@@ -70,6 +70,15 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
+	void periodSkipsTheJobsOfNodesWhoseClocksWereOverAnHourPastItsEnd() {
+		enqueue("work", NOW);
+		assertThat(List.of(50, 70))
+			.map((minutes) -> JobSearch.all().activeUntil(Instant.now().minusSeconds(60L * minutes)))
+			.map((search) -> this.jobs.search(search, null, 1).scanned())
+			.containsExactly(1, 0);
+	}
+
+	@Test
 	void erasureNamesOnlyRecurringJobsThatMeetTheOtherCriteriaToo() {
 		Recurrence hourly = Recurrence.every(HOUR).tags("shop");
 		this.node.recurringJobs().put("hers", "work", "ada", hourly);

@@ -111,6 +111,13 @@ class BusyShop {
 							where ago < 12
 							on conflict do nothing;
 							""");
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "mail.send", 18, 80);
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "invoice.capture", 6, 300);
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "search.index", 5, 40);
+		shop.getBean(JdbcTemplate.class).update("""
+				update workhorse.type_history
+				set failed = 1 + cast(random() * 0.8 as integer), failed_attempts = 3 + cast(random() * 4 as integer)
+				where type = 'invoice.capture' and at > now() - interval '14 minutes'""");
 	}
 
 	@JobHandler(value = "invoice.capture", retryPolicy = "fixed:PT0.01S")

@@ -1,57 +1,109 @@
-// Curves of the last hour, one point a minute. Where there is no value the line has a gap. The last value is that of the
-// current minute, which is left out until it is over.
+// Draws figures over time, with a scale on both axes.
 
-import { html } from './preact.js';
-import { hourAndMinute } from './format.js';
+import { html, useState } from './preact.js';
+import { ticks, stepName } from './period.js';
+
+/**
+ * @typedef {{ name: string, kind: string, shape: 'bars' | 'line', values: (number | null)[], total: string,
+ *   base?: number[] }} Series `kind` is a class of the style sheet, and bars stand on `base`.
+ * @typedef {{ top: (highest: number) => number, format: (value: number) => string, short: (value: number) => string,
+ *   counts: boolean }} Scale For `counts`, zero means that nothing happened.
+ */
 
 const HEIGHT = 100;
 
-function path(values, top) {
-  let pen = 'M';
-  return values.map((value, minute) => {
-    if (value == null) {
-      pen = 'M';
-      return '';
-    }
-    const point = `${pen}${minute} ${HEIGHT - (value / top) * HEIGHT}h0`; // h0 shows a lone value as a dot
-    pen = 'L';
-    return point;
-  }).join('');
+/** With more steps, bars are too thin for gaps. */
+const DENSE = 100;
+
+/** One failure among thousands must still be seen. */
+const LOWEST_BAR = 1.5;
+
+/**
+ * A line has a gap where there is no value.
+ * @param {(number | null)[]} values
+ * @param {number} top
+ */
+const line = (values, top) => values.map((value, step) => (value == null ? ''
+  // h0 shows a lone value as a dot.
+  : `${values[step - 1] == null ? 'M' : 'L'}${step + 0.5} ${HEIGHT - (value / top) * HEIGHT}h0`)).join('');
+
+/**
+ * @param {Series} series
+ * @param {number} top
+ */
+function bars({ values, base }, top) {
+  const gap = values.length > DENSE ? 0 : 0.12;
+  const height = (/** @type {number} */ value) => (value ? Math.max(LOWEST_BAR, (value / top) * HEIGHT) : 0);
+  return values.map((value, step) => (value
+    ? `M${step + gap} ${HEIGHT - height(base?.[step] ?? 0)}v${-height(value)}h${1 - 2 * gap}v${height(value)}z` : '')).join('');
 }
 
-const area = (values, top) => `M0 ${HEIGHT}${path(values.map((value) => value ?? 0), top).replace('M', 'L')}`
-  + `L${values.length - 1} ${HEIGHT}Z`;
+const highest = (/** @type {Series[]} */ all) => Math.max(0,
+  ...all.flatMap(({ values, base }) => values.map((value, step) => (value ?? 0) + (base?.[step] ?? 0))));
 
-const whole = (lines) => lines.map(({ kind, values }) => ({ kind, values: values.slice(0, -1) }));
+const percent = (/** @type {number} */ share) => `${share * 100}%`;
 
-const highest = (lines) => Math.max(0, ...lines.flatMap((line) => line.values.map((value) => value ?? 0)));
+/**
+ * In a week, each day is a link that covers its part of the chart.
+ * @param {{ period: import('./period.js').Period, focusable?: boolean }} props
+ */
+const TimeAxis = ({ period, focusable }) => ticks(period).map(({ at, width, label, name, href }) => (href
+  ? html`<a class="day" href=${href} style=${{ left: percent(at), width: percent(width) }} aria-label=${name}
+      aria-hidden=${!focusable} tabindex=${focusable ? undefined : -1}><span>${label}</span></a>`
+  : html`<span class="tick" style=${{ left: percent(at) }}>${label}</span>`));
 
-/** Lines are { values, kind }, where the kind is a class of the style sheet. */
-function Lines({ lines, label }) {
-  const top = highest(lines) || 1;
+/** @param {{ period: import('./period.js').Period, series: Series[], scale: Scale, step: number, steps: number }} props */
+const Readout = ({ period, series, scale, step, steps }) => html`
+  <span class="pointer" style=${{ left: percent((step + 0.5) / steps) }} />
+  <div class="readout ${step < steps / 2 ? 'right' : 'left'}" aria-hidden="true">
+    <b>${stepName(period, step)}</b>
+    ${series.map(({ name, kind, values }) => html`
+      <span class="key ${kind}">${name} <b>${values[step] == null ? '–' : scale.format(Number(values[step]))}</b></span>`)}
+  </div>`;
+
+/**
+ * @param {{ title: string, period: import('./period.js').Period, series: Series[], scale: Scale, empty: string,
+ *   focusable?: boolean }} props Set `focusable` on one of the charts that share a period.
+ */
+export function Chart({ title, period, series, scale, empty, focusable }) {
+  const [pointed, setPointed] = useState(null);
+  const steps = series[0].values.length;
+  const top = scale.top(highest(series));
+  const drawn = series.filter(({ values }) => values.some((value) => (scale.counts ? value : value != null)));
+  /** @param {PointerEvent & { currentTarget: HTMLElement }} event */
+  function point({ clientX, currentTarget }) {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    setPointed(Math.min(steps - 1, Math.max(0, Math.floor(((clientX - left) / width) * steps))));
+  }
+  const peak = series.find(({ values }) => values.some(Boolean));
+  const peakAt = peak?.values.indexOf(Math.max(...peak.values.map(Number))) ?? 0;
   return html`
-    <svg role="img" aria-label=${label} viewBox="0 0 ${lines[0].values.length - 1} ${HEIGHT}" preserveAspectRatio="none">
-      ${lines.map(({ values, kind }) => html`
-        <path class=${kind} d=${kind === 'area' ? area(values, top) : path(values, top)} />`)}
-    </svg>`;
+    <figure class="chart">
+      <h3>${title}</h3>
+      <div class="plot" onPointerMove=${point} onPointerDown=${point} onPointerLeave=${() => setPointed(null)}>
+        ${[1, 0.5, 0].map((share) => html`
+          <span class="level" style=${{ bottom: percent(share) }}>
+            <span>${drawn.length > 0 && (share ? scale.short(top * share) : '0')}</span></span>`)}
+        <svg role="img" class=${steps > DENSE ? 'dense' : undefined} viewBox="0 0 ${steps} ${HEIGHT}" preserveAspectRatio="none" aria-label=${peak
+          ? `${title}. Highest ${peak.name}: ${scale.format(Number(peak.values[peakAt]))}, ${stepName(period, peakAt)}` : `${title}. ${empty}`}>
+          ${drawn.map((one) => html`<path class="${one.shape === 'bars' ? 'filled' : 'stroked'} ${one.kind}" d=${one.shape === 'bars' ? bars(one, top) : line(one.values, top)} />`)}
+        </svg>
+        ${drawn.length === 0 && html`<p class="nothing">${empty}</p>`}
+        <${TimeAxis} period=${period} focusable=${focusable} />
+        ${pointed != null && pointed < steps && drawn.length > 0 && html`
+          <${Readout} period=${period} series=${drawn} scale=${scale} step=${pointed} steps=${steps} />`}
+      </div>
+      <figcaption>${drawn.map(({ kind, total }) => html`<span class="key ${kind}">${total}</span>`)}</figcaption>
+    </figure>`;
 }
 
-function Top({ lines, format }) {
-  const top = highest(whole(lines));
-  const begins = top === 0 && highest(lines) > 0;
-  return html`<span class="top">${begins ? 'data appears after the first full minute' : top > 0 && format(top)}</span>`;
-}
-
-/** A chart with its highest value and the time below it. */
-export const Chart = ({ lines, label, from, format }) => html`
-  <figure class="chart">
-    <${Top} lines=${lines} format=${format} />
-    <${Lines} lines=${whole(lines)} label=${label} />
-    <figcaption>
-      ${[0, 15, 30, 45].map((minute) => html`<span>${hourAndMinute(Date.parse(from) + minute * 60000)}</span>`)}
-      <span>now</span>
-    </figcaption>
-  </figure>`;
-
-export const Spark = ({ values, label, kind = 'line' }) => html`
-  <span class="spark"><${Lines} lines=${whole([{ values, kind }])} label=${label} /></span>`;
+/**
+ * A small curve without a scale. It leaves out the last value, whose minute is not over.
+ * @param {{ values: number[], label: string }} props
+ */
+export const Spark = ({ values, label }) => html`
+  <span class="spark">
+    <svg role="img" aria-label=${label} viewBox="0 0 ${values.length - 1} ${HEIGHT}" preserveAspectRatio="none">
+      <path d=${line(values.slice(0, -1), Math.max(1, ...values.slice(0, -1)))} />
+    </svg>
+  </span>`;

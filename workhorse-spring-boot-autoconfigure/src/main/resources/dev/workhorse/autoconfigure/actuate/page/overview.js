@@ -1,10 +1,11 @@
-// Is anything wrong? First in words, then what needs somebody, then how the last hour went.
+// Is anything wrong? First in words, then what needs somebody, then how the last hour, day or week went.
 
 import { html } from './preact.js';
 import { get } from './api.js';
-import { count, duration, inWords, many, number, since } from './format.js';
+import { count, inWords, many, number, since } from './format.js';
 import { link } from './route.js';
-import { Chart, Spark } from './chart.js';
+import { Spark } from './chart.js';
+import { History, loadHistory } from './history.js';
 import { HowToAct } from './question.js';
 import { Table } from './parts.js';
 import { Concerns, concern } from './concerns.js';
@@ -12,9 +13,9 @@ import { withPauses } from './queue.js';
 
 export const title = () => 'Overview';
 
-export async function load() {
-  const [issues, queues, failures, activity, limits] = await Promise.all([
-    get('issues'), get('queues'), get('dead-letter-causes'), get('activity'), get('limits')]);
+export async function load({ filter }) {
+  const [issues, queues, failures, activity, limits, history] = await Promise.all([
+    get('issues'), get('queues'), get('dead-letter-causes'), get('activity'), get('limits'), loadHistory(filter)]);
   return {
     issues,
     queues: withPauses(queues).map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
@@ -22,10 +23,11 @@ export async function load() {
     // For the badge in the menu.
     failures: failures.items,
     activity,
+    history,
   };
 }
 
-export function View({ data: { issues, queues, queuesCapped, activity } }) {
+export function View({ route, data: { issues, queues, queuesCapped, activity, history } }) {
   const found = issues.items.map((issue) => concern(issue, queues));
   const retrying = issues.items.some(({ kind }) => kind === 'retrying') ? 0 : sum(queues.map(({ jobs }) => jobs.retrying.count));
   const finished = sum(activity.total.succeeded);
@@ -38,10 +40,7 @@ export function View({ data: { issues, queues, queuesCapped, activity } }) {
     </p>
     <${Concerns} items=${found} />
     ${found.length > 0 && html`<${HowToAct} />`}
-    <div class="columns wide-first">
-      <${JobsAMinute} activity=${activity} />
-      <${Waits} activity=${activity} />
-    </div>
+    <${History} filter=${route.filter} report=${history} />
     <div class="columns">
       <${Queues} queues=${queues} capped=${queuesCapped} activity=${activity} />
       <${Requests} requests=${activity.requests} />
@@ -59,30 +58,6 @@ function verdict(concerned, capped, queues) {
   }
   return queues ? 'Everything is on time' : 'There are no jobs yet';
 }
-
-function JobsAMinute({ activity: { from, total } }) {
-  const lines = [
-    { name: 'accepted', kind: 'area', values: total.accepted },
-    { name: 'succeeded', kind: 'line', values: total.succeeded },
-    { name: 'repeated', kind: 'dashed', values: total.repeated },
-    { name: 'failed', kind: 'bad', values: total.failed },
-  ].filter(({ kind, values }) => kind === 'area' || sum(values));
-  const legend = lines.map(({ name, values }) => `${number(sum(values))} ${name}`);
-  return html`
-    <section>
-      <h2>Jobs per minute</h2>
-      <${Chart} from=${from} lines=${lines} format=${number} label=${`In the last hour: ${legend.join(', ')}`} />
-      <p class="legend">${lines.map(({ kind }, line) => html`<span class=${kind}>${legend[line]}</span>`)}</p>
-    </section>`;
-}
-
-const Waits = ({ activity: { from, total } }) => html`
-  <section>
-    <h2>Queue latency, p95</h2>
-    <${Chart} from=${from} lines=${[{ kind: 'wait', values: total.waited }]} format=${duration}
-      label=${`95th percentile of the time from due to started, currently ${duration(total.waited.findLast((value) => value != null) ?? 0)}`} />
-    <p class="legend">95% of due jobs started within this time</p>
-  </section>`;
 
 function Queues({ queues, capped, activity }) {
   const columns = [

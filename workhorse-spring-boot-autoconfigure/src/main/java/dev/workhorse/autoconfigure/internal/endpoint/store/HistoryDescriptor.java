@@ -68,7 +68,11 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 		static @Nullable Percentiles of(DoubleFunction<@Nullable Duration> percentile) {
 			Duration median = percentile.apply(50);
 			Duration high = percentile.apply(95);
-			return (median != null && high != null) ? new Percentiles(median.toMillis(), high.toMillis()) : null;
+			return (median != null && high != null) ? new Percentiles(millis(median), millis(high)) : null;
+		}
+
+		private static long millis(Duration time) {
+			return (time.toMillis() > 0) ? time.plusNanos(500_000).toMillis() : 0;
 		}
 
 	}
