@@ -14,6 +14,7 @@ import dev.workhorse.operations.BulkProgress;
 import dev.workhorse.operations.CancelOutcome;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The code of {@code docs/learning/retries-and-dead-letters.md}, and of bulk actions.
+ * The code of {@code docs/learning/retries-and-dead-letters.md}, of bulk actions and of
+ * the history.
  */
 class DeadLetterDocsIntegrationTests {
 
@@ -95,6 +97,22 @@ class DeadLetterDocsIntegrationTests {
 		assertThat(done.applied()).isOne();
 		assertThat(this.jobs.find(spring).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
 		assertThat(this.jobs.cancel(summer, new Audit("ada", "Cleaning up"))).isEqualTo(CancelOutcome.CANCELLED);
+	}
+
+	@Test
+	void historySaysHowATypeDid() {
+		workhorse.queue().enqueue("charge", 1);
+		Polling.await("a counted failure")
+			.until(() -> this.jobs.history().last(Duration.ofHours(1)).total().failed() > 0);
+		// tag::history[]
+		JobHistory.Report week = this.jobs.history().last(Duration.ofDays(7));
+		JobHistory.Figures charges = week.byType().get("charge"); // null without jobs
+
+		long failed = charges.failed();
+		Duration slow = charges.ran(95);
+		// end::history[]
+		assertThat(failed).isPositive();
+		assertThat(slow).isPositive();
 	}
 
 	@Test

@@ -2,7 +2,6 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.TextStyle;
@@ -38,13 +37,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Kind.BROWSER)
 class HistoryPageIntegrationTests {
 
-	private static final ZonedDateTime NIGHT = LocalDate.now(ZoneId.systemDefault())
-		.minusDays(2)
-		.atTime(23, 10)
-		.atZone(ZoneId.systemDefault());
-
 	@RegisterExtension
 	static final PageFixture page = new PageFixture(Shop.class, "workhorse.retention.interval=1h");
+
+	private static ZonedDateTime night;
 
 	@BeforeAll
 	static void runTheOutageAndMoveItIntoThePast() {
@@ -61,7 +57,9 @@ class HistoryPageIntegrationTests {
 		// A node that stops stores its figures.
 		page.bean(Workhorse.class).stop(Duration.ZERO);
 		JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
-		moveBack(jdbc, Duration.between(NIGHT, ZonedDateTime.now(NIGHT.getZone())));
+		ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+		night = now.minusDays(2).withHour(23).withMinute(10);
+		moveBack(jdbc, Duration.between(night, now));
 		PastFigures.store(jdbc, "invoice.capture", 6, 300);
 		PastFigures.store(jdbc, "mail.send", 40, 80);
 		PastFigures.store(jdbc, "report.render", 0.2, 45_000);
@@ -85,7 +83,7 @@ class HistoryPageIntegrationTests {
 					.replace("{time}", "interval '" + time.toSeconds() + " seconds'")
 					.replaceAll("\\{(\\w*id)}",
 							"cast('%012x' || substr(replace(cast($1 as text), '-', ''), 13) as uuid)"
-								.formatted(NIGHT.toInstant().toEpochMilli())));
+								.formatted(night.toInstant().toEpochMilli())));
 	}
 
 	@Test
@@ -97,7 +95,7 @@ class HistoryPageIntegrationTests {
 		assertThat(browser.awaitText("The last 7 days")).contains("36 failed attempts", "12 failed jobs",
 				"12 postponements");
 		page.inspect("history-week");
-		String weekday = NIGHT.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK);
+		String weekday = night.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK);
 		browser.click(weekday.substring(0, 3));
 		browser.awaitText(weekday);
 		assertThat(firstTypes(browser)).startsWith("invoice.capture", "sms.send", "mail.send");
@@ -112,7 +110,7 @@ class HistoryPageIntegrationTests {
 	@Test
 	void otherDayHasNoneOfTheFailuresOrTheirJobs() throws Exception {
 		Browser browser = page.open("overview?last=7d");
-		String weekday = NIGHT.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.UK);
+		String weekday = night.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.UK);
 		browser.click(weekday);
 		browser.click("‹");
 		assertThat(browser.awaitText(weekday + " ›")).contains("No failures");

@@ -17,6 +17,7 @@ export const many = (value, one, more = `${one}s`) => `${number(value)} ${value 
 
 export const inWords = (value) => WORDS[value] ?? number(value);
 
+/** @type {(milliseconds: number) => string} */
 export function duration(milliseconds) {
   let value = Math.max(0, milliseconds);
   for (const [unit, next] of [['ms', 1000], ['s', 60], ['min', 60], ['h', 24], ['d', Infinity]]) {

@@ -20,7 +20,8 @@ export function estimate(/** @type {number} */ milliseconds) {
 /** Lets a long name break after a dot. */
 const breakable = (/** @type {string} */ type) => type.split(/(?<=\.)/).map((part) => html`${part}<wbr />`);
 
-const rate = new Intl.NumberFormat('en', { maximumSignificantDigits: 2, maximumFractionDigits: 0, roundingPriority: 'morePrecision' });
+const twoDigits = new Intl.NumberFormat('en', { maximumSignificantDigits: 2 });
+const rate = (/** @type {number} */ value) => (value < 10 ? twoDigits.format(value) : number(Math.round(value)));
 
 /**
  * @param {import('./history.js').Report} report
@@ -36,7 +37,7 @@ function columnsOf({ from, until, stepSeconds }) {
     { name: `${name} p95`, value: (row) => row[time]?.p95, format: estimate }];
   return [
     counted('succeeded', 'succeeded', '', { state: 'succeeded' }),
-    { name: stepSeconds > 60 ? 'per hour' : 'per minute', kind: 'wide', value: (row) => row.succeeded / steps || undefined, format: rate.format },
+    { name: stepSeconds > 60 ? 'per hour' : 'per minute', kind: 'wide', value: (row) => row.succeeded / steps || undefined, format: rate },
     counted('failed', 'failed', 'bad', { state: 'failed', troubled: 'true' }),
     counted('failed attempts', 'failedAttempts', 'bad', { troubled: 'true' }),
     counted('postponed', 'postponements', 'warn', { troubled: 'true' }),
