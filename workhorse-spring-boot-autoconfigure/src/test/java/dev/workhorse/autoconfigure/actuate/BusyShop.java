@@ -88,7 +88,7 @@ class BusyShop {
 							from earlier where job_outcome.job_id = earlier.job_id;
 							with past as materialized (
 							  select
-							    minute as ago, date_trunc('minute', workhorse.clock()) - minute * interval '1 minute' as minute,
+							    date_trunc('minute', workhorse.clock()) - minute * interval '1 minute' as minute,
 							    20 + 8 * sin(minute / 7.0) + 7 * random() as level
 							  from generate_series(1, 60) as minute
 							)
@@ -98,26 +98,26 @@ class BusyShop {
 							cross join (values
 							  ('default', 'request.idempotency.accepted', 0.8), ('default', 'request.idempotency.replayed', 0.2),
 							  ('billing', 'request.dedupe.created', 0.3), ('billing', 'request.dedupe.updated', 0.1),
-							  ('search', 'request.debounce.accepted', 0.3), ('search', 'request.debounce.replaced', 0.2),
-							  ('default', 'attempt.succeeded', 0.78), ('billing', 'attempt.succeeded', 0.28),
-							  ('search', 'attempt.succeeded', 0.2)
+							  ('search', 'request.debounce.accepted', 0.3), ('search', 'request.debounce.replaced', 0.2)
 							) as usual (queue, kind, share)
-							union all
-							select minute, 'default', 'waited.' || case when ago < 12 then 400 - 30 * ago else 9 + ago % 4 end, 20
-							from past
-							union all
-							select minute, 'billing', 'attempt.failed', 1 + ago % 2
-							from past
-							where ago < 12
 							on conflict do nothing;
 							""");
 		PastFigures.store(shop.getBean(JdbcTemplate.class), "mail.send", 18, 80);
 		PastFigures.store(shop.getBean(JdbcTemplate.class), "invoice.capture", 6, 300);
 		PastFigures.store(shop.getBean(JdbcTemplate.class), "search.index", 5, 40);
-		shop.getBean(JdbcTemplate.class).update("""
-				update workhorse.type_history
-				set failed = 1 + cast(random() * 0.8 as integer), failed_attempts = 3 + cast(random() * 4 as integer)
-				where type = 'invoice.capture' and at > now() - interval '14 minutes'""");
+		shop.getBean(JdbcTemplate.class)
+			.execute(
+					"""
+							update workhorse.type_history set failed_attempts = 4 + cast(random() * 9 as integer)
+							where type = 'invoice.capture' and at > now() - interval '25 minutes';
+							insert into workhorse.activity (minute, queue, kind, count)
+							select
+							  at, case type when 'invoice.capture' then 'billing' when 'search.index' then 'search' else 'default' end,
+							  'attempt.succeeded', sum(succeeded)
+							from workhorse.type_history
+							where minutes = 1
+							group by 1, 2
+							on conflict do nothing""");
 	}
 
 	@JobHandler(value = "invoice.capture", retryPolicy = "fixed:PT0.01S")

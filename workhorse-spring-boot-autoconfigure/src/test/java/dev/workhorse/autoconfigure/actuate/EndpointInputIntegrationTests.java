@@ -116,6 +116,13 @@ class EndpointInputIntegrationTests {
 			/limits/default | {"action":"override","concurrency":0} | 'concurrency' must be 1 to
 			/limits/default | {"action":"override","rateLimit":5} | 'ratePeriod' is required
 			/limits/default | {"action":"override","rateLimit":5,"ratePeriod":60} | needs a unit
+			/history?last=7 | | 'last' needs a unit
+			/history?last=0s | | 'last' must be 1 ms to 365 days
+			/history?last=1d&from=2026-12-01 | | 'last' cannot be combined
+			/history?from=2026-12-01 | | 'until' is required
+			/history?from=2026-12-02&until=2026-12-01 | | 'until' must be a time after from
+			/history?type=mail | | 'type' is not a filter
+			/search?troubled=false | | 'troubled' must be true or left out
 			/jobs?state=tired | | 'state' must be
 			/queues/Default | {"action":"pause"} | Did you mean 'default'?
 			/queues/default | {} | action

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.actuate;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.testsupport.Kind;
@@ -35,13 +36,14 @@ class OverviewIntegrationTests {
 		try (ConfigurableApplicationContext shop = BusyShop.start(database); Browser browser = new Browser()) {
 			BusyShop.fill(shop);
 			Files.createDirectories(PICTURES);
+			browser.call("Emulation.setScrollbarsHidden", Map.of("hidden", true));
 			for (boolean dark : new boolean[] { false, true }) {
 				browser.look(1240, 905, dark);
 				browser.open("about:blank");
 				browser.open(WorkhorsePageIntegrationTests.address(shop, ""));
 				assertThat(browser.awaitText("Requests in the last hour")).contains("Three issues need attention",
 						"17 × invoice.capture failed", "1 × label.print failed", "search is", "302 ready, 10 running",
-						"jobs succeeded in the last hour");
+						"jobs succeeded in the last hour", "18 failed jobs");
 				Path picture = PICTURES.resolve((dark) ? "page-dark.png" : "page.png");
 				browser.picture(picture);
 				assertThat(picture).isNotEmptyFile();

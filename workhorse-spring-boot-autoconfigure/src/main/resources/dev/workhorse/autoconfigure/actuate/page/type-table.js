@@ -29,13 +29,14 @@ const rate = (/** @type {number} */ value) => (value < 10 ? twoDigits.format(val
  */
 function columnsOf({ from, until, stepSeconds }) {
   const steps = Math.max(1, (Math.min(Date.now(), Date.parse(until)) - Date.parse(from)) / 1000 / stepSeconds);
-  /** @type {(name: string, count: import('./history.js').Count, kind: string, jobs: Record<string, string>) => Column} */
+  /** @type {(name: string, count: import('./history.js').Count, kind: string, jobs?: Record<string, string>) => Column} */
   const counted = (name, count, kind, jobs) => ({ name, kind, jobs, value: (row) => row[count] || undefined, format: number });
   /** @type {(name: string, time: 'waitedMs' | 'ranMs') => Column[]} */
   const timed = (name, time) => [
     { name: `${name} p50`, kind: 'wide', value: (row) => row[time]?.p50, format: estimate },
     { name: `${name} p95`, value: (row) => row[time]?.p95, format: estimate }];
   return [
+    counted('accepted', 'accepted', ''),
     counted('succeeded', 'succeeded', '', { state: 'succeeded' }),
     { name: stepSeconds > 60 ? 'per hour' : 'per minute', kind: 'wide', value: (row) => row.succeeded / steps || undefined, format: rate },
     counted('failed', 'failed', 'bad', { state: 'failed', troubled: 'true' }),

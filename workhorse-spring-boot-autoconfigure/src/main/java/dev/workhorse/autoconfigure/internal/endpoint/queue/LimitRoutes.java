@@ -12,7 +12,6 @@ import java.util.function.Function;
 import dev.workhorse.autoconfigure.actuate.ActionDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
-import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.operations.Jobs;
@@ -35,11 +34,11 @@ public final class LimitRoutes {
 
 	private static final Parameter<Integer> RATE_LIMIT = Parameter.of("rateLimit", Integer.class);
 
-	private static final Parameter<Duration> RATE_PERIOD = period("ratePeriod");
+	private static final Parameter<Duration> RATE_PERIOD = Parameter.duration("ratePeriod");
 
 	private static final Parameter<Integer> RATE_LIMIT_PER_KEY = Parameter.of("rateLimitPerKey", Integer.class);
 
-	private static final Parameter<Duration> RATE_PERIOD_PER_KEY = period("ratePeriodPerKey");
+	private static final Parameter<Duration> RATE_PERIOD_PER_KEY = Parameter.duration("ratePeriodPerKey");
 
 	private final Jobs jobs;
 
@@ -61,15 +60,6 @@ public final class LimitRoutes {
 				Route.action("limits/{name}", "reset")
 					.httpOnly()
 					.to((request) -> override(request, QueueLimits.none())));
-	}
-
-	private static Parameter<Duration> period(String name) {
-		return Parameter.parsed(name, (text) -> {
-			if (text.matches("[+-]?\\d+")) {
-				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
-			}
-			return Parameter.convert(name, text, Duration.class);
-		});
 	}
 
 	private Tuning show(RouteRequest request) {

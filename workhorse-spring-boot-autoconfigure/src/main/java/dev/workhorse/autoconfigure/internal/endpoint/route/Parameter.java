@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.endpoint.route;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
@@ -25,6 +26,18 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 
 	public static Parameter<Instant> time(String name) {
 		return parsed(name, (text) -> Times.parse(name, text.strip()));
+	}
+
+	/**
+	 * Refuses a number without a unit, which Spring Boot would read as milliseconds.
+	 */
+	public static Parameter<Duration> duration(String name) {
+		return parsed(name, (text) -> {
+			if (text.matches("[+-]?\\d+")) {
+				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
+			}
+			return convert(name, text, Duration.class);
+		});
 	}
 
 	public static <T> Parameter<T> of(String name, Class<T> type) {

@@ -18,7 +18,7 @@ import dev.workhorse.operations.Jobs;
  */
 public final class HistoryRoutes {
 
-	private static final Parameter<Duration> LAST = Parameter.parsed("last", HistoryRoutes::length);
+	private static final Parameter<Duration> LAST = Parameter.duration("last");
 
 	private final Jobs jobs;
 
@@ -36,20 +36,12 @@ public final class HistoryRoutes {
 		Instant from = request.get(Parameters.FROM);
 		Instant until = request.get(Parameters.UNTIL);
 		if (from == null && until == null) {
-			return this.jobs.history().last(request.get(LAST, Duration.ofHours(1)));
+			return this.jobs.history().last(Bounds.window("last", request.get(LAST, Duration.ofHours(1))));
 		}
 		if (request.get(LAST) != null) {
 			throw Refusal.of("last", "cannot be combined with from or until");
 		}
 		return this.jobs.history().between(request.require(Parameters.FROM), request.require(Parameters.UNTIL));
-	}
-
-	private static Duration length(String text) {
-		// Spring Boot would read a number as milliseconds.
-		if (text.matches("\\s*[+-]?\\d+\\s*")) {
-			throw Refusal.of("last", "must have a unit, such as 1h, 7d or PT30M");
-		}
-		return Bounds.window("last", Parameter.convert("last", text, Duration.class));
 	}
 
 }
