@@ -6,8 +6,7 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * Keeps the history small. Each method handles one batch, and returns its number of rows.
- * Only one node may call them at a time.
+ * Keeps the history small.
  */
 public final class HistoryRetention {
 
@@ -18,15 +17,17 @@ public final class HistoryRetention {
 	private HistoryRetention() {
 	}
 
-	public static int foldMinutes(SchemaJdbc jdbc, int maxRows) {
-		return jdbc.queryOne(FOLD_MINUTES,
-				new MapSqlParameterSource("kept_ms", Period.MINUTES_KEPT.toMillis()).addValue("max_rows", maxRows),
-				(row, index) -> row.getInt("folded"));
-	}
-
-	public static int removeHours(SchemaJdbc jdbc, int maxRows) {
-		return jdbc.update(REMOVE_HOURS,
-				new MapSqlParameterSource("kept_ms", Period.KEPT.toMillis()).addValue("max_rows", maxRows));
+	/**
+	 * Fold one batch of old minutes, and remove one of old hours. Only one node may do
+	 * that at a time.
+	 * @return the number of rows in the larger batch
+	 */
+	public static int shrink(SchemaJdbc jdbc, int maxRows) {
+		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", maxRows)
+			.addValue("minutes_kept_ms", Period.MINUTES_KEPT.toMillis())
+			.addValue("kept_ms", Period.KEPT.toMillis());
+		int folded = jdbc.queryOne(FOLD_MINUTES, values, (row, index) -> row.getInt("folded"));
+		return Math.max(folded, jdbc.update(REMOVE_HOURS, values));
 	}
 
 }

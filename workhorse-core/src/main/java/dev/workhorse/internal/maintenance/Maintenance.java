@@ -128,8 +128,7 @@ public final class Maintenance extends Loop {
 		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
 		repeat(REMOVE_EXPIRED_BULK_ACTIONS, new MapSqlParameterSource());
 		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
-		repeat(() -> HistoryRetention.foldMinutes(this.jdbc, BATCH));
-		repeat(() -> HistoryRetention.removeHours(this.jdbc, BATCH));
+		repeat(() -> HistoryRetention.shrink(this.jdbc, BATCH));
 		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
 		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
 

@@ -1,4 +1,4 @@
--- Moves up to :max_rows minutes that are older than :kept_ms into their hours, and returns their number.
+-- Moves up to :max_rows minutes that are older than :minutes_kept_ms into their hours, and returns their number.
 -- Locks: those minutes, then their hours.
 -- Index: type_history_pk.
 with moved as (
@@ -7,7 +7,7 @@ with moved as (
     select ctid
     from workhorse.type_history
     where minutes = 1
-      and at < (select workhorse.clock() - cast(:kept_ms as bigint) * interval '1 millisecond')
+      and at < (select workhorse.clock() - cast(:minutes_kept_ms as bigint) * interval '1 millisecond')
     order by minutes, at, type
     limit :max_rows
   ))
