@@ -54,15 +54,21 @@ final class PageViews {
 		Map<String, List<String>> views = new LinkedHashMap<>();
 		views.put("overview", List.of("issues", "queues", "dead-letter-causes", "activity", "limits"));
 		views.put("queue", List.of("queues", "limits/mail"));
-		views.put("jobs", List.of("search?size=50"));
-		views.put("jobs of a queue", List.of("queues", "search?size=50&queue=mail"));
-		views.put("jobs by state", List.of("search?size=50&state=failed"));
-		views.put("jobs by error", List.of("search?size=50&retrying=true&errorType=ConnectException"));
-		views.put("children", List.of("search?size=50&parent=" + parent));
-		views.put("members of a group", List.of("search?size=50&group=" + halfDone));
-		views.put("failed members of a group", List.of("search?size=50&state=failed&group=" + failed));
-		views.put("jobs of a workflow", List.of("search?size=50&workflow=" + halfDone));
-		views.put("step of a search", List.of("search?size=50&q=A2Z"));
+		views.put("jobs", List.of("search?size=50&fold=true", "search-counts"));
+		views.put("jobs of a queue",
+				List.of("queues", "search?size=50&fold=true&queue=mail", "search-counts?queue=mail"));
+		views.put("suggestions", List.of("search-suggestions"));
+		views.put("jobs by state", List.of("search?size=50&fold=true&state=failed", "search-counts"));
+		views.put("jobs by error", List.of("search?size=50&fold=true&retrying=true&errorType=ConnectException",
+				"search-counts?errorType=ConnectException"));
+		views.put("children", List.of("search?size=50&fold=true&parent=" + parent, "search-counts?parent=" + parent));
+		views.put("members of a group",
+				List.of("search?size=50&fold=true&group=" + halfDone, "search-counts?group=" + halfDone));
+		views.put("failed members of a group",
+				List.of("search?size=50&fold=true&state=failed&group=" + failed, "search-counts?group=" + failed));
+		views.put("jobs of a workflow",
+				List.of("search?size=50&fold=true&workflow=" + halfDone, "search-counts?workflow=" + halfDone));
+		views.put("step of a search", List.of("search?size=50&fold=true&q=A2Z", "search-counts?q=A2Z"));
 		views.put("job with 2% as children", job(parent));
 		views.put("callback of a group, half done", job(halfDone));
 		views.put("callback of a group, 3% failed", job(failed));

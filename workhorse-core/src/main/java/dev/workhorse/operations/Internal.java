@@ -11,6 +11,34 @@ public final class Internal {
 	}
 
 	/**
+	 * Implements {@link JobCatalog}.
+	 */
+	public non-sealed interface Catalog extends JobCatalog {
+
+	}
+
+	/**
+	 * Implements {@link JobCatalog.Counts}.
+	 */
+	public non-sealed interface CatalogCounts extends JobCatalog.Counts {
+
+	}
+
+	/**
+	 * Implements {@link JobCatalog.Count}.
+	 */
+	public non-sealed interface CatalogCount extends JobCatalog.Count {
+
+	}
+
+	/**
+	 * Implements {@link JobCatalog.Suggestions}.
+	 */
+	public non-sealed interface CatalogSuggestions extends JobCatalog.Suggestions {
+
+	}
+
+	/**
 	 * Implements {@link JobHistory}.
 	 */
 	public non-sealed interface History extends JobHistory {

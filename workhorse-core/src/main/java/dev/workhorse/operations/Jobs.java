@@ -155,6 +155,15 @@ public interface Jobs {
 	}
 
 	/**
+	 * Return the counts, folds and suggestions that help people find jobs.
+	 * @return the catalog; with several job stores, each of its calls goes to the current
+	 * one
+	 */
+	default JobCatalog catalog() {
+		throw notImplemented("catalog");
+	}
+
+	/**
 	 * Count and remember the jobs of a search that an action applies to. No job changes
 	 * until you call {@link #proceedBulk} or {@link #completeBulk}, on any node, within
 	 * 24 hours.

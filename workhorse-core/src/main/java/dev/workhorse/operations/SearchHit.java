@@ -76,8 +76,8 @@ public interface SearchHit extends JobSummary {
 	}
 
 	/**
-	 * How many occurrences this hit stands for in a folded search. It is the newest of
-	 * them.
+	 * How many occurrences this hit stands for in a {@linkplain JobCatalog#searchFolded
+	 * folded search}. It is the newest of them.
 	 * @return the number including this one, or 0 if the hit is not a fold
 	 */
 	default int foldedRuns() {

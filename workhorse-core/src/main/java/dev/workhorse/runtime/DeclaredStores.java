@@ -23,6 +23,7 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.operations.Internal;
+import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobHistory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +41,8 @@ final class DeclaredStores implements Stores {
 	 * The sealed interfaces behind accessors, and what a proxy implements in their place.
 	 * They follow the current store too, so that an application can keep one in a field.
 	 */
-	private static final Map<Class<?>, Class<?>> ACCESSED_APIS = Map.of(JobHistory.class, Internal.History.class);
+	private static final Map<Class<?>, Class<?>> ACCESSED_APIS = Map.of(JobHistory.class, Internal.History.class,
+			JobCatalog.class, Internal.Catalog.class);
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 

@@ -1,5 +1,6 @@
 package dev.workhorse.states;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.operations.DeadLetter;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -57,6 +59,27 @@ class SearchByStateIntegrationTests {
 		assertThat(finds(JobSearch.all().waitingToRun().among(List.of(job)), job)).as("waiting to run")
 			.isEqualTo(finds(JobSearch.all().waitingToRun(), job))
 			.isEqualTo(!expected.isFinished() && expected != JobState.RUNNING);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void eachCountIsTheSizeOfItsList(Situation situation) {
+		situation.arrange(this.scene);
+		// The first is counted from the indexes of the states, the second from a step.
+		for (JobSearch search : List.of(JobSearch.all(), JobSearch.all().activeFrom(Instant.EPOCH))) {
+			JobCatalog.Counts counts = this.scene.jobs.catalog().count(search);
+			assertCounts(counts.all(), JobSearch.all());
+			assertCounts(counts.waitingToRun(), JobSearch.all().waitingToRun());
+			assertCounts(counts.retrying(), JobSearch.all().retrying());
+			for (JobState state : JobState.values()) {
+				assertCounts(counts.in(state), JobSearch.of(JobFilter.all().in(state)));
+			}
+		}
+	}
+
+	private void assertCounts(JobCatalog.Count count, JobSearch list) {
+		assertThat(count.isCapped()).isFalse();
+		assertThat(count.jobs()).isEqualTo(this.scene.jobs.search(list, null, 100).hits().size());
 	}
 
 	@ParameterizedTest

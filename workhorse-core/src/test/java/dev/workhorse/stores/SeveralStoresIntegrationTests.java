@@ -28,7 +28,10 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobCatalog;
+import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.QueueLimits;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
@@ -106,6 +109,16 @@ class SeveralStoresIntegrationTests {
 			.filteredOn((store) -> node.inStore(store, () -> history.last(MINUTE).byType().containsKey(this.type)))
 			.containsExactly("c");
 		assertThatExceptionOfType(JobStoreException.class).isThrownBy(() -> history.last(MINUTE));
+	}
+
+	@Test
+	void catalogThatIsKeptInAFieldFollowsTheCurrentStore() {
+		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
+		JobCatalog catalog = node.jobs().catalog();
+		JobSearch search = JobSearch.of(JobFilter.all().ofType(this.type));
+		node.inStore("c", () -> node.run(node.queue().enqueue(this.type, "x")));
+		assertThat(List.of("a", "b", "c")).map((store) -> node.inStore(store, () -> catalog.count(search).all().jobs()))
+			.containsExactly(0L, 0L, 1L);
 	}
 
 	@Test

@@ -50,7 +50,7 @@ final class WorkhorseRuntimeHints implements RuntimeHintsRegistrar {
 		hints.reflection().registerType(ConnectionHolder.class, (type) -> type.withField("connectionHandle"));
 		// with several job stores, proxies send these to the current one
 		for (Class<?> routed : List.of(Queue.class, Conductor.class, Jobs.class, RecurringJobs.class, Workflows.class,
-				Internal.History.class)) {
+				Internal.History.class, Internal.Catalog.class)) {
 			hints.proxies().registerJdkProxy(routed);
 			hints.reflection().registerType(routed, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}

@@ -38,6 +38,9 @@ final class WorkflowRoutes {
 			assertThat(get(list).path("items")).as(list).isNotEmpty();
 		}
 		assertThat(get("signals/{share}").at("/items/1/discardMessage").isString()).isTrue();
+		assertThat(get("search?fold=true").path("items")).isNotEmpty();
+		assertThat(get("search-counts?type=logging").at("/all/count").asInt()).isPositive();
+		assertThat(get("search-suggestions").at("/types/items")).isNotEmpty();
 		assertThat(get("issues").path("items")).isNotEmpty();
 		overrideLimits();
 		act("lingering-handlers/{lingering}", "release", "released");

@@ -33,6 +33,7 @@ import dev.workhorse.internal.operations.recovery.Dismissals;
 import dev.workhorse.internal.operations.recovery.Redrives;
 import dev.workhorse.internal.operations.recovery.Retries;
 import dev.workhorse.internal.search.JobScanner;
+import dev.workhorse.internal.search.PostgresCatalog;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
@@ -46,6 +47,7 @@ import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobActivity;
+import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobHold;
@@ -96,6 +98,8 @@ public final class PostgresJobs extends JobQueries {
 
 	private final JobScanner scanner;
 
+	private final JobCatalog catalog;
+
 	private final BulkEngine bulk;
 
 	private final Redrives redrives;
@@ -125,6 +129,7 @@ public final class PostgresJobs extends JobQueries {
 		this.holds = new JobHolds(transaction, this.overrides::find);
 		this.issues = new Issues(transaction, this, troubledRecurringJobs);
 		this.scanner = new JobScanner(transaction, hasher);
+		this.catalog = new PostgresCatalog(transaction, this.scanner);
 		this.bulk = new BulkEngine(transaction, hasher, wakeUps);
 		this.redrives = new Redrives(transaction, hasher, wakeUps);
 		this.lingeringHandlers = new LingeringHandlerControl(transaction, wakeUps);
@@ -152,6 +157,11 @@ public final class PostgresJobs extends JobQueries {
 	@Override
 	public JobActivity lastHour() {
 		return this.activity.lastHour();
+	}
+
+	@Override
+	public JobCatalog catalog() {
+		return this.catalog;
 	}
 
 	@Override

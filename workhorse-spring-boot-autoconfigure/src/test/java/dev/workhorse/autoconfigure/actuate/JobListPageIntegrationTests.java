@@ -65,8 +65,9 @@ class JobListPageIntegrationTests {
 		enqueue("receipt", "mail", 3);
 		Browser browser = page.open("jobs?queue=mail");
 		browser.awaitText("receipt");
+		browser.click("Filters");
 		browser.fill("Type", "newsletter");
-		browser.click("Search");
+		browser.click("Apply");
 		Polling.await("only newsletters").until(browser::text, (text) -> !text.contains("receipt"));
 		browser.click("Remove waiting jobs…");
 		assertThat(browser.awaitText("Remove 450 jobs?")).contains("This cannot be undone.");
@@ -86,16 +87,16 @@ class JobListPageIntegrationTests {
 				EnqueueOptions.defaults().queue("reminders").delay(Duration.ofDays(2)));
 		Browser browser = page.open("jobs?type=reminder");
 		browser.awaitText("3 jobs found.");
-		browser.choose("State", "ready");
+		browser.click("ready");
 		browser.awaitText("2 jobs found.");
 		browser.click("Reschedule…");
 		browser.click("Continue");
 		assertThat(browser.awaitText("Reschedule 2 jobs to")).doesNotContain("cannot be undone");
 		finish(browser, "Reschedule 2 jobs", "2 jobs rescheduled.");
 		browser.awaitText("No jobs found.");
-		browser.choose("State", "scheduled");
+		browser.click("scheduled");
 		browser.awaitText("3 jobs found.");
-		browser.run("document.querySelector('[type=checkbox]').click()");
+		browser.run("document.querySelector('tbody [type=checkbox]').click()");
 		browser.awaitText("1 selected");
 		browser.click("Cancel…");
 		finish(browser, "Cancel 1 job", "1 job cancelled.");
@@ -152,7 +153,7 @@ class JobListPageIntegrationTests {
 
 		Browser browser = page.open("");
 		browser.click("Jobs");
-		browser.awaitText("State");
+		browser.awaitText("waiting to run");
 		browser.fill("Search", "mia@example.org");
 		browser.click("Search");
 		browser.awaitText("3 jobs found.");
@@ -207,7 +208,7 @@ class JobListPageIntegrationTests {
 				.isEmpty());
 
 		Browser browser = page.open("jobs");
-		browser.awaitText("State");
+		browser.awaitText("waiting to run");
 		browser.fill("Search", "张伟");
 		browser.click("Search");
 		browser.awaitText("3 jobs found.");
@@ -273,7 +274,11 @@ class JobListPageIntegrationTests {
 		assertThat(page.open("jobs?tag=customer:zel").awaitText("50 jobs on this page."))
 			.containsOnlyOnce("Erase data…")
 			.doesNotContain("Cancel members…");
-		assertThat(page.open("jobs").awaitText("All jobs:")).doesNotContain("Erase data…");
+		Browser browser = page.open("jobs?queue=drafts");
+		Polling.await("the counts")
+			.until(browser::text, (text) -> text.matches("(?s).*drafts: .*ready\\s+51.*Reschedule….*"));
+		assertThat(browser.text()).contains("Cancel…", "Remove waiting jobs…")
+			.doesNotContain("Erase data…", "Run now…", "Run again…", "Dismiss…");
 		this.jobs.purge("drafts", new Audit("ada", "tidying up"));
 	}
 

@@ -181,6 +181,7 @@ class StoresIntegrationTests {
 		browser.awaitText("Overview");
 		browser.click("Jobs");
 		assertThat(browser.awaitText("plan.globex")).doesNotContain("plan.acme");
+		browser.click("waiting to run");
 		browser.click("Cancel…");
 		assertThat(browser.awaitText("Cancel 2 jobs")).contains("In store globex");
 		browser.click("Go back");

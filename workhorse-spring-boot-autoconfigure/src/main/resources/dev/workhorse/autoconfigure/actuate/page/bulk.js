@@ -3,6 +3,7 @@
 import { html, useEffect, useRef, useState } from './preact.js';
 import { post } from './api.js';
 import { Consequences } from './consequences.js';
+import { Criterion } from './criteria.js';
 import { AuditFields, Failure, openDialog, submitted, useStopOnEscape } from './dialog.js';
 import { ErasureDetails, ErasureNotes, ErasureResult, HiddenPayloads, Lookalikes, erasedJobs, finishErasure, removeSelectedSchedules } from './erase.js';
 import { many, time } from './format.js';
@@ -60,12 +61,6 @@ export const ACTIONS = {
   },
 };
 
-/** @type {Record<string, string>} */
-const CRITERIA = { q: 'search', errorType: 'error', group: 'members of', workflow: 'workflow of' };
-
-/** @type {Record<string, string>} */
-const FLAGS = { ids: 'selected jobs', retrying: 'being retried' };
-
 const HOUR = 3600000;
 
 /** Where the tab remembers the action that it is running, so that a reload continues it. */
@@ -73,16 +68,6 @@ const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
 
 /** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
 /** @typedef {{ count: Count, audit: Record<string, string>, removed?: string[] }} Running `removed` names the recurring jobs of an erasure. */
-
-/**
- * The actions that can apply to the jobs of a filter.
- * @param {Criteria} filter
- * @param {{ state: string }[]} [jobs] The jobs, if all of them are known.
- */
-export function actionsFor({ retrying, state = retrying && 'scheduled' }, jobs) {
-  const present = state ? [state] : jobs?.map((job) => job.state);
-  return Object.keys(ACTIONS).filter((action) => ACTIONS[action].states.some((one) => present?.includes(one) ?? true));
-}
 
 /**
  * Whether a filter selects jobs that failed only because a prerequisite did. The name of an error goes on with its cause.
@@ -94,8 +79,7 @@ export const failedWithPrerequisite = ({ errorType }) => errorType?.split(' ')[0
 export const Scope = ({ criteria }) => html`
   <p class="job-facts bulk-scope">
     ${Object.keys(criteria).length === 0 && html`<b>No filter: all queues and types</b>`}
-    ${Object.entries(criteria).map(([name, value]) => (
-      name in FLAGS ? html`<b>${FLAGS[name]}</b>` : html`<span>${CRITERIA[name] ?? name} <b>${['from', 'until'].includes(name) ? time(String(value)) : value}</b></span>`))}
+    ${Object.entries(criteria).map(([name, value]) => html`<span><${Criterion} name=${name} value=${value} /></span>`)}
   </p>`;
 
 /**

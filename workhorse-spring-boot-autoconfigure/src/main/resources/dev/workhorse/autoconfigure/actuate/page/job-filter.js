@@ -1,58 +1,105 @@
 // The search box and the filters of the job list. They become part of the address.
 
-import { html } from './preact.js';
+import { html, useLayoutEffect, useRef, useState } from './preact.js';
+import { Criterion, changed, without } from './criteria.js';
 import { link } from './route.js';
 import { Field, TimeField } from './parts.js';
 import { refresh } from './refresh.js';
+import { STATE_CRITERIA, selectedState } from './state-counts.js';
+import { SuggestingField } from './suggest.js';
 
-const STATES = ['scheduled', 'ready', 'running', 'waiting', 'retrying', 'succeeded', 'failed', 'cancelled'];
-const MORE = ['tag', 'errorType', 'parent', 'group', 'workflow', 'from', 'until'];
+/** @typedef {import('./search.js').Criteria} Criteria */
 
-/** @param {Event & { target: HTMLFormElement }} event */
-function apply(event) {
-  event.preventDefault();
-  const fields = /** @type {HTMLInputElement[]} */ ([...event.target.querySelectorAll('[name]')]);
-  const values = Object.fromEntries(fields.map(({ name, type, value }) => (
-    [name, type === 'datetime-local' && value ? new Date(value).toISOString() : value.trim()])));
-  const address = link('jobs', null, values.state === 'retrying' ? { ...values, state: null, retrying: 'true' } : values);
+const SUGGESTED = { type: 'Type', queue: 'Queue', tag: 'Tag' };
+
+/** @param {string} address */
+function go(address) {
   if (address === location.hash) {
     refresh();
   }
   location.hash = address;
 }
 
-/** @param {Event & { target: HTMLSelectElement }} event */
-const submit = (event) => event.target.form?.requestSubmit();
+/**
+ * Reads the fields. A time that was not edited is left out, because its field has dropped the seconds.
+ * @param {HTMLFormElement} form
+ */
+function entered(form) {
+  const fields = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('[name]')]);
+  return Object.fromEntries(fields
+    .filter(({ type, value, defaultValue }) => type !== 'datetime-local' || value !== defaultValue)
+    .map(({ name, type, value }) => [name, type === 'datetime-local' && value ? new Date(value).toISOString() : value.trim()]));
+}
 
-/** @param {{ filter: import('./search.js').Criteria }} props */
-export const JobFilter = ({ filter }) => html`
-  <form class="job-filter" role="search" onSubmit=${apply}>
-    <div class="filter">
-      <label class="search-box">Search
-        <input type="search" name="q" placeholder="Id, tag, key or payload value" autocomplete="off" defaultValue=${filter.q} />
-      </label>
-      <label>State
-        <select name="state" onChange=${submit}>
-          <option value="">any</option>
-          ${STATES.map((state) => html`
-            <option value=${state} selected=${state === (filter.retrying ? 'retrying' : filter.state)}>${state}</option>`)}
-        </select>
-      </label>
-      <${Field} name="type" label="Type" filter=${filter} />
-      <${Field} name="queue" label="Queue" filter=${filter} />
-      <button class="primary">Search</button>
-      ${Object.keys(filter).length > 0 && html`<a href=${link('jobs')}>Show all</a>`}
-    </div>
-    <details open=${MORE.some((name) => filter[name])}>
-      <summary>More filters</summary>
-      <div class="filter">
-        <${Field} name="tag" label="Tag" filter=${filter} />
-        <${Field} name="errorType" label="Error" filter=${filter} />
-        <${Field} name="parent" label="Parent id" filter=${filter} />
-        <${Field} name="group" label="Group id" filter=${filter} />
-        <${Field} name="workflow" label="Workflow of job id" filter=${filter} />
-        <${TimeField} name="from" label="Accepted from" filter=${filter} />
-        <${TimeField} name="until" label="Accepted until" filter=${filter} />
+/**
+ * Shows each criterion that the counts by state do not, as a link that removes it.
+ * @param {{ filter: Criteria }} props
+ */
+function ActiveCriteria({ filter }) {
+  const criteria = Object.entries(without(filter, 'after', ...(selectedState(filter) ? STATE_CRITERIA : [])));
+  const list = useRef(null);
+  // The link is about to go, and would take the focus with it.
+  const keepFocus = () => list.current.focus({ preventScroll: true });
+  return html`
+    <div class="job-criteria" role="group" aria-label="Active filters" tabindex="-1" ref=${list} onClick=${keepFocus}>
+      ${criteria.map(([name, value]) => html`
+        <a key=${name} class="criterion" href=${changed(filter, { [name]: undefined })} title="Remove this filter">
+          <span>${['from', 'until'].includes(name) && 'accepted '}<${Criterion} name=${name} value=${value} /></span><span class="unseen">: remove</span>
+        </a>`)}
+      ${criteria.length > 0 && html`<a href=${link('jobs')}>Show all</a>`}
+    </div>`;
+}
+
+/** @param {{ filter: Criteria }} props */
+export function JobFilter({ filter }) {
+  const [more, setMore] = useState(false);
+  const form = useRef(null);
+  const toggle = useRef(null);
+  const version = JSON.stringify(filter);
+  useLayoutEffect(() => {
+    for (const field of form.current.querySelectorAll('input:not([role])')) {
+      field.value = field.defaultValue;
+    }
+  }, [version]);
+
+  /** @param {Event} event */
+  function submit(event) {
+    event.preventDefault();
+    go(changed(filter, entered(form.current)));
+    if (document.activeElement?.closest('.filter')) {
+      toggle.current.focus();
+    }
+    setMore(false);
+  }
+
+  /**
+   * What was typed into the search box to find a suggestion is not a search text.
+   * @type {(field: string) => (choice: import('./suggest.js').Choice, edited: boolean) => void}
+   */
+  const choose = (field) => ({ kind, value }, edited) => go(
+    changed(filter, { ...entered(form.current), ...(edited && { [field]: undefined }), [kind]: value }));
+
+  return html`
+    <form class="job-filter" role="search" ref=${form} onSubmit=${submit}>
+      <div class="search-box">
+        <${SuggestingField} name="q" label="Search" placeholder="Type, queue, tag, id, key or payload value" kinds=${Object.keys(SUGGESTED)}
+          value=${filter.q} version=${version} choose=${choose('q')} />
+        <button class="primary">Search</button>
+        <button type="button" ref=${toggle} aria-expanded=${more} onClick=${() => setMore(!more)}>Filters</button>
       </div>
-    </details>
-  </form>`;
+      ${more && html`
+        <div class="filter">
+          ${Object.entries(SUGGESTED).map(([name, label]) => html`
+            <${SuggestingField} name=${name} label=${label} kinds=${[name]} value=${filter[name]} version=${version} choose=${choose(name)} />`)}
+          <${Field} name="errorType" label="Error" filter=${filter} />
+          <${Field} name="recurringJob" label="Recurring job" filter=${filter} />
+          <${Field} name="parent" label="Parent id" filter=${filter} />
+          <${Field} name="group" label="Group id" filter=${filter} />
+          <${Field} name="workflow" label="Workflow of job id" filter=${filter} />
+          <${TimeField} name="from" label="Accepted from" filter=${filter} />
+          <${TimeField} name="until" label="Accepted until" filter=${filter} />
+          <button>Apply</button>
+        </div>`}
+    </form>
+    <${ActiveCriteria} filter=${filter} />`;
+}

@@ -1,16 +1,23 @@
-// The rows of the job list, with enough of each job to tell it from the next.
+// The rows of the job list: what each job is about, why it waits and how long it ran.
 
 import { html } from './preact.js';
-import { simpleName } from './format.js';
+import { changed } from './criteria.js';
+import { duration, fullTime, many, simpleName, since, time } from './format.js';
 import { Why } from './holds.js';
 import { link } from './route.js';
-import { JobLink, State, Table, Tags, Time } from './parts.js';
+import { JobLink, State, Tags, Time } from './parts.js';
+import { timeOf } from './search.js';
 
 /**
  * @typedef {{ id: string, type: string, queue: string, state: string, attempt: number, tags: string[], createdAt: string,
- *   runAt?: string, finishedAt?: string, name?: string, originId?: string, matchedBy?: string, errorType?: string,
+ *   runAt?: string, startedAt?: string, finishedAt?: string, name?: string, originId?: string, matchedBy?: string, errorType?: string,
+ *   keyPreview?: string, recurringJob?: string, foldedRuns?: number, foldedSince?: string,
  *   dismissed: boolean, preview: Record<string, string>, holds: import('./holds.js').Hold[] }} Hit
  */
+/** @typedef {{ filter: import('./search.js').Criteria, complete: boolean }} Page `complete` if it has all jobs of the filter. */
+
+/** @param {Hit} job */
+export const isFold = ({ foldedRuns = 1 }) => foldedRuns > 1;
 
 /** @param {Hit} job */
 function Match({ matchedBy, originId, preview }) {
@@ -25,33 +32,134 @@ export const Preview = ({ preview, matchedBy }) => Object.entries(preview).map((
   <span>${path.replace(/^payload\.?/, '')} <${path === matchedBy ? 'mark' : 'b'}>${value}<//></span>`);
 
 /** @param {Hit} job */
-const Summary = (job) => html`
-  <${JobLink} id=${job.id}>${job.type}<//>${job.name && job.name !== job.type && ` · ${job.name}`}<${Tags} tags=${job.tags} />
+function Reason({ state, runAt, holds }) {
+  const later = state === 'scheduled' && holds.every(({ kind }) => kind === 'paused' || kind === 'unhandled');
+  if (!later && holds.length === 0) {
+    return state === 'ready' && html`<p class="job-reason">Waiting for a free worker.</p>`;
+  }
+  return html`<p class="job-reason">${later && html`Scheduled for <${Time} at=${runAt} />. `}<${Why} holds=${holds} /></p>`;
+}
+
+/** @param {Hit} job */
+const Name = ({ name, type }) => name && name !== type && html` <span class="job-name">· ${name}</span>`;
+
+/** @param {Hit} job */
+function Summary(job) {
+  const title = html`<${JobLink} id=${job.id}>${job.type}<//>`;
+  const id = html`<code>${job.id.slice(-12)}</code>`;
+  if (job.errorType === 'erased') {
+    return html`${title}<p class="job-facts"><i>Its data was erased.</i>${id}</p>`;
+  }
+  return html`
+    ${title}<${Name} ...${job} /><${Tags} tags=${job.tags} />
+    <p class="job-facts">
+      ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
+      ${job.keyPreview && html`<span>key <b>${job.keyPreview}</b></span>`}
+      <${Preview} ...${job} />
+      <${Match} ...${job} />
+      ${id}
+    </p>
+    <${Reason} ...${job} />`;
+}
+
+/**
+ * The address of exactly the runs of a fold. Other pages have folds of their own.
+ * @param {Hit} fold
+ * @param {Page} page
+ */
+const runsOf = ({ id, recurringJob, state, errorType, foldedSince }, { filter, complete }) => changed(filter, {
+  recurringJob,
+  state,
+  waitingToRun: undefined,
+  errorType: filter.errorType ?? (state === 'failed' ? errorType : undefined),
+  from: complete ? filter.from : foldedSince,
+  until: filter.after ? new Date(timeOf(id) + 1).toISOString() : filter.until,
+});
+
+/** @param {{ job: Hit, page: Page }} props */
+const Fold = ({ job, page }) => html`
+  <a href=${runsOf(job, page)}>${many(job.foldedRuns, 'run')} of ${job.recurringJob}</a>
+  ${job.type !== job.recurringJob && html` <span class="job-name">· ${job.type}</span>`}<${Tags} tags=${job.tags} />
   <p class="job-facts">
-    <code>${job.id.slice(-12)}</code>
+    ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}</span>`}
     <${Preview} ...${job} />
     <${Match} ...${job} />
-    ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
+    <span>since <${Time} at=${job.foldedSince} /></span>
+    <${JobLink} id=${job.id}>latest run<//>
   </p>
-  ${job.holds.length > 0 && html`<p class="job-facts"><span><${Why} holds=${job.holds} /></span></p>`}`;
+  <${Reason} ...${job} />`;
 
-/** @type {{ name: string, kind?: string, cell: (job: Hit) => unknown }[]} */
-const columns = [
-  { name: 'state', cell: ({ state, holds }) => html`<${State} state=${state} holds=${holds} />` },
-  { name: 'job', kind: 'main', cell: Summary },
-  { name: 'queue', kind: 'wide', cell: ({ queue }) => html`<a href=${link('queue', queue)}>${queue}</a>` },
-  { name: 'attempts', kind: 'number wide', cell: ({ attempt }) => attempt },
-  { name: 'accepted', kind: 'number wide', cell: ({ createdAt }) => html`<${Time} at=${createdAt} />` },
-  { name: 'due or ended', kind: 'number', cell: ({ runAt, finishedAt }) => html`<${Time} at=${finishedAt ?? runAt} />` },
-];
+/** @param {Hit} job */
+function ranFor({ startedAt, finishedAt }) {
+  if (!startedAt) {
+    return '';
+  }
+  return finishedAt ? duration(Date.parse(finishedAt) - Date.parse(startedAt)) : `${since(startedAt)} so far`;
+}
 
-/** @param {{ jobs: Hit[], picked: string[], toggle?: (id: string) => void }} props Without `toggle`, rows cannot be selected. */
-export function JobRows({ jobs, picked, toggle }) {
+/**
+ * Says how far away a time is, within an hour of now.
+ * @param {string} at
+ */
+function relative(at) {
+  const seconds = Math.round((Date.parse(at) - Date.now()) / 1000);
+  if (Math.abs(seconds) >= 3600) {
+    return time(at);
+  }
+  const distance = Math.abs(seconds) < 60 ? `${Math.abs(seconds)} s` : `${Math.floor(Math.abs(seconds) / 60)} min`;
+  return seconds === 0 ? 'just now' : seconds > 0 ? `in ${distance}` : `${distance} ago`;
+}
+
+/**
+ * The latest moment in the life of a job, or the next one.
+ * @param {Hit} job
+ */
+function Moment({ state, createdAt, runAt, startedAt, finishedAt }) {
+  const [word, at = createdAt] = (finishedAt && ['ended', finishedAt]) || (startedAt && ['started', startedAt])
+    || (state === 'waiting' ? ['accepted'] : ['due', runAt]);
+  return html`<span>${word}</span> <time datetime=${at} title="${fullTime(at)}; accepted ${fullTime(createdAt)}">${relative(at)}</time>`;
+}
+
+/**
+ * A fold cannot be selected, because an action must reach only jobs that were shown.
+ * @param {{ jobs: Hit[], picked: string[], select?: (ids: string[]) => void } & Page} props Without `select`, no row can.
+ */
+export function JobRows({ jobs, picked, select, ...page }) {
+  const selectable = jobs.filter((job) => !isFold(job)).map(({ id }) => id);
+  const all = picked.length > 0 && picked.length === selectable.length;
   const pick = (/** @type {Hit} */ { id, type }) => html`
-    <input type="checkbox" aria-label="Select ${type} ${id.slice(-12)}" checked=${picked.includes(id)} onChange=${() => toggle?.(id)} />`;
+    <label><input type="checkbox" aria-label="Select ${type} ${id.slice(-12)}" checked=${picked.includes(id)}
+      onChange=${() => select?.(picked.includes(id) ? picked.filter((other) => other !== id) : [...picked, id])} /></label>`;
   return html`
-    <div class="job-rows">
-      <${Table} label="Jobs" columns=${toggle ? [{ name: '', kind: 'pick', cell: pick }, ...columns] : columns}
-        rows=${jobs.map((job) => ({ key: job.id, ...job }))} />
+    <div class="job-rows table" role="region" aria-label="Jobs" tabindex="0">
+      <table>
+        <thead>
+          <tr>
+            ${select && html`
+              <td class="pick">
+                <label><input type="checkbox" aria-label="Select all single jobs on this page" disabled=${selectable.length === 0} checked=${all}
+                  indeterminate=${picked.length > 0 && !all} onChange=${() => select(all ? [] : selectable)} /></label>
+              </td>`}
+            <th scope="col" class="job-state">state</th>
+            <th scope="col">job</th>
+            <th scope="col" class="job-in-queue">queue</th>
+            <th scope="col" class="number job-attempts">attempts</th>
+            <th scope="col" class="number job-ran" title="The last attempt, since it last resumed">ran</th>
+            <th scope="col" class="number job-moment">when</th>
+          </tr>
+        </thead>
+        <tbody>
+          ${jobs.map((job) => html`
+            <tr key=${isFold(job) ? `${job.recurringJob} ${job.state} ${job.state === 'failed' && job.errorType}` : job.id} class=${isFold(job) ? 'fold' : undefined}>
+              ${select && html`<td class="pick">${!isFold(job) && pick(job)}</td>`}
+              <td class="job-state"><${State} state=${job.state} holds=${job.holds} /></td>
+              <td class="job-summary">${isFold(job) ? html`<${Fold} job=${job} page=${page} />` : html`<${Summary} ...${job} />`}</td>
+              <td class="job-in-queue"><a title=${job.queue} href=${link('queue', job.queue)}>${job.queue}</a></td>
+              <td class="number job-attempts">${job.attempt || ''}</td>
+              <td class="number job-ran">${ranFor(job)}</td>
+              <td class="number job-moment"><${Moment} ...${job} /></td>
+            </tr>`)}
+        </tbody>
+      </table>
     </div>`;
 }

@@ -1,17 +1,17 @@
 // Finds jobs, newest first, and acts on exactly those.
 
-import { html, useState } from './preact.js';
+import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
-import { BulkButton, actionsFor } from './bulk.js';
-import { mayErase } from './erase.js';
 import { many } from './format.js';
+import { JobActions } from './job-actions.js';
 import { JobFilter } from './job-filter.js';
-import { JobRows } from './job-rows.js';
+import { JobRows, isFold } from './job-rows.js';
 import { JobLink, Next, State, Time } from './parts.js';
 import { HowToAct, mayAct } from './question.js';
 import { QueueSummary, withPauses } from './queue.js';
 import { link } from './route.js';
-import { MAX_LIVE_SCAN, findById, timeOf, useSearch } from './search.js';
+import { MAX_LIVE_SCAN, countJobs, findById, timeOf, useSearch } from './search.js';
+import { StateCounts, useCounts, withListed } from './state-counts.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {{ queue?: import('./queue.js').Queue, exact?: import('./job-rows.js').Hit }} Data */
@@ -30,7 +30,7 @@ export async function load({ filter: { q = '', queue } }) {
 /** @param {ReturnType<typeof useSearch>} props */
 function Status({ search: { status, items, scanned, next }, stop, resume }) {
   if (status === 'done') {
-    const found = items.length ? `${many(items.length, 'job')}${next ? ' on this page' : ' found'}.` : 'No jobs found.';
+    const found = items.length ? `${many(countJobs(items), 'job')}${next ? ' on this page' : ' found'}.` : 'No jobs found.';
     return html`${found}${scanned > MAX_LIVE_SCAN && ` Searched ${many(scanned, 'job')}; search again to update.`}`;
   }
   const extent = next && html` Searched ${many(scanned, 'job')}, back to <${Time} at=${new Date(timeOf(next)).toISOString()} />. `;
@@ -46,44 +46,41 @@ const OtherSearches = ({ filter: { q, ...filter } }) => html`
     ${' or '}<a href=${link('jobs', null, { ...filter, type: q })}>as a job type</a> instead.
   </p>`;
 
-/** @param {{ filter: Criteria, data: Data }} props */
-function Results({ filter, data }) {
-  const searching = useSearch(filter, data);
-  const { search } = searching;
-  const [picked, setPicked] = useState([]);
-  const toggle = (/** @type {string} */ id) => setPicked(
-    picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id]);
-  const complete = !search.next && !filter.after;
-  const scope = { ...filter, after: undefined, ids: picked.length > 0 ? picked.join(',') : filter.ids };
-  const found = search.items.length > 0;
-  // A recurring job may have the data although no job does.
-  const erasable = mayAct && mayErase(scope) && (found || search.status === 'done');
-  const actions = [...(mayAct && found ? actionsFor(filter, complete ? search.items : undefined) : []), ...(erasable ? ['erase'] : [])];
-  const all = Object.values(scope).some(Boolean) ? 'All matching jobs' : 'All jobs';
-  return html`
-    ${search.error && html`<p class="warning" role="alert">${search.error}</p>`}
-    <div class="job-toolbar">
-      <p role="status"><${Status} ...${searching} /></p>
-      ${actions.length > 0 && html`
-        <div class="buttons">
-          <span>${picked.length > 0 ? `${picked.length} selected` : found ? all : 'Recurring jobs may still have this data'}:</span>
-          ${actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scope} onDone=${() => setPicked([])} />`)}
-        </div>`}
-    </div>
-    ${filter.q && complete && search.status === 'done' && search.items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
-    ${filter.q && search.payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
-    ${search.items.length > 0 && html`<${JobRows} jobs=${search.items} picked=${picked} toggle=${actions.length > 0 && toggle} />`}
-    ${search.status === 'done' && html`<${Next} view="jobs" filter=${filter} page=${search} />`}`;
-}
-
 /** @param {{ route: { filter: Criteria }, data: Data }} props */
-export const View = ({ route: { filter }, data }) => html`
-  <h1>Jobs</h1>
-  ${data.queue && html`<${QueueSummary} ...${data.queue} />`}
-  <div key=${JSON.stringify(filter)}>
-    <${JobFilter} filter=${filter} />
-    ${data.exact && html`
-      <p class="hint">This is the id of <${JobLink} id=${data.exact.id}>${data.exact.type}<//> <${State} state=${data.exact.state} holds=${data.exact.holds} /></p>`}
-    <${Results} filter=${filter} data=${data} />
-  </div>
-  <${HowToAct} />`;
+export function View({ route: { filter }, data }) {
+  const key = JSON.stringify(filter);
+  const [selection, setSelection] = useState({});
+  const ids = selection.key === key ? selection.ids : [];
+  const select = (/** @type {string[]} */ next) => setSelection({ key, ids: next });
+  // Rows must not move or leave while somebody selects them.
+  const update = ids.length === 0 ? data : undefined;
+  const searching = useSearch(filter, update);
+  const { items, status, next, error, payloadsSearched } = searching.search;
+  const picked = items.filter((job) => ids.includes(job.id) && !isFold(job));
+  useEffect(() => {
+    if (picked.length < ids.length || selection.key !== key) {
+      select(picked.map(({ id }) => id));
+    }
+  });
+  const done = status === 'done';
+  const complete = done && !next && !filter.after;
+  const counts = withListed(useCounts(filter, update), filter, { items, complete });
+  return html`
+    <div class="job-list">
+      <div class="job-heading"><h1>Jobs</h1><${JobFilter} filter=${filter} /></div>
+      ${data.queue && html`<div class="job-queue"><${QueueSummary} ...${data.queue} /></div>`}
+      <${StateCounts} filter=${filter} counts=${counts} />
+      ${data.exact && html`
+        <p class="hint">This is the id of <${JobLink} id=${data.exact.id}>${data.exact.type}<//> <${State} state=${data.exact.state} holds=${data.exact.holds} /></p>`}
+      ${error && html`<p class="warning" role="alert">${error}</p>`}
+      <div class="job-toolbar ${picked.length > 0 ? 'selected' : ''}">
+        <p role="status"><${Status} ...${searching} />${picked.length > 0 && ' Updates wait while jobs are selected.'}</p>
+        <${JobActions} found=${{ filter, items, complete, done, counts }} picked=${picked} clear=${() => select([])} />
+      </div>
+      ${filter.q && complete && items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
+      ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
+      ${items.length > 0 && html`<${JobRows} jobs=${items} filter=${filter} complete=${complete} picked=${ids} select=${mayAct && select} />`}
+      ${done && html`<${Next} view="jobs" filter=${filter} page=${searching.search} />`}
+      <${HowToAct} />
+    </div>`;
+}

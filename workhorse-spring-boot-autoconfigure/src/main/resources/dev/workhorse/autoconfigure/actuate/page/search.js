@@ -5,9 +5,10 @@ import { get } from './api.js';
 import { refreshes } from './refresh.js';
 
 /** @typedef {Record<string, string | undefined>} Criteria */
+/** @typedef {import('./job-rows.js').Hit} Hit */
 /**
  * @typedef {object} Search
- * @property {import('./job-rows.js').Hit[]} items
+ * @property {Hit[]} items
  * @property {number} scanned
  * @property {'searching' | 'stopped' | 'done'} status
  * @property {string} [next]
@@ -16,6 +17,9 @@ import { refreshes } from './refresh.js';
  */
 
 const PAGE_SIZE = 50;
+
+/** Including folds. */
+const MAX_ROWS = 200;
 
 /** A search that takes no more milliseconds is repeated with every update of the page. */
 const QUICK = 500;
@@ -52,9 +56,49 @@ export async function findById(text) {
  * @param {string[]} ids
  * @param {string} [text]
  * @param {string} [store]
- * @returns {Promise<import('./job-rows.js').Hit[]>}
+ * @returns {Promise<Hit[]>}
  */
 export const findAmong = async (ids, text, store) => (await get('search', { ids: ids.join(','), store }, asHeader(text))).items;
+
+/** @param {Criteria} criteria */
+export const countByState = ({ q, ...filter }) => get('search-counts', filter, asHeader(q));
+
+/**
+ * How many jobs some rows stand for.
+ * @param {Hit[]} rows
+ */
+export const countJobs = (rows) => rows.reduce((all, { foldedRuns = 1 }) => all + foldedRuns, 0);
+
+/** @param {Hit} hit */
+const foldOf = ({ foldedRuns, recurringJob, state, errorType }) => foldedRuns && JSON.stringify([recurringJob, state, state === 'failed' && errorType]);
+
+/**
+ * Adds the rows of a step. Its folds continue those of earlier steps.
+ * @param {Hit[]} rows
+ * @param {Hit[]} older
+ */
+function append(rows, older) {
+  const all = [...rows];
+  for (const hit of older) {
+    const index = hit.foldedRuns ? all.findIndex((row) => foldOf(row) === foldOf(hit)) : -1;
+    if (index < 0) {
+      all.push(hit);
+    } else {
+      all[index] = { ...all[index], foldedRuns: countJobs([all[index], hit]), foldedSince: hit.foldedSince };
+    }
+  }
+  return all;
+}
+
+/** @param {Hit[]} rows */
+const freeRows = (rows) => PAGE_SIZE - rows.filter(({ foldedRuns }) => !foldedRuns).length;
+
+/**
+ * Folds take no rows from other jobs. But a page that has enough jobs in folds ends while it can still be kept up to date.
+ * @param {Hit[]} rows
+ * @param {number} scanned
+ */
+const isFull = (rows, scanned) => freeRows(rows) <= 0 || rows.length >= MAX_ROWS || (scanned >= MAX_LIVE_SCAN && countJobs(rows) >= PAGE_SIZE);
 
 /**
  * @param {Criteria} criteria
@@ -63,10 +107,11 @@ export const findAmong = async (ids, text, store) => (await get('search', { ids:
  */
 async function step({ q, ...filter }, before) {
   try {
-    const found = await get('search', { ...filter, after: before.next ?? filter.after, size: PAGE_SIZE - before.items.length }, asHeader(q));
-    const items = [...before.items, ...found.items];
-    const status = found.next && items.length < PAGE_SIZE ? 'searching' : 'done';
-    return { ...found, items, scanned: before.scanned + found.scanned, status };
+    const fold = !filter.recurringJob && !filter.ids;
+    const found = await get('search', { ...filter, fold, after: before.next ?? filter.after, size: freeRows(before.items) }, asHeader(q));
+    const items = append(before.items, found.items);
+    const scanned = before.scanned + found.scanned;
+    return { ...found, items, scanned, status: found.next && !isFull(items, scanned) ? 'searching' : 'done' };
   } catch (error) {
     const { status, message } = /** @type {Error & { status?: number }} */ (error);
     return { ...before, status: 'stopped', error: status ? message : 'The application is not responding.' };
@@ -74,14 +119,19 @@ async function step({ q, ...filter }, before) {
 }
 
 /**
- * @param {Criteria} criteria Must stay the same for the life of the component.
- * @param {unknown} update Changes with every update of the page.
+ * @param {Criteria} criteria
+ * @param {unknown} update Changes with every update of the page. While there is none, the rows stay as they are.
  * @returns {{ search: Search, stop: () => void, resume: () => void }}
  */
 export function useSearch(criteria, update) {
-  const [search, setSearch] = useState(START);
+  const key = JSON.stringify(criteria);
+  const [shown, setShown] = useState({});
+  const search = shown.key === key ? shown.search : START;
+  const setSearch = (/** @type {Search} */ next) => setShown({ key, search: next });
   const current = useRef(null);
   const restUntil = useRef(0);
+  const live = useRef(true);
+  live.current = Boolean(update);
 
   /**
    * @param {Search} from
@@ -95,14 +145,13 @@ export function useSearch(criteria, update) {
       if (current.current !== turn) {
         return;
       }
-      if (!quiet || state.status !== 'searching' || state.scanned > MAX_LIVE_SCAN) {
+      const replaces = state.status !== 'searching' || state.scanned > MAX_LIVE_SCAN;
+      if (!quiet || (replaces && live.current)) {
         setSearch(state);
       }
     }
-    // These follow all links, however few jobs they scan, so a slow one is repeated less often.
-    if (criteria.group || criteria.workflow) {
-      restUntil.current = Date.now() + 10 * (Date.now() - began - QUICK);
-    }
+    // A slow search, such as one that follows all links of a workflow, is repeated less often.
+    restUntil.current = Date.now() + 10 * (Date.now() - began - QUICK);
     current.current = null;
   }
 
@@ -114,10 +163,10 @@ export function useSearch(criteria, update) {
       current.current = null;
       refreshes.removeEventListener('refresh', restart);
     };
-  }, []);
+  }, [key]);
 
   useEffect(() => {
-    if (!current.current && search.status === 'done' && search.scanned <= MAX_LIVE_SCAN && Date.now() > restUntil.current) {
+    if (update && !current.current && search.status === 'done' && search.scanned <= MAX_LIVE_SCAN && Date.now() > restUntil.current) {
       run(START, true);
     }
   }, [update]);

@@ -1,23 +1,36 @@
 package dev.workhorse.autoconfigure.internal.endpoint.job;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
+import dev.workhorse.autoconfigure.actuate.CountDescriptor;
 import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Holds;
 import dev.workhorse.autoconfigure.internal.endpoint.response.Previews;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Parameter;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Parameters;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobCatalog;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
 /**
- * Searches jobs, and previews the payloads that the caller may see.
+ * Searches and counts jobs, suggests filters, and previews the payloads that the caller
+ * may see.
  */
 public final class SearchRoutes {
+
+	private static final Parameter<Boolean> FOLD = Parameter.of("fold", Boolean.class);
 
 	private final Jobs jobs;
 
@@ -26,15 +39,39 @@ public final class SearchRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("search")
-			.reading(JobCriteria.SEARCH)
-			.reading(Parameters.AFTER, Parameters.SIZE)
-			.httpOnly()
-			.to(this::step));
+		return List.of(
+				Route.get("search")
+					.reading(JobCriteria.SEARCH)
+					.reading(Parameters.AFTER, Parameters.SIZE, FOLD)
+					.httpOnly()
+					.to(this::step),
+				Route.get("search-counts").reading(JobCriteria.SEARCH).httpOnly().to(this::count),
+				Route.get("search-suggestions").httpOnly().to((request) -> suggest()));
+	}
+
+	private Counts count(RouteRequest request) {
+		JobCatalog.Counts counts = this.jobs.catalog().count(JobCriteria.search(request));
+		Map<String, CountDescriptor> states = new LinkedHashMap<>();
+		for (JobState state : JobState.values()) {
+			states.put(state.label(), describe(counts.in(state)));
+		}
+		return new Counts(describe(counts.all()), describe(counts.waitingToRun()), describe(counts.retrying()), states);
+	}
+
+	private static CountDescriptor describe(JobCatalog.Count count) {
+		return new CountDescriptor(count.jobs(), count.isCapped());
+	}
+
+	private Suggestions suggest() {
+		JobCatalog.Suggestions found = this.jobs.catalog().suggestions();
+		return new Suggestions(found.types(), found.queues(), found.tags());
 	}
 
 	private Extended step(RouteRequest request) {
-		SearchStep step = this.jobs.search(JobCriteria.search(request), request.after(), request.size());
+		JobSearch search = JobCriteria.search(request);
+		SearchStep step = (request.get(FOLD, false))
+				? this.jobs.catalog().searchFolded(search, request.after(), request.size())
+				: this.jobs.search(search, request.after(), request.size());
 		Holds holds = Holds.find(this.jobs, step.hits().stream().map(SearchHit::id).toList(), request.values());
 		List<Extended> hits = step.hits()
 			.stream()
@@ -50,7 +87,35 @@ public final class SearchRoutes {
 			.with("name", hit.name())
 			.with("errorType", hit.errorType())
 			.with("dismissed", hit.isDismissed())
+			.with("keyPreview", hit.keyPreview())
+			.with("startedAt", hit.startedAt())
+			.with("recurringJob", hit.recurringJob())
+			.with("foldedRuns", (hit.foldedRuns() > 0) ? hit.foldedRuns() : null)
+			.with("foldedSince", hit.foldedSince())
 			.with("preview", Previews.of(hit, values));
+	}
+
+	/**
+	 * The jobs of a search by state.
+	 *
+	 * @param all those in any state
+	 * @param waitingToRun those that are scheduled, ready or waiting
+	 * @param retrying those whose last attempt failed or was postponed
+	 * @param states those in each state
+	 */
+	public record Counts(CountDescriptor all, CountDescriptor waitingToRun, CountDescriptor retrying,
+			Map<String, CountDescriptor> states) implements OperationResponseBody {
+	}
+
+	/**
+	 * Values to filter by.
+	 *
+	 * @param types job types
+	 * @param queues names of queues
+	 * @param tags tags
+	 */
+	public record Suggestions(Excerpt<String> types, Excerpt<String> queues,
+			Excerpt<String> tags) implements OperationResponseBody {
 	}
 
 }

@@ -1,0 +1,70 @@
+package dev.workhorse.internal.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Internal;
+import dev.workhorse.operations.JobCatalog;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.SearchStep;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * {@link JobCatalog} on PostgreSQL.
+ */
+public final class PostgresCatalog implements Internal.Catalog {
+
+	private static final SqlStatement SUGGEST_FILTERS = SqlStatement.load(PostgresCatalog.class, "suggest-filters.sql");
+
+	private static final int MAX_SUGGESTIONS = 1_000;
+
+	private final CallerTransaction transaction;
+
+	private final StateCounter counter;
+
+	private final RunFolder folder;
+
+	public PostgresCatalog(CallerTransaction transaction, JobScanner scanner) {
+		this.transaction = transaction;
+		this.counter = new StateCounter(transaction, scanner);
+		this.folder = new RunFolder(transaction, scanner);
+	}
+
+	@Override
+	public Counts count(JobSearch search) {
+		return this.counter.count(search);
+	}
+
+	@Override
+	public SearchStep searchFolded(JobSearch search, @Nullable String after, int max) {
+		return this.folder.search(search, after, max);
+	}
+
+	@Override
+	public Suggestions suggestions() {
+		MapSqlParameterSource values = new MapSqlParameterSource("max_jobs", JobScanner.MAX_JOBS).addValue("max_rows",
+				MAX_SUGGESTIONS + 1);
+		Map<String, List<String>> found = this.transaction
+			.queryMany(SUGGEST_FILTERS, values, (row, index) -> Map.entry(row.getString("kind"), row.getString("name")))
+			.stream()
+			.collect(Collectors.groupingBy(Map.Entry::getKey,
+					Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+		return new Suggested(excerpt(found, "type"), excerpt(found, "queue"), excerpt(found, "tag"));
+	}
+
+	private static Excerpt<String> excerpt(Map<String, List<String>> found, String kind) {
+		List<String> names = found.getOrDefault(kind, List.of());
+		return new Excerpt<>(names.stream().limit(MAX_SUGGESTIONS).toList(), names.size() > MAX_SUGGESTIONS);
+	}
+
+	private record Suggested(Excerpt<String> types, Excerpt<String> queues,
+			Excerpt<String> tags) implements Internal.CatalogSuggestions {
+	}
+
+}

@@ -1,0 +1,105 @@
+package dev.workhorse.internal.search;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.SearchStep;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Folds the occurrences among the matches of a search step. Folds do not count against
+ * the size of the step, so that many schedules cannot crowd out the other jobs.
+ */
+final class RunFolder {
+
+	private static final SqlStatement FIND_FOLDS = SqlStatement.load(RunFolder.class, "find-folds.sql");
+
+	private static final int MAX_FOLDS = 200;
+
+	private final CallerTransaction transaction;
+
+	private final JobScanner scanner;
+
+	RunFolder(CallerTransaction transaction, JobScanner scanner) {
+		this.transaction = transaction;
+		this.scanner = scanner;
+	}
+
+	SearchStep search(JobSearch search, @Nullable String after, int max) {
+		Rows rows = new Rows(Bounds.page(max));
+		JobScanner.Scan scan = this.scanner.step(search, after);
+		List<UUID> ids = scan.ids();
+		// Most steps are full after their first few matches.
+		int few = Math.min(ids.size(), max + MAX_FOLDS);
+		boolean tookAll = take(ids.subList(0, few), rows) && take(ids.subList(few, ids.size()), rows);
+		return new FoundStep(FoundHit.describe(this.transaction, rows.ids, scan.matches(), rows.runsByNewest()),
+				(tookAll) ? scan.lastId() : rows.last, scan.scanned());
+	}
+
+	private boolean take(List<UUID> ids, Rows rows) {
+		if (ids.isEmpty()) {
+			return true;
+		}
+		Map<UUID, String> folds = new HashMap<>();
+		this.transaction
+			.queryMany(FIND_FOLDS, new MapSqlParameterSource("ids", SqlArrays.uuid(ids)),
+					(row, index) -> Map.entry(row.getObject("id", UUID.class), row.getString("fold")))
+			.forEach((found) -> folds.put(found.getKey(), found.getValue()));
+		for (UUID id : ids) {
+			if (!rows.add(id, folds.get(id))) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private static final class Rows {
+
+		private final int max;
+
+		private final List<UUID> ids = new ArrayList<>();
+
+		private final Map<String, List<UUID>> folds = new HashMap<>();
+
+		private @Nullable UUID last;
+
+		Rows(int max) {
+			this.max = max;
+		}
+
+		/**
+		 * Add the next job, unless it needs a row and there is none left.
+		 */
+		boolean add(UUID id, @Nullable String fold) {
+			if (fold == null || !this.folds.containsKey(fold)) {
+				if ((fold != null) ? this.folds.size() == MAX_FOLDS : this.ids.size() - this.folds.size() == this.max) {
+					return false;
+				}
+				this.ids.add(id);
+			}
+			if (fold != null) {
+				this.folds.computeIfAbsent(fold, (key) -> new ArrayList<>()).add(id);
+			}
+			this.last = id;
+			return true;
+		}
+
+		Map<UUID, List<UUID>> runsByNewest() {
+			Map<UUID, List<UUID>> runs = new HashMap<>();
+			this.folds.values().forEach((fold) -> runs.put(fold.get(0), fold));
+			return runs;
+		}
+
+	}
+
+}

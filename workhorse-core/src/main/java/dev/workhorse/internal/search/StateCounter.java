@@ -1,0 +1,145 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobCatalog;
+import dev.workhorse.operations.JobSearch;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Counts the jobs of a search by state. If one step completes the search, it counts that.
+ * Otherwise it also reads a pool of jobs from the index of each state, so that a rare
+ * state is exact among a million other jobs. {@link JobScanner} decides what matches.
+ */
+final class StateCounter {
+
+	private static final SqlStatement GROUP_BY_STATE = SqlStatement.load(StateCounter.class, "group-by-state.sql");
+
+	/**
+	 * The labels that need each pool of the statement. A postponed job that is due again
+	 * is retrying, but not among the setbacks.
+	 */
+	private static final Map<String, Set<String>> POOLS = Map.of("ready", Set.of("ready", "retrying"), "running",
+			Set.of("running", "ahead", "retrying"), "later", Set.of("scheduled", "waiting"), "behind",
+			Set.of("waiting"), "setback", Set.of("retrying"), "succeeded", Set.of("succeeded"), "failed",
+			Set.of("failed"), "superseded", Set.of("failed"), "cancelled", Set.of("cancelled"));
+
+	private static final int MAX_POOL = 10_000;
+
+	/**
+	 * A larger pool cannot give an exact count, so only so many of its jobs are filtered.
+	 */
+	private static final int SAMPLE = 1_000;
+
+	private final CallerTransaction transaction;
+
+	private final JobScanner scanner;
+
+	StateCounter(CallerTransaction transaction, JobScanner scanner) {
+		this.transaction = transaction;
+		this.scanner = scanner;
+	}
+
+	JobCatalog.Counts count(JobSearch search) {
+		if (JobScanner.selectsAll(search)) {
+			List<Group> pooled = read(search, List.of(), MAX_POOL + 1, false);
+			return counts(pooled, cutShort(pooled));
+		}
+		JobScanner.Scan newest = this.scanner.step(search, null);
+		Set<UUID> matches = new HashSet<>(newest.ids());
+		Set<String> incomplete = new HashSet<>();
+		if (newest.lastId() != null && search.workflowJobId() != null) {
+			// Filtering the pools would walk through the whole workflow again.
+			incomplete.addAll(POOLS.keySet());
+		}
+		else if (newest.lastId() != null) {
+			matches.addAll(matchesInPools(search, incomplete));
+		}
+		return counts(read(search, matches, 0, false), incomplete);
+	}
+
+	/**
+	 * Find the jobs of the search in the pools.
+	 * @param incomplete receives the pools that may have more
+	 */
+	private Collection<UUID> matchesInPools(JobSearch search, Set<String> incomplete) {
+		List<Group> groups = new ArrayList<>(read(search, List.of(), MAX_POOL + 1, true));
+		incomplete.addAll(cutShort(groups));
+		groups.replaceAll((group) -> (incomplete.contains(group.pool())) ? group.first(SAMPLE) : group);
+		groups.sort(Comparator.comparingLong(Group::jobs));
+		Set<UUID> candidates = new LinkedHashSet<>();
+		groups.forEach((group) -> candidates.addAll(group.ids()));
+		if (search.ids() != null) {
+			candidates.retainAll(search.ids());
+		}
+		candidates.retainAll(new HashSet<>(this.scanner.passing(search, candidates)));
+		String text = search.text();
+		if (text == null) {
+			return candidates;
+		}
+		List<UUID> ids = List.copyOf(candidates);
+		TextMatcher.Matches compared = this.scanner.match(search, text,
+				ids.subList(0, Math.min(ids.size(), JobScanner.MAX_JOBS)));
+		Set<UUID> unread = new HashSet<>(ids.subList(compared.examined(), ids.size()));
+		groups.stream()
+			.filter((group) -> group.ids().stream().anyMatch(unread::contains))
+			.forEach((group) -> incomplete.add(group.pool()));
+		return compared.jobs().keySet();
+	}
+
+	private List<Group> read(JobSearch search, Collection<UUID> ids, int maxJobs, boolean candidates) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
+			.addValue("queue", search.filter().queue(), Types.VARCHAR)
+			.addValue("max_jobs", maxJobs)
+			.addValue("candidates", candidates);
+		return this.transaction.queryMany(GROUP_BY_STATE, values, Group::read);
+	}
+
+	private static Set<String> cutShort(List<Group> groups) {
+		Map<String, Long> sizes = new HashMap<>();
+		groups.forEach((group) -> sizes.merge(group.pool(), group.jobs(), Long::sum));
+		return POOLS.keySet()
+			.stream()
+			.filter((pool) -> sizes.getOrDefault(pool, 0L) > MAX_POOL)
+			.collect(Collectors.toSet());
+	}
+
+	private static StateCounts counts(List<Group> groups, Set<String> incompletePools) {
+		Map<String, Long> jobs = new HashMap<>();
+		groups.forEach((group) -> jobs.merge(group.label(), group.jobs(), Long::sum));
+		Set<String> capped = new HashSet<>();
+		POOLS.forEach((pool, labels) -> capped.addAll((incompletePools.contains(pool)) ? labels : Set.of()));
+		return new StateCounts(jobs, capped);
+	}
+
+	private record Group(String pool, String label, long jobs, List<UUID> ids) {
+
+		static Group read(ResultSet row, int index) throws SQLException {
+			return new Group(row.getString("pool"), row.getString("label"), row.getLong("jobs"),
+					List.of((UUID[]) row.getArray("ids").getArray()));
+		}
+
+		Group first(int max) {
+			return new Group(this.pool, this.label, this.jobs, this.ids.subList(0, Math.min(max, this.ids.size())));
+		}
+
+	}
+
+}

@@ -1,0 +1,120 @@
+package dev.workhorse.operations;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Helps people find jobs: it counts a search by state, folds the runs of recurring jobs,
+ * and suggests what to search for. Each call reads a bounded number of jobs, however many
+ * are stored. Get it from {@link Jobs#catalog()}.
+ */
+public sealed interface JobCatalog permits Internal.Catalog {
+
+	/**
+	 * Count the jobs of a search by state. This reads the newest 10,000 jobs, and all
+	 * jobs of each state that has at most 10,000. A count that may have missed jobs is
+	 * {@linkplain Count#isCapped() capped}.
+	 * @param search the criteria
+	 * @return the counts
+	 */
+	Counts count(JobSearch search);
+
+	/**
+	 * Take one step of a {@linkplain Jobs#search search}, but return one hit for all
+	 * occurrences of a recurring job that have the same state and, if they have failed,
+	 * the same class of error. A running occurrence is never folded. The next step starts
+	 * new folds.
+	 * @param search the criteria
+	 * @param after the cursor of the previous step, or {@code null} to begin
+	 * @param max the maximum number of hits that are not folds, 1 to 1,000; there are up
+	 * to 200 folds besides
+	 * @return the hits and the next cursor
+	 * @see SearchHit#foldedRuns()
+	 */
+	SearchStep searchFolded(JobSearch search, @Nullable String after, int max);
+
+	/**
+	 * Suggest the types, queues and tags of nodes, recurring jobs, and the newest jobs,
+	 * live jobs and dead letters.
+	 * @return up to 1,000 of each
+	 */
+	Suggestions suggestions();
+
+	/**
+	 * The jobs of a search by state. Each count is the number of jobs that the search
+	 * finds if you narrow it in that way, so a job can be in several.
+	 */
+	sealed interface Counts permits Internal.CatalogCounts {
+
+		/**
+		 * Return the jobs in any state.
+		 * @return the count
+		 */
+		Count all();
+
+		/**
+		 * Return the jobs in one state.
+		 * @param state the state
+		 * @return the count
+		 */
+		Count in(JobState state);
+
+		/**
+		 * Return the jobs that are {@linkplain JobSearch#waitingToRun() waiting to run}.
+		 * @return the count
+		 */
+		Count waitingToRun();
+
+		/**
+		 * Return the jobs that are {@linkplain JobSearch#retrying() retrying}.
+		 * @return the count
+		 */
+		Count retrying();
+
+	}
+
+	/**
+	 * A number of jobs.
+	 */
+	sealed interface Count permits Internal.CatalogCount {
+
+		/**
+		 * Return how many jobs were found.
+		 * @return the number
+		 */
+		long jobs();
+
+		/**
+		 * Return whether counting stopped early.
+		 * @return true if there may be more jobs
+		 */
+		boolean isCapped();
+
+	}
+
+	/**
+	 * Values to filter by, the most frequent first. Older jobs can have others, even if a
+	 * list is not capped.
+	 */
+	sealed interface Suggestions permits Internal.CatalogSuggestions {
+
+		/**
+		 * Return job types.
+		 * @return the types
+		 */
+		Excerpt<String> types();
+
+		/**
+		 * Return queues.
+		 * @return their names
+		 */
+		Excerpt<String> queues();
+
+		/**
+		 * Return tags.
+		 * @return the tags
+		 */
+		Excerpt<String> tags();
+
+	}
+
+}

@@ -1,0 +1,106 @@
+-- Groups jobs by where they were found and by their label: a state, or ahead for a job that is claimed ahead. A job
+-- that is retrying has that label, too. It reads the given jobs, and up to :max_jobs from the index of each state.
+-- The pool setback only adds candidates for that, and has the label none.
+-- With :candidates, it returns the ids, and saves finding out which jobs are retrying.
+-- Locks: none.
+-- Indexes: job_run_pk, job_outcome_pk, job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx,
+-- job_run_after_uq, job_run_setback_idx, job_outcome_finished_idx, job_outcome_kept_idx, job_event_pk.
+with given as materialized (
+  select given.id, outcome.state as ended
+  from unnest(cast(:ids as uuid[])) as given (id)
+  left join lateral (select state from workhorse.job_outcome where job_id = given.id limit 1) as outcome on true
+),
+run (pool, job_id, state, ahead, fence) as materialized (
+  select 'given', found.*
+  from given
+  cross join lateral (
+    select job_id, state, ahead, fence from workhorse.job_run where job_id = given.id and given.ended is null limit 1
+  ) as found
+  union all
+  (
+    select 'ready', job_id, state, ahead, fence
+    from workhorse.job_run
+    where state = 'ready' and cast(:queue as text) is null
+    order by queue
+    limit :max_jobs
+  )
+  union all
+  (
+    select 'ready', job_id, state, ahead, fence
+    from workhorse.job_run
+    where state = 'ready' and queue = :queue
+    order by concurrency_key is null, -priority, run_at
+    limit :max_jobs
+  )
+  union all
+  (
+    select 'running', job_id, state, ahead, fence
+    from workhorse.job_run
+    where state = 'running'
+    order by queue
+    limit :max_jobs
+  )
+  union all
+  (
+    select 'later', job_id, state, ahead, fence
+    from workhorse.job_run
+    where state in ('scheduled', 'waiting') and after_id is null
+    order by run_at
+    limit :max_jobs
+  )
+  union all
+  (
+    select 'behind', job_id, state, ahead, fence
+    from workhorse.job_run
+    where after_id is not null
+    order by after_id desc
+    limit :max_jobs
+  )
+  union all
+  (
+    select 'setback', job_id, state, ahead, fence
+    from workhorse.job_run
+    where
+      \ir ../operations/query/may-retry.part.sql
+    order by run_at desc
+    limit :max_jobs
+  )
+),
+labeled (pool, label, job_id) as (
+  select
+    pool, case when pool = 'setback' then 'none' when state = 'running' and ahead then 'ahead' else concat(state) end,
+    job_id
+  from run
+  union all
+  select 'any', 'retrying', job_id
+  from (select distinct job_id from run where fence > 0 and not :candidates offset 0) as claimed
+  where (select true from workhorse.current_error(job_id) limit 1)
+  union all
+  select 'given', ended, id from given where ended is not null
+  union all
+  select wanted.state, wanted.state, found.job_id
+  from unnest(array['succeeded', 'failed', 'superseded', 'cancelled']) as wanted (state)
+  cross join lateral (
+    (
+      select job_id
+      from workhorse.job_outcome
+      where state = wanted.state and keep_until is null
+      order by finished_at desc
+      limit :max_jobs
+    )
+    union all
+    (
+      select job_id
+      from workhorse.job_outcome
+      where state = wanted.state and keep_until is not null
+      order by keep_until desc
+      limit :max_jobs
+    )
+    limit :max_jobs
+  ) as found
+)
+select
+  pool, replace(label, 'superseded', 'failed') as label, count(*) as jobs,
+  coalesce(array_agg(job_id) filter (where :candidates), '{}') as ids
+from labeled
+group by pool, label

@@ -1,0 +1,45 @@
+// Names the criteria of a search, for the filter and for the dialog of an action.
+
+import { html } from './preact.js';
+import { many, time } from './format.js';
+import { link } from './route.js';
+
+/** @typedef {import('./search.js').Criteria} Criteria */
+
+/** @type {Record<string, string>} */
+const NAMES = {
+  q: 'search', errorType: 'error', parent: 'children of', group: 'members of', workflow: 'workflow of', recurringJob: 'runs of',
+  activeFrom: 'active from', activeUntil: 'active until',
+};
+
+/** @type {Record<string, string>} */
+const FLAGS = { retrying: 'being retried', waitingToRun: 'waiting to run', troubled: 'with a failed attempt or a postponement' };
+
+const TIMES = ['from', 'until', 'activeFrom', 'activeUntil'];
+
+/** @param {{ name: string, value: string }} props */
+export function Criterion({ name, value }) {
+  if (name === 'ids') {
+    return html`<b>${many(value.split(',').length, 'selected job')}</b>`;
+  }
+  if (Object.hasOwn(FLAGS, name)) {
+    return html`<b>${FLAGS[name]}</b>`;
+  }
+  const shown = TIMES.includes(name) && !isNaN(Date.parse(value)) ? time(value) : value;
+  return html`${Object.hasOwn(NAMES, name) ? NAMES[name] : name} <b>${shown}</b>`;
+}
+
+/**
+ * Leaves out empty criteria, and the given ones.
+ * @param {Criteria} filter
+ * @param {string[]} names
+ * @returns {Criteria}
+ */
+export const without = (filter, ...names) => Object.fromEntries(Object.entries(filter).filter(([name, value]) => value && !names.includes(name)));
+
+/**
+ * The address of the first page of the job list, with some criteria changed.
+ * @param {Criteria} filter
+ * @param {Criteria} changes
+ */
+export const changed = (filter, changes) => link('jobs', null, { ...filter, ...changes, after: undefined });

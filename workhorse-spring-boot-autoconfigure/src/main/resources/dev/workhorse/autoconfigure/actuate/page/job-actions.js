@@ -1,0 +1,64 @@
+// Offers the actions that apply to the selected jobs, or else to the jobs of a filter.
+
+import { html, useState } from './preact.js';
+import { ACTIONS, BulkButton } from './bulk.js';
+import { without } from './criteria.js';
+import { mayErase } from './erase.js';
+import { mayAct } from './question.js';
+
+/** @typedef {import('./search.js').Criteria} Criteria */
+/** @typedef {import('./job-rows.js').Hit} Hit */
+/** @typedef {{ filter: Criteria, items: Hit[], complete: boolean, done: boolean, counts?: import('./state-counts.js').Counts }} Found */
+
+/**
+ * The states of the jobs that an action can still change. A fold may have others than its newest run.
+ * @param {Hit[]} jobs
+ */
+const statesOf = (jobs) => jobs
+  .filter(({ dismissed, errorType, foldedRuns = 1 }) => (!dismissed || foldedRuns > 1) && errorType !== 'superseded')
+  .map(({ state }) => state);
+
+/**
+ * The states that the jobs on other pages can have.
+ * @param {Found} found
+ */
+function otherStates({ filter: { state, retrying, waitingToRun }, counts = {} }) {
+  const allowed = ['scheduled', 'ready', !retrying && 'waiting', !waitingToRun && 'running', !retrying && !waitingToRun && 'failed'];
+  return state ? [state] : allowed.filter((one) => one && (counts[one]?.count > 0 || counts[one]?.capped));
+}
+
+/**
+ * @param {Found} found
+ * @param {Hit[]} picked
+ */
+function applicable(found, picked) {
+  const { filter, items, complete, done } = found;
+  const selects = picked.length > 0;
+  const states = selects ? statesOf(picked) : [...statesOf(items), ...(complete || items.length === 0 ? [] : otherStates(found))];
+  // A recurring job may have the data although no job does.
+  const erasable = selects ? picked.some(({ errorType }) => errorType !== 'erased') : mayErase(filter) && (items.length > 0 || done);
+  return Object.keys(ACTIONS).filter((action) => (action === 'erase' ? erasable : ACTIONS[action].states.some((state) => states.includes(state))));
+}
+
+/** @param {{ found: Found, picked: Hit[], clear: () => void }} props */
+export function JobActions({ found, picked, clear }) {
+  const [open, setOpen] = useState(false);
+  const criteria = without(found.filter, 'after');
+  const selects = picked.length > 0;
+  const actions = mayAct && (selects || Object.keys(criteria).length > 0) ? applicable(found, picked) : [];
+  const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
+  const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scope} onDone=${clear} />`);
+  if (selects) {
+    return html`
+      <div class="job-actions selected" role="group" aria-label="Actions">
+        <span><b>${picked.length} selected</b> <button class="quiet" onClick=${clear}>Clear</button></span>
+        ${buttons.length > 0 ? buttons : html`<span>No action applies.</span>`}
+      </div>`;
+  }
+  return actions.length > 0 && html`
+    <button class="show-actions" aria-expanded=${open} onClick=${() => setOpen(!open)}>Actions</button>
+    <div class="job-actions ${open ? 'open' : ''}" role="group" aria-label="Actions">
+      <span>${found.items.length > 0 ? 'All matching jobs' : 'Recurring jobs may still have this data'}:</span>
+      ${buttons}
+    </div>`;
+}
