@@ -1,7 +1,8 @@
 -- One job was accepted every 50 ms. The first three tenths are the members of three groups: one has not begun, one is
--- half done, and one has ended with 3 in 100 members failed. Of 1,000 other jobs, 143 wait in the queue mail, 14 are
--- being retried, 10 have failed, 14 are the last job of a schedule, 2 wait for a signal, and the rest have succeeded.
--- The first of them is the parent of 29 in 1,000, and 70 hold a key. Twenty nodes serve all queues.
+-- half done, and of the third, 3 in 100 have failed and the last 3 in 100 are being retried. Of 1,000 other jobs, 143
+-- wait in the queue mail, 10 are being retried, 10 have failed, 2 wait for a signal, and the rest have succeeded. The
+-- first of them is the parent of 29 in 1,000, 14 are the last job of a schedule, and 70 hold a key. Twenty nodes serve
+-- all queues.
 with size as (
   select jobs, jobs / 10 as members from (select cast(? as integer) as jobs) as given
 ),
@@ -29,10 +30,10 @@ seed as materialized (
   ) as position
   cross join lateral (
     select case
-      when place = 0 then case when batch < 3 then 'held' else 'succeeded' end
+      when place = 0 then 'held'
       when batch = 1 or (batch = 2 and place > members / 2) or share between 100 and 242 then 'ready'
-      when (batch = 3 and place % 100 < 3) or share between 1 and 10 then 'failed'
-      when share between 300 and 313 then 'retrying'
+      when (batch = 3 and place > members * 97 / 100) or share between 300 and 309 then 'retrying'
+      when (batch = 3 and place % 97 < 3) or share between 1 and 10 then 'failed'
       when share in (500, 501) then 'signal'
       else 'succeeded'
     end as role
@@ -79,7 +80,7 @@ wait as (
   where role = 'signal'
 ),
 callback as materialized (
-  select id, batch, role, (array[0, members / 2, members])[batch] as checked from seed, size where place = 0
+  select id, batch, (array[0, members / 2, members * 97 / 100])[batch] as checked from seed, size where place = 0
 ),
 link as (
   insert into workhorse.job_link (waiter_id, place, job_id, kind, own, ended)
@@ -89,8 +90,8 @@ link as (
   where place > 0
 ),
 waiter as (
-  insert into workhorse.job_waiter (job_id, checked, released, watched_id)
-  select id, checked, role <> 'held', (select id from seed where batch = callback.batch and place = checked + 1)
+  insert into workhorse.job_waiter (job_id, checked, watched_id)
+  select id, checked, (select id from seed where batch = callback.batch and place = checked + 1)
   from callback
 ),
 schedule as (

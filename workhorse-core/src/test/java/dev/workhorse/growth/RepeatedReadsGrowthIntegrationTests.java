@@ -33,8 +33,8 @@ class RepeatedReadsGrowthIntegrationTests extends AbstractGrowthTests {
 
 	private static final int SIZE = TestSize.of(5_000, 30_000);
 
-	/** For any read, whatever is stored. */
-	private static final int BASE_BUDGET = 300;
+	/** For any read, whatever is stored. Most of it is planning. */
+	private static final int BASE_BUDGET = 400;
 
 	@BeforeEach
 	void startNode() {

@@ -486,6 +486,48 @@ begin
 end
 $$;
 
+create or replace function ${schema}.all_links_of(of_waiter uuid) returns table (job_id uuid, state text)
+language plpgsql stable strict
+set enable_seqscan = off
+set enable_bitmapscan = off
+set enable_nestloop = off
+set enable_hashjoin = off
+set enable_sort = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+set work_mem = '16MB'
+as $$
+#variable_conflict use_column
+declare
+  ids uuid[] := array(select job_id from ${schema}.job_link where waiter_id = of_waiter);
+begin
+  return query
+  with job_link as (
+    select
+      link.*, coalesce(outcome.state, cast(run.state as text)) as state,
+      case outcome.state
+        when 'superseded' then true
+        when 'failed' then (select true from ${schema}.taken_over_by(link.job_id) limit 1)
+      end as leads_on
+    from (select job_id, place, ended from ${schema}.job_link where waiter_id = of_waiter offset 0) as link
+    left join (select job_id, state from ${schema}.job_run where job_id = any (ids)) as run using (job_id)
+    left join (select job_id, state from ${schema}.job_outcome where job_id = any (ids)) as outcome using (job_id)
+    offset 0
+  )
+  select
+    case when leads_on then (select id from ${schema}.link_target(job_link.job_id)) else job_link.job_id end,
+    coalesce(
+      case when leads_on then (select state from ${schema}.link_target(job_link.job_id)) else job_link.state end,
+job_link.ended,
+case
+  when job_link.place <= (select checked from ${schema}.job_waiter where job_id = of_waiter) then 'succeeded'
+  else 'removed'
+end
+    )
+  from job_link;
+end
+$$;
+
 create or replace function ${schema}.bridge_successors(removing uuid[]) returns uuid[]
 language plpgsql volatile strict
 as $$
@@ -747,6 +789,101 @@ end_history as (
 end
 $$;
 
+create or replace function ${schema}.fold_twins(ids uuid[], apart uuid, of_group uuid, min_twins integer, max_ties integer)
+returns table (id uuid, twins uuid[])
+language plpgsql stable
+set enable_seqscan = off
+set enable_bitmapscan = off
+set enable_nestloop = off
+set enable_hashjoin = off
+set enable_sort = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+set work_mem = '16MB'
+as $$
+#variable_conflict use_column
+declare
+  tied uuid[] := array(
+    select parent_id from ${schema}.job where parent_id = any (ids)
+    union all
+    select newer_id from ${schema}.job where newer_id = any (ids)
+    limit max_ties
+  );
+  removed uuid[] := case
+    when (select count(*) from ${schema}.job where id = any (ids)) < cardinality(ids)
+    then array(select unnest(ids) except select id from ${schema}.job where id = any (ids))
+  end;
+begin
+  return query
+  with alike as (
+    select
+      array_agg(job.id) as ids,
+      greatest(cardinality(tied), sum(sum(waiters.links)) over (), sum(sum(awaited.links)) over ()) as ties
+    from (
+      (
+        select id, type, queue, parent_id, redrive_of is not null or occurrence is not null as may_stand_in
+        from ${schema}.job
+        where id = any (ids)
+        order by id
+      )
+      union all
+      (select id, null, null, null, false from unnest(removed) as id order by id)
+    ) as job
+    left join (
+      select job_id, case when
+(
+  state = 'scheduled' and not suspended
+  and (attempt > 0 or (fence > 0 and (select true from ${schema}.postponement(job_id)) is not null))
+)
+      then 'retrying' else cast(state as text) end as state
+      from ${schema}.job_run
+      where job_id = any (ids)
+      order by job_id
+    ) as run on run.job_id = job.id
+    left join (
+      select job_id, state from ${schema}.job_outcome where job_id = any (ids)
+    ) as outcome on outcome.job_id = job.id
+    left join (
+      select job_id, count(*) as links, sum(uuid_hash_extended(waiter_id, hashtext(kind))) as hash
+      from (
+        select job_id, waiter_id, kind
+        from ${schema}.job_link
+        where job_id = any (ids) and (waiter_id = of_group and kind = 'member') is not true
+        order by job_id
+        limit max_ties
+      ) as link
+      group by job_id
+    ) as waiters on waiters.job_id = job.id
+    left join (
+      select waiter_id, count(*) as links, sum(uuid_hash_extended(job_id, hashtext(kind))) as hash
+      from (
+        select job_id, waiter_id, kind
+        from ${schema}.job_link
+        where waiter_id = any (ids)
+        order by waiter_id
+        limit max_ties
+      ) as link
+      group by waiter_id
+    ) as awaited on awaited.waiter_id = job.id
+    group by
+      job.type, job.queue, job.parent_id, coalesce(run.state, outcome.state), waiters.hash, awaited.hash,
+      case
+        when job.id = apart or job.may_stand_in or job.id in (select unnest(tied)) then job.id
+        when outcome.state in ('failed', 'superseded') then (select job.id from ${schema}.taken_over_by(job.id) limit 1)
+      end
+  )
+  select twin.*
+  from alike
+  cross join lateral (select cardinality(alike.ids) > min_twins and alike.ties < max_ties as folded) as verdict
+  cross join lateral (
+    select (select id from (select unnest(alike.ids) as id) as twin order by id limit 1), alike.ids where verdict.folded
+    union all
+    select unnest(alike.ids), null where not verdict.folded
+  ) as twin
+  order by cardinality(alike.ids) desc;
+end
+$$;
+
 create or replace function ${schema}.kept_for_waiters(jobs uuid[]) returns setof uuid
 language plpgsql volatile strict
 set enable_seqscan = off
@@ -864,7 +1001,7 @@ create or replace function ${schema}.next_letters(
 )
 returns table (
   id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
-  error jsonb, closed boolean
+  row_id tid, closed boolean
 )
 language plpgsql stable
 set enable_seqscan = off
@@ -878,7 +1015,7 @@ begin
   with letter as materialized (
     select scanned.*, job.*
     from (
-      select job_id as id, finished_at, attempt, error_type, error
+      select job_id as id, finished_at, attempt, error_type, ctid as row_id
       from ${schema}.job_outcome
       where
 (job_outcome.state = 'failed' and not job_outcome.dismissed and not job_outcome.taken_over)
@@ -893,13 +1030,18 @@ begin
     ) as job on true
   )
   select
-    id, queue, type, parent_id, finished_at, attempt, error_type, error,
+    id, queue, type, parent_id, finished_at, attempt, error_type, row_id,
     id in (
 select unnest(alike.ids)
 from (
   select
     case
       when coalesce(letter.newer_id, letter.redrive_of) is not null then letter.id
+      when letter.id not in (
+        select job_id
+        from ${schema}.job_event
+        where job_id = any (array(select id from letter)) and kind <> 'attempt-failed'
+      ) then letter.parent_id
       when (select true from ${schema}.taken_over_by(letter.id) limit 1) then letter.id
       else letter.parent_id
     end as deciding_id,
@@ -920,24 +1062,22 @@ create or replace function ${schema}.open_letters(
 )
 returns table (
   id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
-  error jsonb
+  row_id tid
 )
 language plpgsql stable
 as $$
 declare
   before_at timestamptz := coalesce(failed_until, 'infinity');
   before_id uuid := '00000000-0000-0000-0000-000000000000';
-  letter record;
+  is_closed boolean;
   opened integer := 0;
   closed integer := 0;
 begin
   loop
-    for letter in
+    for id, queue, type, parent_id, finished_at, attempt, error_type, row_id, is_closed in
       select * from ${schema}.next_letters(before_at, before_id, coalesce(failed_from, '-infinity'), error_filter)
     loop
-      before_at := letter.finished_at;
-      before_id := letter.id;
-      if letter.closed then
+      if is_closed then
         closed := closed + 1;
       else
         opened := opened + 1;
@@ -945,21 +1085,15 @@ begin
       if opened > max_letters or closed > 10 * max_letters then
         return query select
           cast(null as uuid), cast(null as text), cast(null as text), cast(null as uuid), cast(null as timestamptz),
-          cast(null as smallint), cast(null as text), cast(null as jsonb);
+          cast(null as smallint), cast(null as text), cast(null as tid);
         return;
-      elsif not letter.closed then
-        id := letter.id;
-        queue := letter.queue;
-        type := letter.type;
-        parent_id := letter.parent_id;
-        finished_at := letter.finished_at;
-        attempt := letter.attempt;
-        error_type := letter.error_type;
-        error := letter.error;
+      elsif not is_closed then
         return next;
       end if;
     end loop;
     exit when not found;
+    before_at := finished_at;
+    before_id := id;
   end loop;
 end
 $$;

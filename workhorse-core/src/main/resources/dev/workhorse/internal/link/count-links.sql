@@ -8,5 +8,5 @@ select
   count(*) filter (where link.state = 'failed') as failed,
   count(*) filter (where link.state = 'cancelled') as cancelled,
   count(*) filter (where link.state = 'removed') as removed
-from workhorse.links_of(:id) as link
+from workhorse.all_links_of(:id) as link
 having exists (select from workhorse.job where job.id = :id)

@@ -1,15 +1,18 @@
 -- Walks from the job :workflow_id to its parent, children, prerequisites and dependents, and on from those. A job that
 -- another one has taken over from leads to that job. Needs "with recursive".
--- Defines walk (id, to_id, kind), nearest first. A row without a kind is a job, which may have been removed. Any other
--- row is an edge from a prerequisite to its waiter, or from a parent to its child. Read it with a limit, which then
--- bounds the work for both.
-walk (id, to_id, kind) as (
-  select job.id, cast(null as uuid), cast(null as text) from workhorse.job where job.id = :workflow_id
+-- Defines walked (id, to_id, kind, twins, weight), nearest first. A row without a kind is a job, which may have been
+-- removed, and may come twice. It stands for all its twins, if it has any: see fold_twins. Any other row is an edge
+-- from a prerequisite to its waiter, or from a parent to its child. The walk stops once the weights add up to
+-- :max_walked, which bounds its work.
+walk (id, to_id, kind, twins, weight) as (
+  select job.id, cast(null as uuid), cast(null as text), cast(null as uuid[]), 1
+  from workhorse.job
+  where job.id = :workflow_id
   union
   select found.*
   from walk
   cross join lateral (
-    select parent.id, parent.id, walk.id, 'child'
+    select parent.id, true, 'child', cast(null as uuid[]), false
     from (
       select case when redrive_of is null then parent_id else workhorse.served_parent(parent_id, redrive_of) end as id
       from workhorse.job
@@ -18,22 +21,49 @@ walk (id, to_id, kind) as (
     ) as parent
     where (select true from workhorse.job where job.id = parent.id)
     union all
-    select child.id, walk.id, child.id, 'child'
-    from workhorse.job
-    cross join lateral workhorse.link_target(job.id) as child
-    where job.parent_id = walk.id
-    union all
-    select link.job_id, link.job_id, walk.id, link.kind from workhorse.links_of(walk.id) as link
-    union all
-    select waiter.id, walk.id, waiter.id, link.kind
-    from workhorse.links_to(walk.id) as link
-    cross join lateral workhorse.link_target(link.waiter_id) as waiter
+    select other.id, near.earlier, near.kind, twin.twins, near.cut
+    from (
+      select earlier, kind, array_agg(id) as ids, sum(count(*)) over () = :max_walked as cut
+      from (
+        select false as earlier, 'child' as kind, job.id from workhorse.job where job.parent_id = walk.id
+        union all
+        select true, link.kind, link.job_id from workhorse.job_link as link where link.waiter_id = walk.id
+        union all
+        select false, link.kind, link.waiter_id from workhorse.links_to(walk.id) as link
+        limit :max_walked
+      ) as tie
+      group by earlier, kind
+    ) as near
+    -- Both bounds are the same, so twins are folded from whichever side the walk reaches them.
+    cross join lateral (
+      select unnest(near.ids) as id, cast(null as uuid[]) as twins where cardinality(near.ids) <= 100
+      union all
+      select *
+      from workhorse.fold_twins(
+        near.ids, :workflow_id, case when near.earlier and near.kind = 'member' then walk.id end, 100, :max_walked
+      )
+      where cardinality(near.ids) > 100
+    ) as twin
+    cross join lateral workhorse.link_target(twin.id) as other
     -- The links of a removed waiter stay until its next check.
-    where (select true from workhorse.job where job.id = waiter.id)
+    where near.cut or near.earlier or near.kind = 'child' or (select true from workhorse.job where job.id = other.id)
     offset 0
-  ) as edge (other_id, from_id, to_id, kind)
+  ) as edge (other_id, earlier, kind, twins, cut)
   cross join lateral (
-    values (edge.other_id, cast(null as uuid), cast(null as text)), (edge.from_id, edge.to_id, edge.kind)
+    values
+      (
+        case when edge.earlier then edge.other_id else walk.id end,
+        case when edge.earlier then walk.id else edge.other_id end, edge.kind, cast(null as uuid[]), 1
+      ),
+      (
+        edge.other_id, cast(null as uuid), cast(null as text), edge.twins,
+        case when edge.cut then :max_walked else coalesce(cardinality(edge.twins), 1) end
+      )
   ) as found
   where walk.kind is null
+),
+walked as materialized (
+  select id, to_id, kind, twins, weight
+  from (select *, generate_series(1, weight) as unit from walk limit :max_walked) as counted
+  where unit = 1
 )

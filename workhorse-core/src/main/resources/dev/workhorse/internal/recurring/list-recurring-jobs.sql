@@ -12,11 +12,12 @@ select
   cast(recurring_job.paused ->> 'at' as timestamptz) as paused_at
 from workhorse.recurring_job
 cross join (select workhorse.clock() as at offset 0) as moment
-left join workhorse.job_run on job_run.job_id = recurring_job.last_job_id
 left join workhorse.job_outcome on job_outcome.job_id = recurring_job.last_job_id
 cross join lateral (
   select
-    coalesce(job_run.state, job_outcome.state) as last_state,
+    coalesce(
+      job_outcome.state, (select cast(state as text) from workhorse.job_run where job_id = recurring_job.last_job_id)
+    ) as last_state,
     coalesce(recurring_job.declared_until < moment.at, false) as lapsed,
     case
       when job_outcome.state = 'succeeded' then null
@@ -35,6 +36,12 @@ where recurring_job.name >= coalesce(cast(:from as text), '')
         or status.unsuccessful_since < moment.at - interval '1 hour'
       )
     )
+  )
+  -- This spares most schedules the lookup of their last job.
+  and (
+    not :troubled
+    or recurring_job.next_at < (select workhorse.clock()) - interval '1 minute'
+    or least(recurring_job.unsuccessful_since, recurring_job.last_at) < (select workhorse.clock()) - interval '1 hour'
   )
 order by recurring_job.name
 limit :max_rows

@@ -6,8 +6,9 @@
 -- job_link_job_idx, job_newer_idx, job_outcome_failed_idx.
 with recursive
 \ir ../link/walk-workflow.part.sql,
-walked as materialized (
-  select id, kind from walk limit :max_walked
+in_workflow as materialized (
+  select unnest(coalesce(twins, array[id])) as id
+  from (select distinct on (id) id, twins from walked where kind is null order by id, twins is null) as job
 ),
 listed as materialized (
   select job.id from workhorse.job where :source = 'tagged' and job.tags @> array[cast(:tag as text)]
@@ -16,9 +17,9 @@ listed as materialized (
   union all
   select unnest(cast(:ids as uuid[]))
   union all
-  select id from walked where :source = 'workflow' and kind is null
+  select id from in_workflow where :source = 'workflow'
   union all
-  select distinct link.job_id from workhorse.links_of(:group_id) as link where :source = 'members'
+  select distinct link.job_id from workhorse.all_links_of(:group_id) as link where :source = 'members'
 ),
 candidate as materialized (
   (
@@ -97,7 +98,7 @@ passing as materialized (
       cast(:workflow_id as uuid) is null
       or :source = 'workflow'
       -- A subquery hides the size of the array, which keeps the lookup hashed.
-      or candidate.id in (select unnest((select array_agg(id) from walked where kind is null)))
+      or candidate.id in (select unnest((select array_agg(id) from in_workflow)))
     )
     and
       \ir was-active.part.sql
@@ -114,6 +115,6 @@ passing as materialized (
 select
   array(select id from passing order by row_no) as ids,
   array(select row_no from passing order by row_no) as row_nos,
-  count(*) as scanned, (select count(*) from walked) = :max_walked as too_large,
+  count(*) as scanned, (select coalesce(sum(weight), 0) from walked) >= :max_walked as too_large,
   case when count(*) = :max_jobs then (select id from candidate order by id limit 1) end as last_id
 from candidate

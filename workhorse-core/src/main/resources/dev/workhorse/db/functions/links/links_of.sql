@@ -9,11 +9,7 @@ language sql stable
 as $$
   select job_link.place, target.id, job_link.kind, job_link.own, coalesce(
     target.state,
-    job_link.ended,
-    case
-      when job_link.place <= (select checked from workhorse.job_waiter where job_id = of_waiter) then 'succeeded'
-      else 'removed'
-    end
+    \ir ../../../internal/link/unseen-state.part.sql
   )
   from workhorse.job_link
   cross join lateral workhorse.link_target(job_link.job_id) as target

@@ -1,5 +1,6 @@
 -- Returns the next 1,000 dead letters before a cursor that may be open, latest first, and whether each has a successor.
--- It skips those that failed before failed_from, or whose class shows that they cannot match error_filter.
+-- It skips those that failed before failed_from, or whose class shows that they cannot match error_filter. row_id is
+-- the ctid of the outcome, for callers that need its error.
 -- Locks nothing. Indexes: job_outcome_pending_idx, job_pk, job_event_pk.
 -- A function because counts, groups and maintenance must scan dead letters alike.
 create function workhorse.next_letters(
@@ -7,7 +8,7 @@ create function workhorse.next_letters(
 )
 returns table (
   id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
-  error jsonb, closed boolean
+  row_id tid, closed boolean
 )
 language plpgsql stable
 set enable_seqscan = off
@@ -21,7 +22,7 @@ begin
   with letter as materialized (
     select scanned.*, job.*
     from (
-      select job_id as id, finished_at, attempt, error_type, error
+      select job_id as id, finished_at, attempt, error_type, ctid as row_id
       from workhorse.job_outcome
       where
         \ir ../../../internal/operations/query/pending-letter.part.sql
@@ -36,7 +37,7 @@ begin
     ) as job on true
   )
   select
-    id, queue, type, parent_id, finished_at, attempt, error_type, error,
+    id, queue, type, parent_id, finished_at, attempt, error_type, row_id,
     id in (
       \ir ../../../internal/operations/query/taken-over.part.sql
     )

@@ -8,24 +8,22 @@ create function workhorse.open_letters(
 )
 returns table (
   id uuid, queue text, type text, parent_id uuid, finished_at timestamptz, attempt smallint, error_type text,
-  error jsonb
+  row_id tid
 )
 language plpgsql stable
 as $$
 declare
   before_at timestamptz := coalesce(failed_until, 'infinity');
   before_id uuid := '00000000-0000-0000-0000-000000000000';
-  letter record;
+  is_closed boolean;
   opened integer := 0;
   closed integer := 0;
 begin
   loop
-    for letter in
+    for id, queue, type, parent_id, finished_at, attempt, error_type, row_id, is_closed in
       select * from workhorse.next_letters(before_at, before_id, coalesce(failed_from, '-infinity'), error_filter)
     loop
-      before_at := letter.finished_at;
-      before_id := letter.id;
-      if letter.closed then
+      if is_closed then
         closed := closed + 1;
       else
         opened := opened + 1;
@@ -33,21 +31,15 @@ begin
       if opened > max_letters or closed > 10 * max_letters then
         return query select
           cast(null as uuid), cast(null as text), cast(null as text), cast(null as uuid), cast(null as timestamptz),
-          cast(null as smallint), cast(null as text), cast(null as jsonb);
+          cast(null as smallint), cast(null as text), cast(null as tid);
         return;
-      elsif not letter.closed then
-        id := letter.id;
-        queue := letter.queue;
-        type := letter.type;
-        parent_id := letter.parent_id;
-        finished_at := letter.finished_at;
-        attempt := letter.attempt;
-        error_type := letter.error_type;
-        error := letter.error;
+      elsif not is_closed then
         return next;
       end if;
     end loop;
     exit when not found;
+    before_at := finished_at;
+    before_id := id;
   end loop;
 end
 $$;

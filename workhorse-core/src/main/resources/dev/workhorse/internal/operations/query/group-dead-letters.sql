@@ -16,7 +16,7 @@ dead as materialized (
 ),
 grouped as (
   select
-    dead.type, dead.error_type, case when :by_cause then workhorse.error_cause(dead.error) end as cause,
+    dead.type, dead.error_type, case when :by_cause then workhorse.error_cause(stored.error) end as cause,
     count(*) as jobs, max(dead.attempt) as highest_attempt, min(dead.finished_at) as first_at,
     max(dead.finished_at) as latest_at, (array_agg(dead.id order by dead.finished_at desc))[1] as latest_id,
     count(
@@ -26,7 +26,14 @@ grouped as (
       ) end
     ) as held_by_failure_handler
   from dead
-  where (cast(:error_type as text) is null or workhorse.error_matches(dead.error, :error_type))
+  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  cross join lateral (
+    select case when :by_cause or cast(:error_type as text) is not null then (
+      select error || '{}' from workhorse.job_outcome where ctid = dead.row_id
+    ) end as error
+    offset 0
+  ) as stored
+  where (cast(:error_type as text) is null or workhorse.error_matches(stored.error, :error_type))
     and case
       when not :only_causes then false
       when dead.error_type = 'prerequisite-failed' then (
@@ -36,7 +43,7 @@ grouped as (
           and workhorse.stand_in(link.job_id) in (select id from scanned)
         limit 1
       )
-      when workhorse.failed_at_child(dead.error) then dead.id in (select child.parent_id from dead as child)
+      when dead.id in (select child.parent_id from dead as child) then workhorse.failed_at_child(stored.error)
     end is not true
   group by 1, 2, 3
 )

@@ -15,7 +15,12 @@ failing as materialized (
     setback.postponements, setback.postponed_since, setback.error ->> 'type' as error_type,
     workhorse.error_cause(setback.error) as cause
   from scanned
-  cross join lateral (select * from workhorse.last_setback(scanned.job_id) offset 0) as setback
+  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  cross join lateral (
+    select event_id, at, attempt, postponements, postponed_since, error || '{}' as error
+    from workhorse.last_setback(scanned.job_id)
+    offset 0
+  ) as setback
 ),
 grouped as (
   select

@@ -3,8 +3,8 @@
 -- waiters. So a healthy workflow costs no lookup. StuckJobs decides which of these jobs do need help.
 -- Locks: none.
 -- Indexes: job_run_ready_idx, job_run_scheduled_idx, job_run_setback_idx, job_run_order_idx, job_outcome_pending_idx,
--- job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk; it scans the small tables worker and
--- queue_control.
+-- job_link_job_idx, job_wait_pk, job_pk, job_newer_idx, job_run_pk, job_outcome_pk; it scans the small tables worker
+-- and queue_control.
 with recursive moment as materialized (
   select workhorse.clock() as at
 ),
@@ -15,7 +15,7 @@ retrying as materialized (
   \ir retrying-runs.part.sql
 ),
 -- No index finds the jobs of a type, or the scheduled jobs of a queue.
-ready as materialized (
+ready as not materialized (
   select job_id, queue, type, state, watched
   from workhorse.job_run
   where state = 'ready'
@@ -28,9 +28,12 @@ not_due as materialized (
   order by run_at
   limit :max_scanned
 ),
+ready_kind as materialized (
+  select queue, type, count(*) as jobs from ready group by queue, type
+),
 unserved as materialized (
   select queue, type
-  from (select queue, type from ready union select queue, type from not_due) as kind
+  from (select queue, type from ready_kind union select queue, type from not_due) as kind
   cross join moment
   where (
     select true
@@ -48,25 +51,29 @@ unserved as materialized (
 halted as materialized (
   select job_id
   from (select * from ready union all select * from not_due where state = 'scheduled') as run
-  where ((queue, type) in (select queue, type from unserved)) is true
+  where (select true from unserved limit 1) and ((queue, type) in (select queue, type from unserved)) is true
   order by watched desc
   limit :max_halted
 ),
-suspect as materialized (
-  select job_id, true as failed from letter
-  union
-  select job_id, false from retrying
-  union
-  select job_id, false from halted
-  union
-  select unnest(workhorse.held_back_jobs()), false
+first_wait as materialized (
+  \ir troubled-waits.part.sql
 ),
--- awaited_id is null for a suspect, and for a job that may be behind another.
-reached (job_id, failed, awaited_id) as (
-  select job_id, failed, cast(null as uuid) from suspect
+-- The other jobs to start from. A retrying job is among them if a job may be behind it.
+suspect as materialized (
+  select job_id from retrying where next_id is not null or concurrency_key is not null
   union
-  select next.job_id, false, next.awaited_id
-  from reached as troubled
+  select job_id from halted
+  union
+  select unnest(workhorse.held_back_jobs())
+),
+-- A row without awaited_id is a job to go on from, so a waiter is read once, however many of its jobs lead to it.
+reached (job_id, awaited_id) as (
+  select job_id, cast(null as uuid) from suspect
+  union
+  select waiter_id, found.awaited_id from first_wait cross join lateral (values (job_id), (null)) as found (awaited_id)
+  union
+  select next.job_id, found.awaited_id
+  from (select job_id, false as failed from reached where awaited_id is null) as troubled
   cross join lateral (
     select awaiting.waiter_id as job_id, troubled.job_id as awaited_id
     from (
@@ -77,7 +84,7 @@ reached (job_id, failed, awaited_id) as (
     from (
       select ctid as row_id, queue, concurrency_key, next_id
       from workhorse.job_run
-      where job_id = troubled.job_id and not troubled.failed
+      where job_id = troubled.job_id
       limit 1
     ) as run
     cross join lateral (
@@ -92,9 +99,10 @@ reached (job_id, failed, awaited_id) as (
     ) as behind
     offset 0
   ) as next
+  cross join lateral (values (next.awaited_id), (null)) as found (awaited_id)
 ),
 walked as materialized (
-  select * from reached limit :max_rows + (select count(*) from suspect)
+  select * from reached limit 2 * :max_rows + (select count(*) from suspect)
 ),
 listed as (
   select job_id as waiter_id, awaited_id as job_id from walked where awaited_id is not null
@@ -103,7 +111,7 @@ listed as (
 union all
 select
   null, null,
-  (select count(*) from walked) = :max_rows + (select count(*) from suspect)
+  (select count(*) from walked) = 2 * :max_rows + (select count(*) from suspect)
     or :max_scanned in ((select count(*) from letter), (select count(*) from retrying), (select count(*) from not_due))
-    or (select count(*) from ready) = :max_ready or (select count(*) from halted) = :max_halted,
+    or (select coalesce(sum(jobs), 0) from ready_kind) = :max_ready or (select count(*) from halted) = :max_halted,
   null, null, null

@@ -1,11 +1,12 @@
 -- Lists which jobs wait for which, for the list of workflows. A waiter is a held dependent or callback, a parent that
 -- waits for children, or a dead letter that a retry of the awaited job would revive. It comes with the job that it
--- watches, its first :max_awaited jobs that have not been seen to end, and those that are dead letters or retrying.
+-- watches, its first :max_awaited jobs that have not been seen to end, and the dead letters and retrying jobs
+-- of troubled-waits.part.sql.
 -- Each scan stops at :max_scanned rows. A row without a waiter says whether that may have left a wait out, or whether
 -- there were :max_rows rows.
 -- Locks: none.
 -- Indexes: job_run_after_uq, job_run_scheduled_idx, job_run_setback_idx, job_outcome_pending_idx, job_waiter_pk,
--- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_run_pk, job_outcome_pk.
+-- job_link_pk, job_link_job_idx, job_wait_pk, job_pk, job_newer_idx, job_run_pk, job_outcome_pk.
 with held as materialized (
   select job_id, after_id, schedule
   from workhorse.job_run
@@ -43,11 +44,7 @@ retrying as materialized (
   \ir retrying-runs.part.sql
 ),
 troubled as (
-  select troubled.job_id, awaiting.waiter_id
-  from (select job_id, true as failed from letter union all select job_id, false from retrying) as troubled
-  cross join lateral (
-    \ir awaiting-jobs.part.sql
-  ) as awaiting
+  \ir troubled-waits.part.sql
 ),
 wait as (
   select job_id, waiter_id from troubled

@@ -5,13 +5,14 @@
 -- Indexes: job_pk, job_child_uq, job_newer_idx, job_link_pk, job_link_job_idx, job_run_pk, job_outcome_pk.
 with recursive
 \ir ../../link/walk-workflow.part.sql,
-walked as materialized (
-  select *, row_number() over () as row_no from (select * from walk limit :max_walked) as walk
+numbered as materialized (
+  select id, to_id, kind, cardinality(twins) as jobs, row_number() over () as row_no from walked
 ),
 placed as (
   -- A sum of hashes identifies the neighbors without sorting them.
-  select side.id, min(walked.row_no) as row_no, sum(side.neighbor) as neighbors
-  from walked
+  select side.id, min(walked.row_no) as row_no, sum(side.neighbor) as neighbors,
+    coalesce(max(walked.jobs), 1) as jobs
+  from numbered as walked
   cross join lateral (
     values
       (walked.id, uuid_hash_extended(walked.to_id, 2 * cast(hashtext(walked.kind) as bigint))),
@@ -23,8 +24,8 @@ placed as (
 alike as materialized (
   select
     cast(min(cast(placed.id as text) collate "C") as uuid) as id, min(placed.row_no) as row_no, job.type, job.queue,
-    coalesce(run.state, replace(outcome.state, 'superseded', 'failed'), 'removed') as state, count(*) as jobs,
-    bool_or(placed.id = :workflow_id) as has_start
+    coalesce(run.state, replace(outcome.state, 'superseded', 'failed'), 'removed') as state,
+    sum(placed.jobs) as jobs, bool_or(placed.id = :workflow_id) as has_start
   from placed
   left join lateral (select type, queue from workhorse.job where job.id = placed.id limit 1) as job on true
   left join lateral (
@@ -44,12 +45,12 @@ alike as materialized (
 kept as materialized (
   select unnest((select array_agg(id) from alike)) as id
 )
-select shown.*, (select count(*) from walked) = :max_walked as capped
+select shown.*, (select sum(weight) from walked) >= :max_walked as capped
 from (
   select row_no, id, cast(null as uuid) as to_id, null as kind, type, state, jobs, has_start from alike
   union all
   select row_no, id, to_id, kind, null, null, null, null
-  from walked
+  from numbered
   where (id in (select kept.id from kept)) is true and (to_id in (select kept.id from kept)) is true
 ) as shown
 order by shown.row_no

@@ -6,6 +6,12 @@ from (
   select
     case
       when coalesce(letter.newer_id, letter.redrive_of) is not null then letter.id
+      -- Most histories have only failed attempts, which one pass over the index shows.
+      when letter.id not in (
+        select job_id
+        from workhorse.job_event
+        where job_id = any (array(select id from letter)) and kind <> 'attempt-failed'
+      ) then letter.parent_id
       when (select true from workhorse.taken_over_by(letter.id) limit 1) then letter.id
       else letter.parent_id
     end as deciding_id,
