@@ -59,4 +59,11 @@ public final class Internal {
 
 	}
 
+	/**
+	 * Implements {@link QueueError}.
+	 */
+	public non-sealed interface LastError extends QueueError {
+
+	}
+
 }

@@ -86,14 +86,14 @@ class SearchByStateIntegrationTests {
 	@EnumSource
 	void byError(Situation situation) {
 		List<String> expected = switch (situation) {
-			case AWAITING_RETRY, POSTPONED_AFTER_A_FAILURE -> List.of("retrying", "IOException");
+			case AWAITING_RETRY, POSTPONED_AFTER_A_FAILURE, FAILED_PROBE -> List.of("retrying", "IOException");
 			case POSTPONED -> List.of("retrying", "RetryLaterException");
 			case DEAD_LETTER, DISMISSED, REDRIVEN_LETTER, REPLACED_LETTER, LETTER_WITH_FAILURE_JOB, FAILED_FAILURE_JOB,
 					FAILED_OCCURRENCE ->
 				List.of("PermanentFailureException");
 			case SUPERSEDED, SUPERSEDED_WITH_LOST_LEASE, SUPERSEDED_OCCURRENCE -> List.of("superseded");
 			case ERASED_LETTER -> List.of("erased");
-			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, PROBING, FAILED_PROBE, LEASE_LOST, SUCCEEDED,
+			case READY, SCHEDULED, RUNNING, SLEEPING, DEPENDENT, PROBING, LEASE_LOST, SUCCEEDED,
 					CANCELLED, CANCELLED_WITH_LOST_LEASE, ERASED_WHILE_POSTPONED, ERASED_SUCCESS, RETRIED, REDRIVE,
 					FAILURE_JOB, OCCURRENCE, HELD_OCCURRENCE ->
 				List.of();

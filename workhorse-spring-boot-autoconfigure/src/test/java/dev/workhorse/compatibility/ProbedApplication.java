@@ -80,7 +80,18 @@ class ProbedApplication {
 		this.workhorse.conductor().emit("opened", 1);
 		this.workhorse.jobs().pause("maintenance", Instant.now().plus(DAY), new Audit("operator", "test"));
 		createRecurringJobs();
+		this.jdbc.update("""
+				insert into workhorse.job_event (job_id, at, kind, attempt, details)
+				values (?, now(), 'postponed', 1,
+				  '{"type": "Busy", "cause": "Down", "message": "503", "times": 1, "since": "2020-01-01Z"}')""",
+				postponedIn("maintenance"));
 		return this.ids;
+	}
+
+	private UUID postponedIn(String queue) {
+		UUID job = this.workhorse.queue().enqueue("unhandled", 1, EnqueueOptions.defaults().queue(queue).delay(DAY));
+		this.jdbc.update("update workhorse.job_run set fence = 1 where job_id = ?", job);
+		return job;
 	}
 
 	private void createRecurringJobs() {

@@ -371,9 +371,7 @@ as $$
   union all
   select setback.error
   from (
-    select
-(not suspended and (attempt > case when state = 'running' then 1 else 0 end or (state = 'scheduled' and fence > 0)))
-      as may_retry
+    select not job_run.suspended and (job_run.attempt > 0 or job_run.fence > 0) as may_retry
     from ${schema}.job_run
     where job_run.job_id = of_job
     limit 1

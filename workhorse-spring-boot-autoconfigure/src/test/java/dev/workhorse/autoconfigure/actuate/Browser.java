@@ -138,7 +138,9 @@ final class Browser implements AutoCloseable {
 	 * Wait until the text of the page contains something.
 	 */
 	String awaitText(String text) {
+		// The page shows clocks, so its text always seems to make progress.
 		return Polling.await("the page to say '" + text + "'")
+			.atMost(Polling.TIMEOUT.multipliedBy(2))
 			.failFast(
 					() -> assertThat(this.complaints).noneMatch((complaint) -> complaint.contains("exceptionDetails")))
 			.until(this::text, (shown) -> shown.contains(text));

@@ -24,6 +24,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
 import dev.workhorse.Queue;
+import dev.workhorse.operations.Audit;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
@@ -136,6 +137,24 @@ class EndpointOperationsIntegrationTests {
 		JsonNode hidden = json(request(closed, "/jobs/" + child, "grace", "operator"));
 		assertThat(hidden.at("/parentId").asText()).isEqualTo(parent.toString());
 		assertThat(hidden.at("/progress").asText()).isEqualTo("******");
+	}
+
+	@Test
+	void lastErrorOfAPausedQueueHasItsMessageOnlyForThoseWhoMaySeeIt() throws Exception {
+		TestJobStore.awaitFinished(open, this.queue.enqueue("fails", "very secret"));
+		Jobs jobs = open.getBean(Jobs.class);
+		jobs.pause("default", new Audit("ada", "test"));
+		try {
+			assertThat(get("/queues/default", "grace", "operator").at("/pause/lastError/errorMessage").asText())
+				.contains("very secret");
+			for (String path : List.of("/queues", "/queues/default")) {
+				assertThat(get(path, "grace", "guest").findValue("lastError").get("errorMessage").asText())
+					.isEqualTo("******");
+			}
+		}
+		finally {
+			jobs.resume("default");
+		}
 	}
 
 	@Test

@@ -11,7 +11,11 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueError;
 import dev.workhorse.operations.QueuePause;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
@@ -36,7 +40,7 @@ class OutagePageIntegrationTests {
 
 	@RegisterExtension
 	static final PageFixture page = new PageFixture(Mailer.class, "workhorse.worker.queues.mail.pause-after-failures=2",
-			"workhorse.worker.queues.sms.concurrency=1", "workhorse.metrics.interval=1s");
+			"workhorse.worker.queues.sms.concurrency=1", "workhorse.worker.queues.tax.pause-after-failures=1", "workhorse.metrics.interval=1s");
 
 	private final Jobs jobs = page.bean(Jobs.class);
 
@@ -53,6 +57,7 @@ class OutagePageIntegrationTests {
 		assertThat(browser.awaitText("mail is paused")).contains(
 				"by its breaker: 2 failures in a row, the last with java.io.IOException. The next job probes",
 				"by the handler of sms.send: requested by job " + sms + ". It resumes at");
+		browser.awaitText("RetryLaterException: 503 from the gateway");
 		page.inspect("outage-overview");
 		MeterRegistry meters = page.bean(MeterRegistry.class);
 		Polling.await("the meters")
@@ -83,6 +88,51 @@ class OutagePageIntegrationTests {
 		page.confirm("Resume");
 		browser.awaitText("sms was resumed.");
 		assertThat(this.jobs.pauses()).extracting(QueuePause::queue).containsExactly("mail");
+		this.jobs.purge("mail", new Audit("ada", "test"));
+		this.jobs.resume("mail");
+	}
+
+	@Test
+	void whyIsThisQueuePaused() throws Exception {
+		EnqueueOptions options = EnqueueOptions.defaults().queue("tax");
+		UUID first = this.queue.enqueue("tax.report", 1, options.maxAttempts(1));
+		Polling.await("the pause").until(() -> lastErrorOfTax() != null);
+		Browser browser = page.open("");
+		assertThat(browser.awaitText("IOException: No route to the tax office for return 1")).contains("tax is paused");
+		browser.click("View failed jobs");
+		browser.awaitText(first.toString().substring(24));
+
+		UUID probe = this.queue.enqueue("tax.report", 2, options);
+		Polling.await("a failed probe").until(() -> lastErrorOfTax().jobId().equals(probe));
+		assertThat(page.open("").awaitText("for return 2")).contains("Last error, in a job of tax.report");
+		page.inspect("paused-overview");
+		browser.click("View failing jobs");
+		assertThat(browser.awaitText(probe.toString().substring(24))).doesNotContain(first.toString().substring(24));
+		page.open("queue/tax").awaitText("IOException: No route to the tax office for return 2");
+		page.inspect("paused-queue");
+		HealthIndicator health = page.context().getBean("workhorseHealthContributor", HealthIndicator.class);
+		assertThat(Polling.await("the health details")
+			.until(() -> health.health().toString(), (details) -> details.contains("tax is paused")))
+			.doesNotContain("No route");
+
+		Audit audit = new Audit("ada", "request 17");
+		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all().among(List.of(first, probe))).id(), audit);
+		assertThat(page.open("").awaitText("tax is paused")).doesNotContain("No route", "View fail");
+		this.jobs.pause("tax", audit);
+		UUID held = this.queue.enqueue("tax.report", 3, options);
+		browser.click("View ready jobs");
+		browser.awaitText(held.toString().substring(24));
+		this.jobs.cancel(held, audit);
+		this.jobs.resume("tax");
+	}
+
+	private QueueError lastErrorOfTax() {
+		return this.jobs.pauses()
+			.stream()
+			.filter((pause) -> pause.queue().equals("tax"))
+			.findFirst()
+			.map(QueuePause::lastError)
+			.orElse(null);
 	}
 
 	@Test
@@ -116,6 +166,11 @@ class OutagePageIntegrationTests {
 		@JobHandler("mail.send")
 		void mail(int number) throws IOException {
 			throw new IOException("Connection refused");
+		}
+
+		@JobHandler("tax.report")
+		void report(int number) throws IOException {
+			throw new IOException("No route to the tax office for return " + number);
 		}
 
 		@JobHandler("sms.send")

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import dev.workhorse.internal.operations.query.Pauses;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
@@ -47,7 +48,7 @@ final class QueueIssues {
 	}
 
 	Excerpt<Issue> find(Signs signs) {
-		List<QueuePause> pauses = (signs.pauses()) ? this.jobs.pauses() : List.of();
+		List<QueuePause> pauses = (signs.pauses()) ? new Pauses(this.transaction).withoutErrors() : List.of();
 		List<UnhandledType> unhandled = (signs.ready()) ? this.jobs.unhandledTypes() : List.of();
 		Map<String, Instant> late = new HashMap<>((signs.ready()) ? this.jobs.oldestReady() : Map.of());
 		pauses.forEach((pause) -> late.remove(pause.queue()));

@@ -62,9 +62,6 @@ public abstract class JobQueries implements Jobs {
 
 	private static final SqlStatement LIST_WORKERS = SqlStatement.load(JobQueries.class, "list-workers.sql");
 
-	private static final SqlStatement LIST_PAUSED_QUEUES = SqlStatement.load(JobQueries.class,
-			"list-paused-queues.sql");
-
 	private static final SqlStatement LIST_SUBSCRIPTIONS = SqlStatement.load(JobQueries.class,
 			"list-subscriptions.sql");
 
@@ -184,14 +181,14 @@ public abstract class JobQueries implements Jobs {
 
 	@Override
 	public List<PausedQueue> pausedQueues() {
-		return pauses().stream()
+		return new Pauses(this.transaction).withoutErrors().stream()
 			.map((pause) -> new PausedQueue(pause.queue(), pause.pausedAt(), pause.by(), pause.reason()))
 			.toList();
 	}
 
 	@Override
 	public List<QueuePause> pauses() {
-		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(), StoredPause::read);
+		return new Pauses(this.transaction).withErrors();
 	}
 
 	@Override

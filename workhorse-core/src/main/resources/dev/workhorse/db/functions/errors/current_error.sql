@@ -1,5 +1,5 @@
 -- Returns the error of a failed or superseded job, or of a live job that is retrying: see last_setback. Returns no row
--- for other jobs.
+-- for other jobs. Unlike may-retry.part.sql, it includes a postponed job that is due again, such as a failed probe.
 -- Locks nothing. Indexes: job_outcome_pk, job_run_pk, job_event_pk.
 -- A function because a search must filter by the error that it shows.
 create function workhorse.current_error(of_job uuid) returns table (error jsonb)
@@ -12,9 +12,7 @@ as $$
   union all
   select setback.error
   from (
-    select
-      \ir ../../../internal/operations/query/may-retry.part.sql
-      as may_retry
+    select not job_run.suspended and (job_run.attempt > 0 or job_run.fence > 0) as may_retry
     from workhorse.job_run
     where job_run.job_id = of_job
     limit 1

@@ -7,7 +7,7 @@ import { link } from './route.js';
 import { Time } from './parts.js';
 import { lingering } from './lingering.js';
 import { failedWithPrerequisite } from './bulk.js';
-import { PauseDetails, Resume } from './queue.js';
+import { PauseCause, PauseDetails, PausedJobs, Resume } from './queue.js';
 import { RunAllAgain, ofGroup } from './recover.js';
 import { retrying } from './retrying.js';
 import { vacuumHeldBack } from './vacuum.js';
@@ -15,7 +15,7 @@ import { vacuumHeldBack } from './vacuum.js';
 /**
  * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string,
  *   queue?: string, type?: string, details?: any }} Issue
- * @typedef {{ after?: unknown, details?: unknown, figure?: unknown, buttons?: unknown }} Parts What follows the summary.
+ * @typedef {{ after?: unknown, details?: unknown, quote?: unknown, figure?: unknown, buttons?: unknown }} Parts What follows the summary.
  */
 
 /** @param {string} href */
@@ -38,7 +38,7 @@ function failed({ details: group }) {
   };
 }
 
-/** @type {Record<string, (issue: Issue, queue?: { nodes: string[], jobs: any, overridden: boolean }) => Parts>} */
+/** @type {Record<string, (issue: Issue, queue?: import('./queue.js').Queue & { overridden: boolean }) => Parts>} */
 const PARTS = {
   failed,
   retrying: ({ details }) => retrying(details),
@@ -52,10 +52,11 @@ const PARTS = {
     details: 'No running node handles this type in this queue.',
     buttons: look(link('jobs', null, { queue, type, state: 'ready' })),
   }),
-  paused: (issue) => ({
+  paused: (issue, queue) => ({
     after: html` since <${Time} at=${issue.since} /> – ${affected(issue)} ready`,
     details: html`<${PauseDetails} ...${issue.details} />`,
-    buttons: html`<${Resume} queue=${issue.queue} />`,
+    quote: html`<${PauseCause} error=${queue?.paused?.lastError} />`,
+    buttons: html`<${PausedJobs} queue=${issue.queue} error=${queue?.paused?.lastError} ready=${issue.jobs} /><${Resume} queue=${issue.queue} />`,
   }),
   late: (issue, queue) => ({
     after: ` by ${since(issue.since)} – ${affected(issue)} ready, ${count(queue?.jobs.running)} running`,
@@ -92,9 +93,9 @@ export const concern = (issue, queues) => ({
 });
 
 /** @param {Parts & { level: string, summary: string }} props */
-const Concern = ({ level: kind, summary, after, details, figure, buttons }) => html`
+const Concern = ({ level: kind, summary, after, details, quote, figure, buttons }) => html`
   <li class=${kind}>
-    <div><p><strong>${summary}</strong>${after}</p><p class="details">${details}</p></div>
+    <div><p><strong>${summary}</strong>${after}</p><p class="details">${details}</p>${quote}</div>
     ${figure}
     <div class="buttons">${buttons}</div>
   </li>`;

@@ -3,16 +3,18 @@
 import { html } from './preact.js';
 import { get, post } from './api.js';
 import { BulkButton } from './bulk.js';
+import { ErrorText } from './error.js';
 import { count, many } from './format.js';
 import { Limits } from './limits.js';
-import { Time } from './parts.js';
+import { JobLink, Time } from './parts.js';
 import { Act, HowToAct } from './question.js';
 import { withRetrying } from './retrying.js';
 import { link } from './route.js';
 
 /**
  * @typedef {{ queue: string, source: string, pausedAt: string, by: string, reason: string, until?: string,
- *   nextProbeAt?: string }} QueuePause
+ *   nextProbeAt?: string, lastError?: LastError }} QueuePause
+ * @typedef {import('./error.js').Failure & { jobId: string, type: string, deadLetter: boolean, at: string }} LastError
  * @typedef {{ queue: string, jobs: import('./retrying.js').Counts, nodes: string[], paused?: QueuePause }} Queue
  */
 
@@ -64,6 +66,26 @@ export function PauseDetails({ source, by, reason, until, nextProbeAt }) {
   return html`by ${SOURCES[source]?.(by) ?? by}: ${reason}${probe || until ? '.' : ''}${probe || (until && html` It resumes at <${Time} at=${until} />.`)}`;
 }
 
+/** Quotes the last error in a paused queue. @param {{ error?: LastError }} props */
+export const PauseCause = ({ error }) => error && html`
+  <blockquote class="pause-cause">
+    <p><${ErrorText} ...${error} /></p>
+    <p class="details">Last error, in <${JobLink} id=${error.jobId}>a job of ${error.type}<//> at <${Time} at=${error.at} /></p>
+  </blockquote>`;
+
+/**
+ * Leads to the jobs that have errors, or else to those that the pause holds back. The list is never empty.
+ * @param {{ queue: string, error?: LastError, ready?: number }} props
+ */
+export function PausedJobs({ queue, error, ready }) {
+  /** @type {(label: string, filter: object) => unknown} */
+  const button = (label, filter) => html`<a class="button" href=${link('jobs', null, { queue, ...filter })}>${label}</a>`;
+  if (error) {
+    return error.deadLetter ? button('View failed jobs', { state: 'failed' }) : button('View failing jobs', { retrying: 'true' });
+  }
+  return Boolean(ready) && button('View ready jobs', { state: 'ready' });
+}
+
 /** @param {Queue} queue */
 const PauseNote = ({ paused }) => paused && html` Paused since <${Time} at=${paused.pausedAt} /> <${PauseDetails} ...${paused} />`;
 
@@ -98,8 +120,10 @@ export async function load({ name }) {
 export const View = ({ route: { name }, data: { queue, tuning } }) => html`
   <h1>Queue ${name}</h1>
   <p class="lead">Served by ${many(queue.nodes.length, 'node')}.<${PauseNote} ...${queue} /></p>
+  <${PauseCause} error=${queue.paused?.lastError} />
   <div class="buttons">
     <a class="button" href=${link('jobs', null, { queue: name })}>Show jobs</a>
+    <${PausedJobs} queue=${name} error=${queue.paused?.lastError} />
     <${Controls} ...${queue} />
     <${BulkButton} action="purge" filter=${{ queue: name }} />
   </div>

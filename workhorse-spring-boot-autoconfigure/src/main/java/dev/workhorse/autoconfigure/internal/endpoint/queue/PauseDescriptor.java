@@ -1,7 +1,10 @@
 package dev.workhorse.autoconfigure.internal.endpoint.queue;
 
 import java.time.Instant;
+import java.util.UUID;
 
+import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.operations.QueueError;
 import dev.workhorse.operations.QueuePause;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +18,36 @@ import org.jspecify.annotations.Nullable;
  * @param reason why
  * @param until when the pause ends, if it does
  * @param nextProbeAt when the breaker probes next, if it does
+ * @param lastError the last error in the queue, if it was read
  */
 public record PauseDescriptor(String queue, String source, Instant pausedAt, String by, String reason,
-		@Nullable Instant until, @Nullable Instant nextProbeAt) {
+		@Nullable Instant until, @Nullable Instant nextProbeAt, @Nullable LastError lastError) {
 
-	public static PauseDescriptor of(QueuePause pause) {
+	public static PauseDescriptor of(QueuePause pause, Values values) {
+		QueueError error = pause.lastError();
 		return new PauseDescriptor(pause.queue(), pause.source(), pause.pausedAt(), pause.by(), pause.reason(),
-				pause.until(), pause.nextProbeAt());
+				pause.until(), pause.nextProbeAt(), (error != null) ? LastError.of(error, values) : null);
+	}
+
+	/**
+	 * A {@link QueueError}, whose message is masked like that of any other error.
+	 *
+	 * @param jobId the job
+	 * @param type its type
+	 * @param deadLetter whether it has failed permanently
+	 * @param at when the attempt ended
+	 * @param errorType the class of the exception
+	 * @param cause the class of the root cause
+	 * @param errorMessage the message
+	 */
+	public record LastError(UUID jobId, String type, boolean deadLetter, Instant at, String errorType,
+			@Nullable String cause, @Nullable Object errorMessage) {
+
+		static LastError of(QueueError error, Values values) {
+			return new LastError(error.jobId(), error.type(), error.isDeadLetter(), error.at(), error.errorType(),
+					error.cause(), values.text("error.message", error.errorMessage()));
+		}
+
 	}
 
 }

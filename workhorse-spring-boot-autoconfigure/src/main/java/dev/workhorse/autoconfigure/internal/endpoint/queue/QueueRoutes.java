@@ -34,7 +34,7 @@ public final class QueueRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("queues").to((request) -> list()),
+		return List.of(Route.get("queues").to(this::list),
 				Route.get("queues/{name}").lenient().to(this::queue), action("pause").reading(UNTIL).to(this::pause),
 				action("resume").to(this::resume), action("purge").to(this::purge));
 	}
@@ -43,11 +43,11 @@ public final class QueueRoutes {
 		return Route.action("queues/{name}", action).ignoring(Parameters.REQUEST_ID);
 	}
 
-	private Extended list() {
+	private Extended list(RouteRequest request) {
 		QueueView view = new QueueView(this.jobs);
 		List<QueuePause> pauses = this.jobs.pauses();
 		return new Extended(Descriptors.onlyPage(view.queues(pauses))).with("capped", view.isCapped())
-			.with("pauses", pauses.stream().map(PauseDescriptor::of).toList())
+			.with("pauses", pauses.stream().map((pause) -> PauseDescriptor.of(pause, request.values())).toList())
 			.with("retrying", this.jobs.countAwaitingRetry());
 	}
 
@@ -61,7 +61,7 @@ public final class QueueRoutes {
 			.with("pause",
 					pauses.stream()
 						.filter((pause) -> pause.queue().equals(queue.queue()))
-						.map(PauseDescriptor::of)
+						.map((pause) -> PauseDescriptor.of(pause, request.values()))
 						.findFirst()
 						.orElse(null));
 	}

@@ -32,7 +32,7 @@ record IssueDescriptor(String kind, String severity, String summary, long jobs, 
 	static IssueDescriptor of(Issue issue, Values values) {
 		Object details = issue.details(ErrorGroup.class)
 			.map((group) -> ErrorGroupsView.describe(group, values))
-			.or(() -> issue.details(QueuePause.class).map(PauseDescriptor::of))
+			.or(() -> issue.details(QueuePause.class).map((pause) -> PauseDescriptor.of(pause, values)))
 			.or(() -> issue.details(LingeringHandler.class).map(LingeringHandlerDescriptor::of))
 			.or(() -> issue.details(VacuumBlocker.class).map(VacuumBlockerDescriptor::of))
 			.orElse(null);

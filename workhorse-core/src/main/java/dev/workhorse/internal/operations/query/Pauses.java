@@ -1,0 +1,83 @@
+package dev.workhorse.internal.operations.query;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Internal;
+import dev.workhorse.operations.QueueError;
+import dev.workhorse.operations.QueuePause;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reads the pauses of queues. Their errors come from the jobs, so that erasure and
+ * retention leave no copy behind.
+ */
+public final class Pauses {
+
+	private static final SqlStatement LIST_PAUSED_QUEUES = SqlStatement.load(Pauses.class, "list-paused-queues.sql");
+
+	private static final SqlStatement FIND_PAUSE_ERRORS = SqlStatement.load(Pauses.class, "find-pause-errors.sql");
+
+	private static final int MAX_LETTERS = 500;
+
+	private final CallerTransaction transaction;
+
+	public Pauses(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	/**
+	 * List the pauses without reading any job, for reads that every node repeats.
+	 */
+	public List<QueuePause> withoutErrors() {
+		return List.copyOf(stored());
+	}
+
+	List<QueuePause> withErrors() {
+		List<StoredPause> pauses = stored();
+		Map<String, QueueError> errors = new HashMap<>();
+		if (!pauses.isEmpty()) {
+			MapSqlParameterSource values = new MapSqlParameterSource("queues",
+					SqlArrays.of("text", pauses, StoredPause::queue))
+				.addValue("max_scanned", Listed.MAX_SCANNED)
+				.addValue("max_pauses", Listed.MAX_SCANNED / MAX_LETTERS)
+.addValue("max_letters", MAX_LETTERS);
+			this.transaction.query(FIND_PAUSE_ERRORS, values, StoredError::read)
+				.forEach((error) -> errors.put(error.queue(), error));
+		}
+		return pauses.stream().<QueuePause>map((pause) -> pause.with(errors.get(pause.queue()))).toList();
+	}
+
+	private List<StoredPause> stored() {
+		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(), StoredPause::read);
+	}
+
+	private record StoredError(String queue, UUID jobId, String type, boolean isDeadLetter, Instant at, String errorType,
+			@Nullable String cause, @Nullable String errorMessage) implements Internal.LastError {
+
+		static StoredError read(ResultSet row, int index) throws SQLException {
+			return new StoredError(row.getString("queue"), row.getObject("job_id", UUID.class), row.getString("type"),
+					row.getBoolean("dead_letter"), SqlValues.instant(row, "at"), row.getString("error_type"),
+					row.getString("cause"), row.getString("error_message"));
+		}
+
+		// Applications log pauses, so this leaves out the message.
+		@Override
+		public String toString() {
+			return this.errorType + " in job " + this.jobId;
+		}
+
+	}
+
+}

@@ -1,0 +1,97 @@
+-- Finds the last error in each paused queue. The jobs that the pause names go first: the one whose handler asked for
+-- it, and the probes. Only for a queue where none of them has an error, it looks at the first :max_scanned retrying
+-- runs. For the latest :max_pauses of those, it also looks at :max_letters dead letters on either side of the start of
+-- the pause, back to an hour before it.
+-- Every job that it returns is a dead letter or has a current_error, so a search finds it.
+-- Locks: none.
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, job_event_pk, job_run_setback_idx, job_outcome_open_idx; it scans
+-- queue_control, which is small.
+with paused as materialized (
+  select queue, paused_at, source, reason, probed
+  from workhorse.queue_control
+  where queue = any (cast(:queues as text[]))
+),
+named as materialized (
+  select paused.queue, latest.*
+  from paused
+  cross join lateral (
+    select candidate.job_id, error.*
+    from unnest(
+      array_prepend(
+        case
+          when paused.source = 'handler'
+          then cast(substring(paused.reason from '^requested by job ([0-9a-f-]{36})$') as uuid)
+        end,
+        paused.probed
+      )
+    ) as candidate (job_id)
+    cross join lateral (
+      \ir last-error.part.sql
+    ) as error
+    where (select job.queue = paused.queue from workhorse.job where job.id = candidate.job_id)
+    order by error.event_id desc
+    limit 1
+  ) as latest
+),
+unexplained as materialized (
+  select queue, paused_at from paused where queue not in (select named.queue from named)
+),
+candidate as materialized (
+  select run.queue, run.job_id
+  from (
+    select queue, job_id
+    from workhorse.job_run
+    where exists (select from unexplained) and
+      \ir may-retry.part.sql
+    order by run_at
+    limit :max_scanned
+  ) as run
+  where run.queue in (select unexplained.queue from unexplained)
+  union all
+  select unexplained.queue, letter.job_id
+  from (select * from unexplained order by paused_at desc limit :max_pauses) as unexplained
+  cross join lateral (
+    (
+      select job_id
+      from workhorse.job_outcome
+      where state = 'failed' and not dismissed
+        and finished_at > unexplained.paused_at - interval '1 hour' and finished_at <= unexplained.paused_at
+      order by finished_at desc
+      limit :max_letters
+    )
+    union all
+    (
+      select job_id
+      from workhorse.job_outcome
+      where state = 'failed' and not dismissed and finished_at > unexplained.paused_at
+      order by finished_at
+      limit :max_letters
+    )
+  ) as letter
+  where (select job.queue = unexplained.queue from workhorse.job where job.id = letter.job_id)
+),
+found as (
+  select * from named
+  union all
+  (
+    select distinct on (candidate.queue) candidate.queue, candidate.job_id, error.*
+    from candidate
+    cross join lateral (
+      \ir last-error.part.sql
+    ) as error
+    order by candidate.queue, error.event_id desc
+  )
+)
+select
+  found.queue, found.job_id, found.dead_letter, entry.at,
+  (select job.type from workhorse.job where job.id = found.job_id) as type,
+  -- Nodes of schema version 3 store no class with a postponement.
+  coalesce(entry.details ->> 'type', 'postponed') as error_type, workhorse.error_cause(entry.details) as cause,
+  entry.details ->> 'message' as error_message
+from found
+cross join lateral (
+  select job_event.at, job_event.details
+  from workhorse.job_event
+  where job_event.job_id = found.job_id and job_event.id = found.event_id
+  limit 1
+) as entry
