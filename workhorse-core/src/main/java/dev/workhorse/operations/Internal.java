@@ -66,4 +66,11 @@ public final class Internal {
 
 	}
 
+	/**
+	 * Implements {@link JobSpan}.
+	 */
+	public non-sealed interface Span extends JobSpan {
+
+	}
+
 }

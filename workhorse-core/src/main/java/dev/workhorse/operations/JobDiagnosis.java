@@ -62,4 +62,14 @@ public interface JobDiagnosis {
 	 */
 	Excerpt<TimelineEntry> timeline();
 
+	/**
+	 * Return where the job has spent its time, from its acceptance until its end or now.
+	 * This covers the latest 1,000 attempts and waits, and the latest 1,000 steps and
+	 * children.
+	 * @return the spans in the order of their starts
+	 */
+	default Excerpt<JobSpan> spans() {
+		return new Excerpt<>(List.of(), false);
+	}
+
 }

@@ -63,13 +63,13 @@ outcome as (
       dismissed = job_outcome.state = 'failed'
   where job_outcome.job_id = any (array(select erasing.id from erasing))
 ),
--- Keeps only the ids and numbers that statements read. This reaches the purge notes of children, too.
+-- Keeps only the ids, numbers and times that statements read. This reaches the purge notes of children, too.
 history as (
   update workhorse.job_event
   set details = (
     select jsonb_object_agg(member.key, member.value)
     from jsonb_each(job_event.details) as member
-    where member.key in ('as', 'fence', 'worker', 'times', 'since')
+    where member.key in ('as', 'fence', 'worker', 'times', 'since', 'startedAt', 'dueAt', 'unbegun')
   )
   where job_event.job_id = any (cast(:ids as uuid[]))
     and job_event.details is not null

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import dev.workhorse.internal.operations.spans.JobSpans;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.ChildJob;
@@ -14,6 +15,7 @@ import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDiagnosis;
 import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.JobSpan;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
 import dev.workhorse.operations.Jobs;
@@ -65,7 +67,7 @@ final class Diagnoses {
 		return new Diagnosis(location.node(), this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()),
 				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
 				children.stream().mapToLong(Child::retrying).max().orElse(0), new Excerpt<>(shown, !fewChildren),
-				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren));
+				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren), JobSpans.read(this.transaction, jobId));
 	}
 
 	private List<Child> children(UUID jobId) {
@@ -86,7 +88,7 @@ final class Diagnoses {
 
 	private record Diagnosis(@Nullable String node, List<JobHold> holds, Excerpt<FailedAttempt> failedAttempts,
 			Map<JobState, Long> childCounts, long retryingChildren, Excerpt<ChildJob> children, Excerpt<JobStep> steps,
-			Excerpt<TimelineEntry> timeline) implements JobDiagnosis {
+			Excerpt<TimelineEntry> timeline, Excerpt<JobSpan> spans) implements JobDiagnosis {
 	}
 
 }

@@ -28,5 +28,6 @@ due as (
     and (select true from workhorse.postponement(:id)) is null
 )
 insert into workhorse.job_event (job_id, at, kind, details)
-select moved.job_id, workhorse.clock(), 'rescheduled', cast(:details as jsonb)
+select
+  moved.job_id, workhorse.clock(), 'rescheduled', cast(:details as jsonb) || jsonb_build_object('dueAt', moved.run_at)
 from moved

@@ -11,7 +11,7 @@ dead as (
     and concat(job_outcome.state) = 'failed'
   returning
     (select ctid from workhorse.job where job.id = job_outcome.job_id) as row_id, job_outcome.finished_at,
-    job_outcome.error_type
+    job_outcome.started_at, job_outcome.error_type
 ),
 revived as (
   update workhorse.job
@@ -34,15 +34,18 @@ revived as (
   where job.ctid = dead.row_id
   returning
     job.id, job.queue, job.type, job.priority, job.concurrency_key, job.retry_fence, job.place_id, dead.error_type,
+    dead.started_at,
     -- A job with a concurrency key returns to its position before the later jobs of that key.
     case
       when job.concurrency_key is not null or workhorse.first_due_at(job) > moment.at then workhorse.first_due_at(job)
     end as due_at
 ),
+-- The entry keeps the start of the last attempt, which only the outcome had.
 event as (
   insert into workhorse.job_event (job_id, at, kind, details)
   select
-    revived.id, moment.at, 'retried', cast(:details as jsonb) || jsonb_build_object('request', cast(:request as text))
+    revived.id, moment.at, 'retried',
+    cast(:details as jsonb) || jsonb_build_object('request', cast(:request as text), 'startedAt', revived.started_at)
   from revived
   cross join moment
 ),

@@ -17,7 +17,7 @@ held as materialized (
   cross join moment
   cross join lateral (
     select
-      job_run.ctid as row_id, job_run.attempt,
+      job_run.ctid as row_id, job_run.attempt, job_run.started_at,
       \ir ../overruled.part.sql
     \ir ../leased-run.part.sql
     for update skip locked
@@ -63,7 +63,8 @@ event as (
   select
     job_id, at, 'postponed', attempt,
     jsonb_build_object(
-      'times', coalesce(times, 0) + 1, 'since', since, 'fence', fence, 'message', cast(error as jsonb) -> 'message'
+      'times', coalesce(times, 0) + 1, 'since', since, 'fence', fence, 'message', cast(error as jsonb) -> 'message',
+      'startedAt', started_at, 'dueAt', run_at
     ) || jsonb_strip_nulls(
       jsonb_build_object('type', cast(error as jsonb) -> 'type', 'cause', cast(error as jsonb) -> 'cause')
     )

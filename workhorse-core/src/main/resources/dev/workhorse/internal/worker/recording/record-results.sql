@@ -30,7 +30,7 @@ held as materialized (
   ) as given
   cross join lateral (
     select
-      job_run.ctid as row_id, job_run.attempt, job_run.run_at, job_run.cancel_request,
+      job_run.ctid as row_id, job_run.attempt, job_run.run_at, job_run.started_at, job_run.cancel_request,
       \ir ../overruled.part.sql
     \ir ../leased-run.part.sql
     for update skip locked
@@ -56,6 +56,7 @@ ending as (
 putting_back as (
   select
     held.row_id, held.ending as reason, held.attempts as attempt, held.attempt as claimed_attempt, held.error,
+    held.started_at,
     case
       when held.ending = 'released' then held.run_at
       else (select moment.at from moment) + held.delay_ms * interval '1 millisecond'
@@ -69,13 +70,15 @@ again as (
   where job_run.ctid = putting_back.row_id
   returning
     job_run.job_id, job_run.fence, job_run.watched, putting_back.reason, putting_back.error,
+    putting_back.started_at, putting_back.run_at,
     case when putting_back.reason = 'released' then putting_back.claimed_attempt else job_run.attempt end as attempt
 ),
 event as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)
   select
     again.job_id, (select moment.at from moment),
-    case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt, again.error
+    case when again.reason = 'released' then 'attempt-released' else 'attempt-failed' end, again.attempt,
+    coalesce(again.error, '{}') || jsonb_build_object('startedAt', again.started_at, 'dueAt', again.run_at)
   from again
 )
 select job_id, fence, state as ending, coalesce(next_id, failure_job_id) is not null as followed, watched from ended

@@ -28,8 +28,9 @@ released as (
   returning job_run.job_id, job_run.fence, putting_back.attempt, putting_back.cancel_request, putting_back.purge_request
 ),
 event as (
-  insert into workhorse.job_event (job_id, at, kind, attempt)
-  select released.job_id, (select moment.at from moment), 'attempt-released', released.attempt
+  insert into workhorse.job_event (job_id, at, kind, attempt, details)
+  select
+    released.job_id, (select moment.at from moment), 'attempt-released', released.attempt, '{"unbegun": true}'
   from released
   where released.cancel_request is null
 )

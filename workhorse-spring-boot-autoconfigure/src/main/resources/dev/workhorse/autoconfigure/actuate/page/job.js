@@ -21,6 +21,7 @@ import { Links, WorkflowLink, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
 import { SignalWait, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
+import { Waterfall } from './waterfall.js';
 
 const MASKED = '******';
 
@@ -39,6 +40,7 @@ export const View = ({ data: job }) => html`
   <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
   <${Links} job=${job} />
+  <${Waterfall} spans=${job.spans} capped=${job.spansCapped} />
   <div class="columns wide-first">
     <div>
       <${Children} parent=${job.id} ...${job.children} />

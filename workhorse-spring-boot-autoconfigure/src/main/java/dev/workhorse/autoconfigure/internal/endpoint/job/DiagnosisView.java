@@ -13,6 +13,7 @@ import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDiagnosis;
+import dev.workhorse.operations.JobSpan;
 import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,8 @@ final class DiagnosisView {
 			.with("holds", Holds.describe(diagnosis.holds(), values))
 			.with("failedAttempts",
 					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, values)).toList())
+			.with("spans", diagnosis.spans().items().stream().map(Span::of).toList())
+			.with("spansCapped", diagnosis.spans().capped())
 			.with("children", Children.of(diagnosis, jobs, values));
 	}
 
@@ -54,6 +57,16 @@ final class DiagnosisView {
 				.toList();
 			return new Failure(failure.attempt(), failure.at(), failure.node(), failure.cause(), log,
 					failure.droppedLines());
+		}
+
+	}
+
+	private record Span(String kind, @Nullable String name, @Nullable Integer attempt, Instant from, Instant until,
+			boolean open, @Nullable String ending, @Nullable UUID jobId) {
+
+		static Span of(JobSpan span) {
+			return new Span(span.kind(), span.name(), span.attempt(), span.from(), span.until(), span.isOpen(),
+					span.ending(), span.jobId());
 		}
 
 	}

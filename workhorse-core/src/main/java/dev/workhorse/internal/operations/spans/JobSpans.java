@@ -1,0 +1,90 @@
+package dev.workhorse.internal.operations.spans;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.JobSpan;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Reads the spans of a job, in two statements.
+ */
+public final class JobSpans {
+
+	private static final SqlStatement LIST_JOB_MOMENTS = SqlStatement.load(JobSpans.class, "list-job-moments.sql");
+
+	private static final SqlStatement LIST_STEP_TIMES = SqlStatement.load(JobSpans.class, "list-step-times.sql");
+
+	private static final int MAX_ROWS = Bounds.MAX_PAGE;
+
+	private static final int MAX_RELATED = 10_000;
+
+	private JobSpans() {
+	}
+
+	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId) {
+		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
+			.addValue("max_related", MAX_RELATED);
+		// Steps come first, so that the moments have the claim of each.
+		List<Span> steps = transaction.query(LIST_STEP_TIMES, values, JobSpans::step);
+		List<Moment> moments = transaction.query(LIST_JOB_MOMENTS, values, Moment::read);
+		if (moments.size() < 2) {
+			return new Excerpt<>(List.of(), false);
+		}
+		boolean capped = moments.stream().filter(Moment::counted).count() > MAX_ROWS;
+		NavigableSet<Instant> stored = steps.stream().map(Span::from).collect(Collectors.toCollection(TreeSet::new));
+		List<Span> phases = Phases.of(Moments.complete(moments), stored, capped);
+		List<JobSpan> spans = new ArrayList<>(phases);
+		spans.addAll(withStarts(steps, phases).subList(Math.max(0, steps.size() - MAX_ROWS), steps.size()));
+		spans.sort(Comparator.comparing(JobSpan::from));
+		return new Excerpt<>(spans, capped || steps.size() > MAX_ROWS);
+	}
+
+	private static Span step(ResultSet row, int index) throws SQLException {
+		Instant at = SqlValues.instant(row, "stored_at");
+		Instant until = SqlValues.instantOrNull(row, "until");
+		UUID child = row.getObject("child_id", UUID.class);
+		return new Span((child != null) ? "child" : "step", row.getString("name"), null, at,
+				(until != null && until.isAfter(at)) ? until : at, row.getBoolean("live"), row.getString("ending"),
+				child);
+	}
+
+	/**
+	 * Let each step begin with the previous one or with its claim, if it has a known one.
+	 */
+	private static List<Span> withStarts(List<Span> steps, List<Span> phases) {
+		NavigableMap<Instant, Span> runs = new TreeMap<>();
+		phases.stream().filter((span) -> span.kind().equals(Span.RUNNING)).forEach((run) -> runs.put(run.from(), run));
+		List<Span> started = new ArrayList<>();
+		Instant previous = Instant.MIN;
+		for (Span step : steps) {
+			Map.Entry<Instant, Span> run = runs.floorEntry(step.from());
+			Instant from = step.from();
+			if (step.jobId() == null && run != null && !from.isAfter(run.getValue().until())) {
+				from = (previous.isAfter(run.getKey())) ? previous : run.getKey();
+			}
+			started.add(new Span(step.kind(), step.name(), null, from, step.until(), step.isOpen(), step.ending(),
+					step.jobId()));
+			previous = step.from();
+		}
+		return started;
+	}
+
+}

@@ -1,0 +1,66 @@
+package dev.workhorse.internal.operations.spans;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+import dev.workhorse.internal.sql.SqlValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code list-job-moments.sql}.
+ *
+ * @param kind what happened
+ * @param at when
+ * @param attempt the attempt that it ended
+ * @param name the step that waits from here on
+ * @param startedAt when the claim that it ended began
+ * @param fencedAt the fence of that claim, as a time
+ * @param dueAt when the wait that follows ends
+ * @param open whether that wait has no end yet
+ * @param postponedSince when earlier postponements began, which this one has replaced
+ * @param counted whether the bound of the statement applies to it
+ */
+record Moment(String kind, Instant at, @Nullable Integer attempt, @Nullable String name, @Nullable Instant startedAt,
+		@Nullable Instant fencedAt, @Nullable Instant dueAt, boolean open, @Nullable Instant postponedSince,
+		boolean counted) {
+
+	static Moment read(ResultSet row, int index) throws SQLException {
+		Long fence = row.getObject("fence", Long.class);
+		return new Moment((row.getBoolean("unbegun")) ? "unbegun" : row.getString("kind"), SqlValues.instant(row, "at"),
+				row.getObject("attempt", Integer.class), row.getString("name"),
+				SqlValues.instantOrNull(row, "started_at"),
+				(fence != null) ? Instant.EPOCH.plus(fence, ChronoUnit.MICROS) : null,
+				SqlValues.instantOrNull(row, "due_at"), row.getBoolean("open"),
+				(row.getLong("times") > 1) ? SqlValues.instantOrNull(row, "since") : null, row.getBoolean("counted"));
+	}
+
+	boolean is(String kind) {
+		return this.kind.equals(kind);
+	}
+
+	/**
+	 * How the handler's call ended here, or {@code null} if none did.
+	 */
+	@Nullable String ending() {
+		return switch (this.kind) {
+			// The attempt is 0 if the job failed without one, as for a failed
+			// prerequisite.
+			case "attempt-failed" ->
+				(this.startedAt != null || (this.attempt != null && this.attempt > 0)) ? "failed" : null;
+			case "lease-expired" -> "lost";
+			case "attempt-released" -> "released";
+			case "postponed" -> "postponed";
+			case "sleep", "signal", "event", "children" -> "suspended";
+			case "succeeded", "failed", "cancelled", "superseded" -> (this.startedAt != null) ? this.kind : null;
+			default -> null;
+		};
+	}
+
+	Moment with(@Nullable Integer attempt, @Nullable Instant startedAt) {
+		return new Moment(this.kind, this.at, attempt, this.name, startedAt, this.fencedAt, this.dueAt, this.open,
+				this.postponedSince, this.counted);
+	}
+
+}

@@ -1,0 +1,235 @@
+package dev.workhorse.internal.operations.spans;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the life of a job into spans that follow each other. Each moment says what the
+ * job waits for next. From the end of that wait to the next claim, the job is queued. If
+ * either time is not stored, the span is unknown.
+ */
+final class Phases {
+
+	/** The waits that an operator's "run now" ends. */
+	private static final Set<String> TIMED = Set.of("scheduled", "backoff", "postponed", "sleep");
+
+	private final List<Span> spans = new ArrayList<>();
+
+	private final List<Wait> waits = new ArrayList<>();
+
+	private final List<Moment> moments;
+
+	private final NavigableSet<Instant> steps;
+
+	private final Moment accepted;
+
+	private Instant cursor;
+
+	private Phases(List<Moment> moments, NavigableSet<Instant> steps) {
+		this.moments = moments;
+		this.steps = steps;
+		this.accepted = moments.get(0);
+		this.cursor = this.accepted.at();
+	}
+
+	/**
+	 * Divide a job's life.
+	 * @param moments its acceptance first, and its outcome or present state last
+	 * @param steps when it stored steps
+	 * @param capped whether earlier moments are missing
+	 */
+	static List<Span> of(List<Moment> moments, NavigableSet<Instant> steps, boolean capped) {
+		Phases phases = new Phases(moments, steps);
+		phases.awaitRequest();
+		if (capped) {
+			phases.waits.add(0, new Wait(Span.UNKNOWN, null, null, false));
+		}
+		moments.stream().skip(1).filter((moment) -> !moment.is("prerequisites")).forEach(phases::reach);
+		return phases.spans;
+	}
+
+	/**
+	 * Wait for what the request has asked for.
+	 */
+	private void awaitRequest() {
+		this.waits.add(firstDelay());
+		Moment next = this.moments.get(1);
+		if (next.is("prerequisites")) {
+			this.waits.add(new Wait("prerequisites", null, next.dueAt(), next.open()));
+		}
+	}
+
+	private Wait firstDelay() {
+		return new Wait("scheduled", null, this.accepted.dueAt(), false);
+	}
+
+	private void reach(Moment moment) {
+		boolean present = moment.equals(this.moments.get(this.moments.size() - 1)) && moment.open();
+		if (present) {
+			adoptPresentState(moment);
+		}
+		if (moment.is("retried")) {
+			add("dead-letter", null, moment.at());
+		}
+		else if (moment.ending() != null || moment.is(Span.RUNNING)) {
+			run(moment);
+		}
+		else {
+			if (moment.is("rescheduled")) {
+				// It has overwritten the job's first due time.
+				this.waits.replaceAll((wait) -> (wait.equals(firstDelay())) ? wait.until(null) : wait);
+			}
+			add((passWaits(moment.at(), false)) ? queued(moment.at()) : Span.UNKNOWN, null, moment.at());
+		}
+		if (present) {
+			openLast();
+		}
+		planWaits(moment);
+	}
+
+	/**
+	 * The run of a live job knows when its last wait ends, also after an old node's
+	 * result.
+	 */
+	private void adoptPresentState(Moment now) {
+		Instant due = now.dueAt();
+		this.waits.replaceAll((wait) -> {
+			if (now.is("waiting")) {
+				return (wait.until() != null || TIMED.contains(wait.kind())) ? wait
+						: new Wait(wait.kind(), wait.name(), null, true);
+			}
+			boolean lacksEnd = wait.until() == null && !wait.kind().equals("prerequisites");
+			return (lacksEnd || wait.kind().equals("backoff")) ? wait.until(due) : wait;
+		});
+	}
+
+	private void run(Moment end) {
+		Instant start = end.startedAt();
+		boolean known = passWaits((start != null) ? start : end.at(), true);
+		if (start != null) {
+			Instant since = end.postponedSince();
+			if (since != null && !since.isBefore(this.cursor) && since.isBefore(start)) {
+				add(Span.UNKNOWN, null, since);
+				add("postponed", null, start);
+			}
+			add((known) ? queued(start) : Span.UNKNOWN, null, start);
+		}
+		Instant until = (end.at().isAfter(this.cursor)) ? end.at() : this.cursor;
+		this.spans.add(new Span((start != null) ? Span.RUNNING : Span.UNKNOWN, null, end.attempt(), this.cursor, until,
+				false, end.ending(), null));
+		this.cursor = until;
+	}
+
+	/**
+	 * Add the planned waits up to a time.
+	 * @param ran whether the job is known to have run by then
+	 * @return whether their end is known
+	 */
+	private boolean passWaits(Instant limit, boolean ran) {
+		for (Wait wait : this.waits) {
+			Instant until = wait.until();
+			boolean outlasts = wait.open() || (until != null && until.isAfter(limit));
+			// No job starts before it is due, so that time was changed later. Only a
+			// suspended job is claimed early, to fail at its deadline.
+			if (outlasts && (!ran || wait.isSuspension())) {
+				add(wait.kind(), wait.name(), limit);
+			}
+			else if (outlasts || until == null) {
+				return false;
+			}
+			else {
+				add(wait.kind(), wait.name(), until);
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Name the time from the cursor to a claim. It may hide runs that have left no row:
+	 * replaced postponements, and suspensions that a retry or an erasure has removed.
+	 */
+	private String queued(Instant until) {
+		Instant step = this.steps.higher(this.cursor);
+		boolean hidesRuns = this.accepted.is("accepted-and-erased") || (step != null && step.isBefore(until))
+				|| this.moments.stream().anyMatch((moment) -> mayHavePostponed(moment, until));
+		return (hidesRuns) ? Span.UNKNOWN : "queued";
+	}
+
+	// A step resets the time of the first postponement.
+	private boolean mayHavePostponed(Moment moment, Instant until) {
+		Instant since = moment.postponedSince();
+		return since != null && !until.isAfter(moment.at()) && (until.isAfter(since) || this.steps.floor(since) != null);
+	}
+
+	private void planWaits(Moment moment) {
+		switch (moment.kind()) {
+			case "unbegun" -> {
+			}
+			case "run-now" -> this.waits.removeIf((wait) -> TIMED.contains(wait.kind()));
+			case "rescheduled", "replaced" -> {
+				this.waits.removeIf((wait) -> TIMED.contains(wait.kind()));
+				this.waits.add(0, new Wait("scheduled", null, moment.dueAt(), false));
+			}
+			case "retried" -> {
+				this.waits.clear();
+				awaitRequest();
+			}
+			default -> {
+				this.waits.clear();
+				if (moment.is("attempt-failed")) {
+					this.waits.add(new Wait("backoff", null, moment.dueAt(), false));
+				}
+				else if (moment.is("postponed") || "suspended".equals(moment.ending())) {
+					this.waits.add(new Wait(moment.kind(), moment.name(), moment.dueAt(), moment.open()));
+				}
+			}
+		}
+	}
+
+	private void add(String kind, @Nullable String name, Instant until) {
+		if (!until.isAfter(this.cursor)) {
+			return;
+		}
+		Instant from = this.cursor;
+		Span last = (this.spans.isEmpty()) ? null : this.spans.get(this.spans.size() - 1);
+		if (last != null && last.kind().equals(kind) && last.ending() == null) {
+			from = last.from();
+			this.spans.remove(this.spans.size() - 1);
+		}
+		this.spans.add(new Span(kind, name, null, from, until, false, null, null));
+		this.cursor = until;
+	}
+
+	private void openLast() {
+		int last = this.spans.size() - 1;
+		if (last >= 0 && this.spans.get(last).ending() == null && !this.spans.get(last).kind().equals("dead-letter")) {
+			this.spans.set(last, this.spans.get(last).opened());
+		}
+	}
+
+	/**
+	 * Something that the job waits for.
+	 *
+	 * @param kind the kind of its span
+	 * @param name the step
+	 * @param until when it ends, if that is stored
+	 * @param open whether it has no end yet
+	 */
+	private record Wait(String kind, @Nullable String name, @Nullable Instant until, boolean open) {
+
+		Wait until(@Nullable Instant until) {
+			return new Wait(this.kind, this.name, until, false);
+		}
+
+		boolean isSuspension() {
+			return Set.of("sleep", "signal", "event", "children").contains(this.kind);
+		}
+
+	}
+
+}

@@ -1,0 +1,81 @@
+package dev.workhorse.operations;
+
+import java.time.Instant;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stretch of time in the life of a job, see {@link JobDiagnosis#spans()}.
+ */
+public sealed interface JobSpan permits Internal.Span {
+
+	/**
+	 * Return what the job did. These kinds follow each other without a gap:
+	 * <ul>
+	 * <li>{@code scheduled}, {@code prerequisites}, {@code backoff} and
+	 * {@code postponed}: it was not due yet
+	 * <li>{@code queued}: it was due, and waited for a worker, a limit, a pause or an
+	 * earlier job of its key
+	 * <li>{@code running}: from a claim until its result was stored
+	 * <li>{@code sleep}, {@code signal}, {@code event} and {@code children}: its handler
+	 * waited
+	 * <li>{@code dead-letter}: it had failed permanently, until an operator retried it
+	 * <li>{@code unknown}: nothing stored says how it divided this time
+	 * </ul>
+	 * Two kinds overlap with them. A {@code step} ends when it was stored, and begins with
+	 * the previous step or its attempt; it has no length if that is unknown. A
+	 * {@code child} lasts from its acceptance to its end; it has no length once it is
+	 * removed.
+	 * @return the kind; later releases may add others
+	 */
+	String kind();
+
+	/**
+	 * Return the name of the step or child.
+	 * @return the name, or {@code null} if the span belongs to none, or to several
+	 */
+	@Nullable String name();
+
+	/**
+	 * Return the attempt that ran.
+	 * @return its number, or {@code null} if none did or its number is unknown
+	 */
+	@Nullable Integer attempt();
+
+	/**
+	 * Return when the span began.
+	 * @return the time
+	 */
+	Instant from();
+
+	/**
+	 * Return when the span ended.
+	 * @return the time, which is that of the read while the span {@linkplain #isOpen() is
+	 * open}
+	 */
+	Instant until();
+
+	/**
+	 * Return whether the span still lasts.
+	 * @return whether it has not ended
+	 */
+	boolean isOpen();
+
+	/**
+	 * Return how the attempt or child ended: {@code succeeded}, {@code failed},
+	 * {@code cancelled}, {@code superseded}, {@code postponed}, {@code suspended},
+	 * {@code released}, {@code lost}, or {@code removed} for a child that is no longer
+	 * stored. An {@code unknown} span has an ending if an attempt whose start is not
+	 * stored ended it.
+	 * @return the ending, or {@code null} if there is none; later releases may add others
+	 */
+	@Nullable String ending();
+
+	/**
+	 * Return the child.
+	 * @return its id, or {@code null} for other kinds
+	 */
+	@Nullable UUID jobId();
+
+}

@@ -1,0 +1,20 @@
+-- Lists when the latest :max_rows steps of a job were stored, oldest first, and how and when its children among them
+-- ended. A live child has the present time.
+-- Locks: none.
+-- Indexes: checkpoint_pk, job_outcome_pk, job_run_pk.
+select
+  latest.name, latest.stored_at, latest.child_id, run.live,
+  case when run.live is null and latest.child_id is not null then coalesce(outcome.state, 'removed') end as ending,
+  case when run.live then (select workhorse.clock()) else outcome.finished_at end as until
+from (
+  select name, stored_at, seq, child_id
+  from workhorse.checkpoint
+  where job_id = :id
+  order by stored_at desc, seq desc
+  limit :max_rows
+) as latest
+left join lateral (
+  select state, finished_at from workhorse.job_outcome where job_id = latest.child_id limit 1
+) as outcome on true
+left join lateral (select true as live from workhorse.job_run where job_id = latest.child_id limit 1) as run on true
+order by latest.stored_at, latest.seq
