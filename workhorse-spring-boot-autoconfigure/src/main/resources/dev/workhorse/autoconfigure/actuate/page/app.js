@@ -1,9 +1,10 @@
 // Shows the view that the address names, and keeps it up to date.
 
-import { html, render, useEffect, useRef, useState } from './preact.js';
+import { html, render, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { get } from './api.js';
 import { resumeBulkAction } from './bulk.js';
 import { currentRoute, link, showAddress } from './route.js';
+import { keepFocus } from './focus.js';
 import { number, time } from './format.js';
 import { Question } from './question.js';
 import { refreshes } from './refresh.js';
@@ -99,7 +100,8 @@ function App() {
   const place = shown && `${shown.route.view}/${shown.route.name}`;
   const failed = useFailedCount(shown, place);
   const before = useRef();
-  useEffect(() => {
+  // At once, so that a new view takes the focus before keepFocus looks for a neighbour.
+  useLayoutEffect(() => {
     if (before.current) {
       main.current.focus();
       scrollTo(0, 0);
@@ -144,4 +146,5 @@ function Header({ view, at, failed, paused, setPaused }) {
 }
 
 render(html`<${App} />`, document.body);
+keepFocus();
 resumeBulkAction();

@@ -1,0 +1,169 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Queue;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the keyboard's focus survives dialogs and updates.
+ */
+@Tag(Kind.BROWSER)
+class FocusPageIntegrationTests {
+
+	private static final Audit AUDIT = new Audit("ada", "test");
+
+	@RegisterExtension
+	static final PageFixture page = new PageFixture(Shop.class);
+
+	private final Jobs jobs = page.bean(Jobs.class);
+
+	private final Queue queue = page.bean(Queue.class);
+
+	private Browser browser;
+
+	// A tab without a window gets no focus events otherwise.
+	@BeforeEach
+	void focusTheTab() throws Exception {
+		Browser.shared().call("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
+	}
+
+	@AfterEach
+	void resume() {
+		this.jobs.pauses().forEach((pause) -> this.jobs.resume(pause.queue()));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Pause…", "Change limits", "Remove waiting jobs…" })
+	void escapeAndGoBackReturnToTheButton(String button) throws Exception {
+		this.browser = page.open("queue/default");
+		open(button);
+		press("Escape", 27);
+		awaitFocus(button);
+		open(button);
+		this.browser.run("document.querySelector('dialog .buttons [type=button]').click()");
+		awaitFocus(button);
+	}
+
+	@Test
+	void buttonThatItsActionRemovesHandsOverToItsNeighbour() throws Exception {
+		this.browser = page.open("queue/default");
+		open("Pause…");
+		page.confirm("Pause");
+		awaitFocus("Resume…");
+	}
+
+	@Test
+	void buttonThatDisappearsBehindItsDialogHandsOver() throws Exception {
+		this.jobs.pause("default", AUDIT);
+		this.browser = page.open("queue/default");
+		open("Resume…");
+		this.jobs.resume("default");
+		update();
+		this.browser.awaitText("Pause…");
+		press("Escape", 27);
+		awaitFocus("Pause…");
+	}
+
+	@Test
+	void focusStaysInARunningDialogAndThenGoesToTheNextRow() throws Exception {
+		for (String type : List.of("first", "second")) {
+			UUID job = this.queue.enqueue(type, 1);
+			Polling.await("a dead letter").until(() -> this.jobs.find(job).orElseThrow().state() == JobState.FAILED);
+		}
+		this.browser = page.open("failed");
+		open("Dismiss…");
+		this.browser.fill("Your name", "ada");
+		this.browser.fill("Reason", "ticket 4711");
+		press("Enter", 13);
+		this.browser.awaitText("1 job dismissed.");
+		awaitFocus("Close");
+		press("Enter", 13);
+		Polling.await("one row")
+			.until(() -> this.browser.run("document.querySelectorAll('td.buttons').length").asInt() == 1);
+		awaitFocus("Dismiss…");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a", "b" })
+	void updateThatReordersTheIssuesKeepsTheFocus(String focused) throws Exception {
+		this.jobs.pause("a", AUDIT);
+		this.jobs.pause("b", AUDIT);
+		this.browser = page.open("");
+		this.browser.awaitText("a is paused");
+		this.browser.run("""
+				[...document.querySelectorAll('.concerns li')].find((issue) => issue.innerText.startsWith('%s is'))
+				  .querySelector('button').focus()""".formatted(focused));
+		UUID job = this.queue.enqueue("first", 1, EnqueueOptions.defaults().queue("b"));
+		update();
+		assertThat(this.browser.awaitText("– 1 ready")).containsSubsequence("b is paused", "a is paused");
+		this.jobs.cancel(job, AUDIT);
+		assertThat(this.browser.run("document.activeElement.closest('li')?.innerText").asText())
+			.startsWith(focused + " is paused");
+	}
+
+	private void open(String button) throws Exception {
+		this.browser.awaitText(button);
+		this.browser
+			.run("[...document.querySelectorAll('button')].find(({ innerText }) => innerText.startsWith('%s')).focus()"
+				.formatted(button));
+		press("Enter", 13);
+		Polling.await("a dialog")
+			.until(() -> this.browser.run("Boolean(document.activeElement.closest('dialog[open]'))").asBoolean());
+	}
+
+	private void press(String key, int code) throws Exception {
+		for (String type : List.of("keyDown", "keyUp")) {
+			this.browser.call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code,
+					"text", (key.equals("Enter") && type.equals("keyDown")) ? "\r" : ""));
+		}
+	}
+
+	private void update() throws Exception {
+		this.browser.run("dispatchEvent(new Event('popstate'))");
+	}
+
+	private void awaitFocus(String button) {
+		Polling.await("the focus on " + button)
+			.until(() -> this.browser.run("document.activeElement.closest('button')?.innerText").asText(),
+					(text) -> text.startsWith(button));
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	static class Shop {
+
+		@JobHandler("first")
+		void first(int number) {
+			throw new PermanentFailureException("No such customer");
+		}
+
+		@JobHandler("second")
+		void second(int number) {
+			throw new PermanentFailureException("No such product");
+		}
+
+	}
+
+}
