@@ -87,8 +87,20 @@ class LinksPageIntegrationTests {
 		assertThat(meters.get("workhorse.dependents").tags("type", "report", "outcome", "failed").counter().count())
 			.isOne();
 		assertThat(meters.get("workhorse.dead.letters").tag("type", "report").counter().count()).isOne();
-		Browser browser = page.open("failed?type=report");
-		assertThat(browser.awaitText("Run 1 again…")).containsSubsequence("Dismiss…", "Run 1 again…");
+		Browser browser = page.open("failed");
+		browser.awaitText("prerequisite-failed");
+		page.inspect("failed-buttons");
+		for (int width : List.of(1280, 700, 390)) {
+			browser.look(width, 900, false);
+			List<String> rows = browser.run("""
+					[...document.querySelectorAll('td.buttons')].map((cell) => [...cell.querySelectorAll('button')]
+					  .map((button) => button.innerText.split(/[ …]/)[0] + ' at ' + button.getBoundingClientRect().left))
+					  .join('\\n')""").asText().lines().toList();
+			assertThat(rows).hasSizeGreaterThan(1).containsOnly(rows.get(0));
+			assertThat(rows.get(0)).containsSubsequence("Run", "Start", "Dismiss");
+		}
+		page.open("failed?type=report").awaitText("1 job");
+		Polling.await("one group").until(() -> browser.run("document.querySelectorAll('td.buttons').length").asInt() == 1);
 		browser.click("Run 1 again…");
 		browser.awaitText("Run the prerequisite again");
 		browser.click("Go back");

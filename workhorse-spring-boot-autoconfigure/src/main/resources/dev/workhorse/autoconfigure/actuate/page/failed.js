@@ -19,14 +19,12 @@ export async function load({ filter }) {
 }
 
 /** @param {{ jobs: number, filter: import('./search.js').Criteria, deadLetters?: boolean }} props */
-function Choices({ jobs, ...props }) {
-  const retry = (/** @type {boolean} */ primary) => jobs > 0 && html`<${RunAllAgain} primary=${primary} jobs=${jobs} ...${props} />`;
-  const redrive = html`<${BulkButton} action="redrive" ...${props} />`;
-  const dismiss = html`<${BulkButton} action="dismiss" ...${props} />`;
-  return failedWithPrerequisite(props.filter)
-    ? html`${dismiss} ${retry(false)} ${redrive}`
-    : html`${retry(true)} ${redrive} ${dismiss}`;
-}
+const Choices = ({ jobs, ...props }) => mayAct && html`
+  <span class="choices">
+    <span>${jobs > 0 && html`<${RunAllAgain} primary=${!failedWithPrerequisite(props.filter)} jobs=${jobs} ...${props} />`}</span>
+    <${BulkButton} action="redrive" ...${props} />
+    <${BulkButton} action="dismiss" ...${props} />
+  </span>`;
 
 const groupColumns = (filter) => [
   { name: 'jobs', kind: 'number', cell: ({ jobs }) => number(jobs) },
