@@ -23,8 +23,8 @@ public sealed interface JobSpan permits Internal.Span {
 	 * <li>{@code dead-letter}: it had failed permanently, until an operator retried it
 	 * <li>{@code unknown}: nothing stored says how it divided this time
 	 * </ul>
-	 * Two kinds overlap with them. A {@code step} ends when it was stored, and begins with
-	 * the previous step or its attempt; it has no length if that is unknown. A
+	 * Two kinds overlap with them. A {@code step} ends when it was stored, and begins
+	 * with the previous step or its attempt; it has no length if that is unknown. A
 	 * {@code child} lasts from its acceptance to its end; it has no length once it is
 	 * removed.
 	 * @return the kind; later releases may add others

@@ -55,8 +55,8 @@ public interface QueuePause {
 	@Nullable Instant nextProbeAt();
 
 	/**
-	 * Return the last error in the queue: that of the job that asked for the pause or of a
-	 * probe, or else that of a job that is retrying or failed around the start of the
+	 * Return the last error in the queue: that of the job that asked for the pause or of
+	 * a probe, or else that of a job that is retrying or failed around the start of the
 	 * pause. Only {@link Jobs#pauses()} reads it; the pause of an {@link Issue} has none.
 	 * @return the error, or {@code null} if no such job is stored
 	 */

@@ -92,15 +92,20 @@ class LinksPageIntegrationTests {
 		page.inspect("failed-buttons");
 		for (int width : List.of(1280, 700, 390)) {
 			browser.look(width, 900, false);
-			List<String> rows = browser.run("""
-					[...document.querySelectorAll('td.buttons')].map((cell) => [...cell.querySelectorAll('button')]
-					  .map((button) => button.innerText.split(/[ …]/)[0] + ' at ' + button.getBoundingClientRect().left))
-					  .join('\\n')""").asText().lines().toList();
+			List<String> rows = browser
+				.run("""
+						[...document.querySelectorAll('td.buttons')].map((cell) => [...cell.querySelectorAll('button')]
+						  .map((button) => button.innerText.split(/[ …]/)[0] + ' at ' + button.getBoundingClientRect().left))
+						  .join('\\n')""")
+				.asText()
+				.lines()
+				.toList();
 			assertThat(rows).hasSizeGreaterThan(1).containsOnly(rows.get(0));
 			assertThat(rows.get(0)).containsSubsequence("Run", "Start", "Dismiss");
 		}
 		page.open("failed?type=report").awaitText("1 job");
-		Polling.await("one group").until(() -> browser.run("document.querySelectorAll('td.buttons').length").asInt() == 1);
+		Polling.await("one group")
+			.until(() -> browser.run("document.querySelectorAll('td.buttons').length").asInt() == 1);
 		browser.click("Run 1 again…");
 		browser.awaitText("Run the prerequisite again");
 		browser.click("Go back");

@@ -40,7 +40,8 @@ class OutagePageIntegrationTests {
 
 	@RegisterExtension
 	static final PageFixture page = new PageFixture(Mailer.class, "workhorse.worker.queues.mail.pause-after-failures=2",
-			"workhorse.worker.queues.sms.concurrency=1", "workhorse.worker.queues.tax.pause-after-failures=1", "workhorse.metrics.interval=1s");
+			"workhorse.worker.queues.sms.concurrency=1", "workhorse.worker.queues.tax.pause-after-failures=1",
+			"workhorse.metrics.interval=1s");
 
 	private final Jobs jobs = page.bean(Jobs.class);
 
@@ -116,7 +117,8 @@ class OutagePageIntegrationTests {
 			.doesNotContain("No route");
 
 		Audit audit = new Audit("ada", "request 17");
-		this.jobs.completeBulk(this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all().among(List.of(first, probe))).id(), audit);
+		this.jobs.completeBulk(
+				this.jobs.prepareBulk(BulkAction.erase(), JobSearch.all().among(List.of(first, probe))).id(), audit);
 		assertThat(page.open("").awaitText("tax is paused")).doesNotContain("No route", "View fail");
 		this.jobs.pause("tax", audit);
 		UUID held = this.queue.enqueue("tax.report", 3, options);

@@ -42,7 +42,9 @@ class TimePageIntegrationTests {
 	@Test
 	void whereDidThisJobSpendItsTime() throws Exception {
 		UUID job = this.queue.enqueue("order.fulfil", 7,
-				EnqueueOptions.defaults().delay(Duration.ofMillis(200)).retryPolicy(RetryPolicy.fixed(Duration.ofMillis(300))));
+				EnqueueOptions.defaults()
+					.delay(Duration.ofMillis(200))
+					.retryPolicy(RetryPolicy.fixed(Duration.ofMillis(300))));
 		Polling.await("the wait for approval")
 			.until(() -> this.jobs.steps(job).stream().anyMatch((step) -> step.kind().equals("signal")));
 		Browser browser = page.open("");
@@ -65,8 +67,10 @@ class TimePageIntegrationTests {
 	@Test
 	void millisecondsOfWorkStayVisibleAfterDaysOfWaiting() throws Exception {
 		UUID job = finished();
-		this.jdbc.update("""
-				update workhorse.job_outcome set started_at = finished_at - interval '5 milliseconds' where job_id = ?""", job);
+		this.jdbc
+			.update("""
+					update workhorse.job_outcome set started_at = finished_at - interval '5 milliseconds' where job_id = ?""",
+					job);
 		accept(job, "3 days");
 		Browser browser = page.open("job/" + job);
 		browser.awaitText("Of 3 d, it spent 3 d waiting for its turn and 5 ms running.");
@@ -79,7 +83,8 @@ class TimePageIntegrationTests {
 	@Test
 	void thousandStepsFoldAroundTheSlowOne() throws Exception {
 		UUID job = finished();
-		this.jdbc.update("update workhorse.job_outcome set started_at = finished_at - interval '30 seconds' where job_id = ?",
+		this.jdbc.update(
+				"update workhorse.job_outcome set started_at = finished_at - interval '30 seconds' where job_id = ?",
 				job);
 		this.jdbc.update("""
 				insert into workhorse.checkpoint (job_id, name, seq, value, stored_at)
@@ -100,13 +105,15 @@ class TimePageIntegrationTests {
 	void hundredAttemptsFoldAndThoseOfAnOldNodeSayWhatIsMissing() throws Exception {
 		UUID job = finished();
 		this.jdbc.update("update workhorse.job_outcome set attempt = 100 where job_id = ?", job);
-		this.jdbc.update("""
-				insert into workhorse.job_event (job_id, at, kind, attempt, details)
-				select job_id, at, 'attempt-failed', n, '{"type": "java.io.IOException"}' || case when n <= 2 then '{}'
-				  else jsonb_build_object('startedAt', at - interval '2 seconds', 'dueAt', at + interval '57 seconds') end
-				from workhorse.job_outcome, generate_series(1, 99) as n,
-				  lateral (select started_at - (100 - n) * interval '1 minute' as at) as failure
-				where job_id = ?""", job);
+		this.jdbc.update(
+				"""
+						insert into workhorse.job_event (job_id, at, kind, attempt, details)
+						select job_id, at, 'attempt-failed', n, '{"type": "java.io.IOException"}' || case when n <= 2 then '{}'
+						  else jsonb_build_object('startedAt', at - interval '2 seconds', 'dueAt', at + interval '57 seconds') end
+						from workhorse.job_outcome, generate_series(1, 99) as n,
+						  lateral (select started_at - (100 - n) * interval '1 minute' as at) as failure
+						where job_id = ?""",
+				job);
 		accept(job, "100 minutes");
 		Browser browser = page.open("job/" + job);
 		browser.awaitText("It is not recorded how it spent 3 min.");
@@ -128,7 +135,8 @@ class TimePageIntegrationTests {
 	}
 
 	private static List<String> rows(Browser browser) throws Exception {
-		return browser.run("[...document.querySelectorAll('.waterfall .name')].map((name) => name.innerText).join('\\n')")
+		return browser
+			.run("[...document.querySelectorAll('.waterfall .name')].map((name) => name.innerText).join('\\n')")
 			.asText()
 			.lines()
 			.toList();

@@ -67,7 +67,8 @@ final class Diagnoses {
 		return new Diagnosis(location.node(), this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()),
 				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
 				children.stream().mapToLong(Child::retrying).max().orElse(0), new Excerpt<>(shown, !fewChildren),
-				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren), JobSpans.read(this.transaction, jobId));
+				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren),
+				JobSpans.read(this.transaction, jobId));
 	}
 
 	private List<Child> children(UUID jobId) {

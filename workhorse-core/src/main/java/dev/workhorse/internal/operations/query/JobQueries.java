@@ -181,7 +181,8 @@ public abstract class JobQueries implements Jobs {
 
 	@Override
 	public List<PausedQueue> pausedQueues() {
-		return new Pauses(this.transaction).withoutErrors().stream()
+		return new Pauses(this.transaction).withoutErrors()
+			.stream()
 			.map((pause) -> new PausedQueue(pause.queue(), pause.pausedAt(), pause.by(), pause.reason()))
 			.toList();
 	}

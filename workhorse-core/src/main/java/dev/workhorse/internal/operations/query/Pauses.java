@@ -52,7 +52,7 @@ public final class Pauses {
 					SqlArrays.of("text", pauses, StoredPause::queue))
 				.addValue("max_scanned", Listed.MAX_SCANNED)
 				.addValue("max_pauses", Listed.MAX_SCANNED / MAX_LETTERS)
-.addValue("max_letters", MAX_LETTERS);
+				.addValue("max_letters", MAX_LETTERS);
 			this.transaction.query(FIND_PAUSE_ERRORS, values, StoredError::read)
 				.forEach((error) -> errors.put(error.queue(), error));
 		}
@@ -63,8 +63,8 @@ public final class Pauses {
 		return this.transaction.query(LIST_PAUSED_QUEUES, new MapSqlParameterSource(), StoredPause::read);
 	}
 
-	private record StoredError(String queue, UUID jobId, String type, boolean isDeadLetter, Instant at, String errorType,
-			@Nullable String cause, @Nullable String errorMessage) implements Internal.LastError {
+	private record StoredError(String queue, UUID jobId, String type, boolean isDeadLetter, Instant at,
+			String errorType, @Nullable String cause, @Nullable String errorMessage) implements Internal.LastError {
 
 		static StoredError read(ResultSet row, int index) throws SQLException {
 			return new StoredError(row.getString("queue"), row.getObject("job_id", UUID.class), row.getString("type"),

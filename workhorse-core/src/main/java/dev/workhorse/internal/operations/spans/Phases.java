@@ -163,7 +163,8 @@ final class Phases {
 	// A step resets the time of the first postponement.
 	private boolean mayHavePostponed(Moment moment, Instant until) {
 		Instant since = moment.postponedSince();
-		return since != null && !until.isAfter(moment.at()) && (until.isAfter(since) || this.steps.floor(since) != null);
+		return since != null && !until.isAfter(moment.at())
+				&& (until.isAfter(since) || this.steps.floor(since) != null);
 	}
 
 	private void planWaits(Moment moment) {

@@ -118,11 +118,12 @@ class PauseErrorsIntegrationTests extends AbstractStoreTests {
 	}
 
 	private void openBreaker() {
-		database.jdbc().update("""
-				insert into workhorse.queue_control (
-				  queue, paused_at, paused_by, reason, source, until, breaker_reason, probe_at
-				)
-				select 'default', at, 'breaker', 'failures', 'breaker', at, 'failures', at from workhorse.clock() as at""");
+		database.jdbc()
+			.update("""
+					insert into workhorse.queue_control (
+					  queue, paused_at, paused_by, reason, source, until, breaker_reason, probe_at
+					)
+					select 'default', at, 'breaker', 'failures', 'breaker', at, 'failures', at from workhorse.clock() as at""");
 	}
 
 	private QueueError lastError() {
@@ -130,11 +131,7 @@ class PauseErrorsIntegrationTests extends AbstractStoreTests {
 	}
 
 	private List<UUID> retrying() {
-		return this.jobs.search(JobSearch.all().retrying(), null, 10)
-			.hits()
-			.stream()
-			.map((hit) -> hit.id())
-			.toList();
+		return this.jobs.search(JobSearch.all().retrying(), null, 10).hits().stream().map((hit) -> hit.id()).toList();
 	}
 
 }

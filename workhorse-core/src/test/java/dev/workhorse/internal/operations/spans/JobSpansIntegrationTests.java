@@ -81,7 +81,8 @@ class JobSpansIntegrationTests extends AbstractStoreTests {
 		assertThat(spans(parent))
 			.isEqualTo("running 1 suspended, children child 1h1m, child child succeeded 1h1m, running 1 succeeded");
 		remove(child(parent));
-		assertThat(spans(parent)).isEqualTo("running 1 suspended, unknown 1h1m, child child removed, running 1 succeeded");
+		assertThat(spans(parent))
+			.isEqualTo("running 1 suspended, unknown 1h1m, child child removed, running 1 succeeded");
 	}
 
 	@Test
@@ -178,17 +179,20 @@ class JobSpansIntegrationTests extends AbstractStoreTests {
 		database.clock().advance(MINUTE);
 		assertThat(spans(job)).isEqualTo("unknown 1 failed 2s, unknown 2 failed 1h2s, backoff 1m…");
 		advanceAndRun(HOUR);
-		assertThat(spans(job)).isEqualTo("unknown 1 failed 2s, unknown 2 failed 1h2s, unknown 1h1m, running 3 failed 2s");
+		assertThat(spans(job))
+			.isEqualTo("unknown 1 failed 2s, unknown 2 failed 1h2s, unknown 1h1m, running 3 failed 2s");
 	}
 
 	@Test
 	void longHistoryIsCutAndSaysSo() {
 		UUID job = enqueue("work", NOW);
-		database.jdbc().update("""
-				insert into workhorse.job_event (job_id, at, kind, attempt, details)
-				select ?, at, 'attempt-failed', n, jsonb_build_object('startedAt', at - interval '1 second', 'dueAt', at)
-				from generate_series(1, 1100) as n, lateral (select workhorse.clock() + n * interval '1 minute' as at) as t
-				""", job);
+		database.jdbc()
+			.update("""
+					insert into workhorse.job_event (job_id, at, kind, attempt, details)
+					select ?, at, 'attempt-failed', n, jsonb_build_object('startedAt', at - interval '1 second', 'dueAt', at)
+					from generate_series(1, 1100) as n, lateral (select workhorse.clock() + n * interval '1 minute' as at) as t
+					""",
+					job);
 		database.clock().advance(DAY);
 		Excerpt<JobSpan> spans = this.jobs.diagnose(job).orElseThrow().spans();
 		assertThat(spans.capped()).isTrue();

@@ -19,7 +19,13 @@ public final class SpanText {
 	}
 
 	public static String of(Jobs jobs, UUID job) {
-		return jobs.diagnose(job).orElseThrow().spans().items().stream().map(SpanText::of).collect(Collectors.joining(", "));
+		return jobs.diagnose(job)
+			.orElseThrow()
+			.spans()
+			.items()
+			.stream()
+			.map(SpanText::of)
+			.collect(Collectors.joining(", "));
 	}
 
 	static String of(JobSpan span) {

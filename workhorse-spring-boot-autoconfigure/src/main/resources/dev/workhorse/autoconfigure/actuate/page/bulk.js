@@ -56,7 +56,7 @@ export const ACTIONS = {
   },
   erase: {
     label: 'Erase data…', command: 'Erase #', result: '# erased.', states: [], danger: true,
-    text: 'Deletes payloads, results, steps, errors, logs and tags, and cancels unfinished jobs. '
+    text: 'Deletes payloads, results, steps, signals, errors, logs and tags, and cancels unfinished jobs, even running ones. '
       + 'Ids, types, states and times stay. A request under a key that is still held creates nothing.',
   },
 };
@@ -67,7 +67,10 @@ const HOUR = 3600000;
 const RUNNING = `bulk-action/${location.pathname}/${store ?? ''}`;
 
 /** @typedef {{ action: string, criteria: Criteria, deadLetters?: boolean }} Request Set `deadLetters` for a filter of Failed. */
-/** @typedef {{ count: Count, audit: Record<string, string>, removed?: string[] }} Running `removed` names the recurring jobs of an erasure. */
+/**
+ * @typedef {{ count: Count, audit: Record<string, string>, removed?: string[], counted?: Count }} Running
+ *   `removed` names the recurring jobs of an erasure, and `counted` has its keys.
+ */
 
 /**
  * Whether a filter selects jobs that failed only because a prerequisite did. The name of an error goes on with its cause.
@@ -101,7 +104,7 @@ function countJobs({ action, criteria, deadLetters }, runAt) {
  */
 function useBulkAction(request, running) {
   const [state, setState] = useState(running ?? {});
-  const life = useRef({ id: running?.count.id, removed: running?.removed ?? [] }).current;
+  const life = useRef({ id: running?.count.id, removed: running?.removed ?? [], counted: running?.counted }).current;
   const discard = () => life.id && post(`bulk-actions/${life.id}`, { action: 'discard' }).catch(() => { /* It expires anyway. */ });
   useEffect(() => () => {
     life.closed = true;
@@ -141,7 +144,7 @@ function useBulkAction(request, running) {
     try {
       while (!count.done && !life.stopped && !life.closed) {
         setState({ count, audit, busy: true });
-        sessionStorage.setItem(RUNNING, JSON.stringify({ request, running: { count, audit, removed: life.removed } }));
+        sessionStorage.setItem(RUNNING, JSON.stringify({ request, running: { count, audit, removed: life.removed, counted: life.counted } }));
         count = await post(`bulk-actions/${count.id}`, { action: 'proceed', ...audit });
       }
       let aftermath;
@@ -205,7 +208,7 @@ function BulkDialog({ request, running, close, onDone }) {
       </h2>
       <${Scope} criteria=${criteria} />
       ${audit ? html`<${Outcome} count=${count} result=${result} busy=${busy} />` : html`<p>${onlySchedules ? 'No job has this data yet.' : text}</p>`}
-      ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${counted} audit=${audit} />`}
+      ${erases && html`<${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${counted} audit=${audit} busy=${busy} />`}
       ${erases && count && !asks && !audit && html`<${Lookalikes} count=${count} />`}
       ${count?.ineligible > 0 && !audit && html`
         <p class="warning">This leaves out ${many(count.ineligible, 'matching job')} that the action does not apply to.</p>`}

@@ -30,8 +30,8 @@ const OVERLAPPING = ['failed-again', 'failure-handled', 'unfinished', 'key-held'
 /** @param {Consequence} consequence */
 const named = ({ jobs, types }) => html`<code>${types.join(', ')}</code>${types.length === MAX_TYPES && jobs > MAX_TYPES && ' and perhaps others'}`;
 
-/** @param {{ items?: Consequence[] }} props */
-export const Consequences = ({ items = [] }) => items.map((item) => html`
+/** Keys come last, because their list follows. @param {{ items?: Consequence[] }} props */
+export const Consequences = ({ items = [] }) => [...items].sort((one, other) => Number(one.kind === 'key-held') - Number(other.kind === 'key-held')).map((item) => html`
   <p class="warning" key=${item.kind}>${SENTENCES[item.kind](many(item.jobs, OVERLAPPING.includes(item.kind) ? 'job' : 'other job'), named(item))}</p>`);
 
 /**

@@ -45,8 +45,8 @@ export function AuditFields({ focus }) {
   const reason = useRef();
   useLayoutEffect(() => {
     if (focus) {
-      // Only an empty field, so that a stray Enter cannot confirm the action.
-      reason.current.form.querySelector('input:invalid')?.focus();
+      // Only an empty field, so that a stray Enter cannot confirm the action. A long dialog is read from its top.
+      reason.current.form.querySelector('input:invalid')?.focus({ preventScroll: true });
     }
   }, []);
   return html`

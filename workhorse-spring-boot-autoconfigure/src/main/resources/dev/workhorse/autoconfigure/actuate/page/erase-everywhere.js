@@ -137,7 +137,7 @@ function StorePart({ part, criteria, audit, busy, toggle }) {
       ${!leftOut && (audit && hasWork(part)
         ? html`<${Outcome} count=${progress} result=${ACTIONS.erase.result} busy=${busy && !aftermath && !error} />`
         : html`<${Consequences} items=${count.consequences} /><${ErasureDetails} count=${count} criteria=${criteria} />`)}
-      <${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${count} audit=${audit} />
+      <${ErasureResult} removed=${removed} aftermath=${aftermath} counted=${hasWork(part) && !leftOut ? count : undefined} audit=${audit} busy=${busy} />
       <${Failure} error=${error} />
     </section>`;
 }

@@ -1,7 +1,7 @@
 // Lists the keys that erased jobs go on holding, and frees them after the erasure.
 
 import { html, useState } from './preact.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
 import { Failure } from './dialog.js';
 import { Time } from './parts.js';
 import { jobAddress } from './route.js';
@@ -9,10 +9,24 @@ import { jobAddress } from './route.js';
 /** @typedef {{ jobId: string, type: string, mode: string, preview: string, until?: string }} HeldKey */
 /** @typedef {{ heldKeys: HeldKey[], heldKeysCapped: boolean, store?: string }} KeyCount */
 
+/**
+ * A job that was skipped, or not reached before a stop, still needs its key.
+ * @param {string} jobId
+ * @param {Record<string, string>} audit
+ * @param {string} [store]
+ */
+async function release(jobId, audit, store) {
+  const { erasure } = await get(`diagnoses/${jobId}`, { store });
+  if (!erasure) {
+    throw Object.assign(new Error('Its job was not erased, so this key drops no other requests than before.'), { status: 409 });
+  }
+  await post(`jobs/${jobId}`, { action: 'release-key', ...audit }, store);
+}
+
 /** @param {{ held: HeldKey, audit: Record<string, string>, store?: string }} props */
 function FreeButton({ held: { jobId, type, preview }, audit, store }) {
   const [{ freed, error }, setState] = useState({});
-  const free = () => !freed && post(`jobs/${jobId}`, { action: 'release-key', ...audit }, store)
+  const free = () => !freed && release(jobId, audit, store)
     .then(() => setState({ freed: true }), (refusal) => setState({ error: refusal }));
   const label = freed ? 'Released' : 'Release';
   return html`
@@ -21,7 +35,7 @@ function FreeButton({ held: { jobId, type, preview }, audit, store }) {
 }
 
 /**
- * Set `audit` once the jobs are erased. A key that was freed earlier would let a repeat store the data again.
+ * Set `audit` once the erasure has ended or stopped. A key that was freed earlier would let a repeat store the data again.
  * @param {{ count: KeyCount, audit?: Record<string, string> }} props
  */
 export const HeldKeys = ({ count: { heldKeys, heldKeysCapped, store }, audit }) => heldKeys.length > 0 && html`

@@ -1,7 +1,7 @@
 // Shows an erasure in its dialog and on the job's page, and removes the selected recurring jobs.
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
 import { HeldKeys } from './erase-keys.js';
 import { many } from './format.js';
 import { Tags, Time } from './parts.js';
@@ -15,7 +15,10 @@ import { storeQuery } from './store.js';
  *   recurringJobsCapped: boolean, payloadsSearched: boolean, store?: string } & import('./erase-keys.js').KeyCount} ErasureCount
  *   An erasure in all stores has one count for each, which names it.
  */
-/** @typedef {{ late: number, left: ErasureCount }} Aftermath The occurrences that came after the count, and a new count. */
+/**
+ * @typedef {{ late: number, left: ErasureCount, running: string[] }} Aftermath The occurrences that came after the count,
+ *   a new count, and the type of each handler that still runs for an erased job.
+ */
 
 /** Starts the name of a checkbox that selects a recurring job. */
 const REMOVE = 'remove/';
@@ -92,7 +95,7 @@ export function ErasureNotes({ criteria: { q } }) {
   }, [q]);
   return html`
     <p class="hint" ref=${hint}>
-      Data that a handler copied into another job, such as a parent’s log or result, stays there.
+      Data that a handler copied into another job, such as a parent’s log or result, stays there. Backups and your application’s logs keep theirs, too.
       The reason is kept, so give a ticket number and no personal data.
     </p>`;
 }
@@ -150,21 +153,29 @@ export async function finishErasure(criteria, audit, removed, store) {
     }
     late += count.applied;
   }
-  return { late, left: late > 0 ? await recount(criteria, store) : left };
+  /** @type {{ items: import('./lingering.js').LingeringHandler[] }} */
+  const { items } = await get('lingering-handlers', { store });
+  const running = items.filter(({ cause }) => cause === 'erased').map(({ type }) => type);
+  return { late, left: late > 0 ? await recount(criteria, store) : left, running };
 }
 
-/** @param {{ removed: string[], aftermath?: Aftermath, counted?: ErasureCount, audit: Record<string, string> }} props */
-export const ErasureResult = ({ removed, aftermath, counted, audit }) => html`
+/** @param {{ removed: string[], aftermath?: Aftermath, counted?: ErasureCount, audit?: Record<string, string>, busy?: boolean }} props */
+export const ErasureResult = ({ removed, aftermath, counted, audit, busy }) => html`
   ${removed.length > 0 && html`<p>Removed ${many(removed.length, 'recurring job')}: <code>${removed.join(', ')}</code>.</p>`}
   ${aftermath && html`<${Remainder} ...${aftermath} />`}
-  ${aftermath && counted && html`<${HeldKeys} count=${counted} audit=${audit} />`}`;
+  ${audit && !busy && counted && html`<${HeldKeys} count=${counted} audit=${audit} />`}`;
 
 /** @param {Aftermath} props */
-const Remainder = ({ late, left }) => html`
+const Remainder = ({ late, left, running }) => html`
   ${late > 0 && html`<p>Also erased ${many(late, 'occurrence')} from between the count and the removal.</p>`}
   ${left.total > 0
     ? html`<p class="warning">The search <strong>still finds ${many(left.total, 'job')}</strong> to erase. Close this dialog and erase again.</p>`
     : html`<p>The search finds no more jobs to erase.</p>`}
+  ${running.length > 0 && html`
+    <p class="warning">
+      <strong>${many(running.length, 'handler of an erased job has', 'handlers of erased jobs have')} not returned</strong>: <code>${[...new Set(running)].join(', ')}</code>.
+      Such a handler can store nothing more, but has the data in memory. The overview lists those that keep running.
+    </p>`}
   <${Lookalikes} count=${left} />
   ${left.recurringJobs.length > 0 && html`
     <p class="warning">These recurring jobs stay, and can store the data again: <code>${left.recurringJobs.join(', ')}</code>.</p>`}`;

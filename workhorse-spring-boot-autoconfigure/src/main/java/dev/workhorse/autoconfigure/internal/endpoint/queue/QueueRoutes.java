@@ -34,9 +34,9 @@ public final class QueueRoutes {
 	}
 
 	public List<Route> routes() {
-		return List.of(Route.get("queues").to(this::list),
-				Route.get("queues/{name}").lenient().to(this::queue), action("pause").reading(UNTIL).to(this::pause),
-				action("resume").to(this::resume), action("purge").to(this::purge));
+		return List.of(Route.get("queues").to(this::list), Route.get("queues/{name}").lenient().to(this::queue),
+				action("pause").reading(UNTIL).to(this::pause), action("resume").to(this::resume),
+				action("purge").to(this::purge));
 	}
 
 	private static Route.Builder action(String action) {
