@@ -2,6 +2,8 @@ package dev.workhorse.benchmarks;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
 import java.util.Map;
 import java.util.Objects;
 
@@ -26,6 +28,9 @@ import org.springframework.util.ClassUtils;
 final class PageViews {
 
 	private static final String ROUTES = "dev.workhorse.autoconfigure.internal.endpoint.RoutesConfiguration";
+
+	/** Stands between two requests if the page sends the second after the first's answer. */
+	private static final String THEN = "then";
 
 	private final Router router;
 
@@ -52,11 +57,12 @@ final class PageViews {
 		String halfDone = callback("import.half-done");
 		String failed = callback("import.failed");
 		Map<String, List<String>> views = new LinkedHashMap<>();
-		views.put("overview", List.of("issues", "queues", "dead-letter-causes", "activity", "limits"));
+		views.put("overview", overview("history"));
+		views.put("overview of a week", overview("history?last=7d"));
 		views.put("queue", List.of("queues", "limits/mail"));
 		views.put("jobs", List.of("search?size=50&fold=true", "search-counts"));
 		views.put("jobs of a queue",
-				List.of("queues", "search?size=50&fold=true&queue=mail", "search-counts?queue=mail"));
+				List.of("queues", THEN, "search?size=50&fold=true&queue=mail", "search-counts?queue=mail"));
 		views.put("suggestions", List.of("search-suggestions"));
 		views.put("jobs by state", List.of("search?size=50&fold=true&state=failed", "search-counts"));
 		views.put("jobs by error", List.of("search?size=50&fold=true&retrying=true&errorType=ConnectException",
@@ -85,8 +91,12 @@ final class PageViews {
 		return views;
 	}
 
+	private static List<String> overview(String history) {
+		return List.of("issues", "queues", "dead-letter-causes", "activity", "limits", history);
+	}
+
 	private static List<String> job(String id) {
-		return List.of("diagnoses/" + id, "links/" + id);
+		return List.of("diagnoses/" + id, THEN, "links/" + id);
 	}
 
 	private String callback(String type) {
@@ -95,6 +105,22 @@ final class PageViews {
 
 	private String id(String query, Object... values) {
 		return Objects.requireNonNull(this.jdbc.queryForObject(query, String.class, values));
+	}
+
+	/**
+	 * Send the requests of a view concurrently, as the page does, and wait for all.
+	 */
+	void load(List<String> requests) {
+		List<CompletableFuture<?>> sent = new ArrayList<>();
+		for (String request : requests) {
+			if (request.equals(THEN)) {
+				sent.forEach(CompletableFuture::join);
+			}
+			else {
+				sent.add(CompletableFuture.runAsync(() -> get(request), (task) -> new Thread(task).start()));
+			}
+		}
+		sent.forEach(CompletableFuture::join);
 	}
 
 	Object get(String request) {

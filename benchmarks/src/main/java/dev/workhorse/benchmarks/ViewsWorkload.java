@@ -14,8 +14,7 @@ import dev.workhorse.runtime.Workhorse;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * How long the views of the page take with a million jobs. Sends the requests of each
- * view one after the other, although the page sends most of them together.
+ * How long the views of the page take with a million jobs.
  */
 final class ViewsWorkload implements Workload {
 
@@ -34,14 +33,14 @@ final class ViewsWorkload implements Workload {
 			.update(new ClassPathResource("fill-views.sql", getClass()).getContentAsString(StandardCharsets.UTF_8),
 					count);
 		database.settle();
-		Workhorse workhorse = Workhorse.builder(database.pool(2)).build();
+		Workhorse workhorse = Workhorse.builder(database.pool(10)).build();
 		Jobs jobs = workhorse.jobs();
 		PageViews page = new PageViews(workhorse, database.jdbc());
 		StringBuilder report = new StringBuilder(
 				"| view of %s jobs | ms |\n|---|---|\n".formatted(Figures.number(count)));
 		page.requests()
 			.forEach((name, requests) -> report
-				.append(row(name, () -> requests.forEach(page::get), arguments.rounds())));
+				.append(row(name, () -> page.load(requests), arguments.rounds())));
 		report.append("\n| whole task | ms |\n|---|---|\n");
 		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
 		long start = System.nanoTime();
@@ -51,7 +50,7 @@ final class ViewsWorkload implements Workload {
 				task("count " + Figures.number((double) counted.total()) + " jobs", (System.nanoTime() - start) / 1e6));
 		report.append(task("cancel a tenth of them", millis(() -> cancelATenth(jobs, counted))));
 		database.truncate();
-		database.jdbc().execute("truncate workhorse.job_wait, workhorse.worker");
+		database.jdbc().execute("truncate workhorse.job_wait, workhorse.worker, workhorse.type_history");
 		return new Section(report.toString(), null);
 	}
 

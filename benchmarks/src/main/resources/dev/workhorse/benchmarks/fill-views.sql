@@ -2,7 +2,7 @@
 -- half done, and of the third, 3 in 100 have failed and the last 3 in 100 are being retried. Of 1,000 other jobs, 143
 -- wait in the queue mail, 10 are being retried, 10 have failed, 2 wait for a signal, and the rest have succeeded. The
 -- first of them is the parent of 29 in 1,000, 14 are the last job of a schedule, and 70 hold a key. Twenty nodes serve
--- all queues.
+-- all queues. The history has eight days of 200 types, whose times range from a millisecond to ten seconds.
 with size as (
   select jobs, jobs / 10 as members from (select cast(? as integer) as jobs) as given
 ),
@@ -110,6 +110,19 @@ node as (
     gen_random_uuid(), 'node-' || node, '{default,mail,import}', (select array_agg(distinct type) from seed), '{}', '{}',
     10, now(), now() + interval '9 days'
   from generate_series(1, 20) as node
+),
+history as (
+  insert into workhorse.type_history (
+    minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs
+  )
+  select minutes, at, 'type-' || type, 57, 3, 55, type % 2, 2 * (type % 2), 1, times, times
+  from (
+    select 60 as minutes, date_trunc('hour', now()) - ago * interval '1 hour' as at from generate_series(192, 1, -1) as ago
+    union all
+    select 1, date_trunc('minute', now()) - ago * interval '1 minute' from generate_series(65, 1, -1) as ago
+  ) as step
+  cross join generate_series(1, 200) as type
+  cross join cast(repeat('000000000001', 55) as numeric) as times
 ),
 failure as (
   insert into workhorse.job_event (job_id, at, kind, attempt, details)

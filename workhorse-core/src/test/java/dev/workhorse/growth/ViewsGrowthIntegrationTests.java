@@ -113,6 +113,12 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	void searchByCauseReadsEachErrorOnce() {
+		seedOutcomes("failed", LONG_ERROR, "true");
+		assertBudget(8, 8, 0, () -> this.node.jobs().search(JobSearch.all().withError("Unknown"), null, 10));
+	}
+
+	@Test
 	void groupsOfRetryingJobsReadEachErrorOnce() {
 		seedRuns(1, "true");
 		sql("""

@@ -379,6 +379,26 @@ as $$
   cross join lateral (select * from ${schema}.last_setback(of_job) where run.may_retry offset 0) as setback
 $$;
 
+create or replace function ${schema}.error_matches(error jsonb, name text) returns boolean
+language plpgsql immutable
+as $$
+declare
+  plain jsonb := error || '{}';
+  class_name text := plain ->> 'type';
+  short_name text := ${schema}.simple_name(class_name);
+  cause text;
+begin
+  if name in (class_name, short_name) then
+    return true;
+  end if;
+  cause := ${schema}.error_cause(plain);
+  return coalesce(name in (
+    cause, ${schema}.error_name(class_name, cause), ${schema}.error_name(short_name, cause),
+    case when cause is null then class_name || ' without a cause' end
+  ), false);
+end
+$$;
+
 create or replace function ${schema}.start_failure_job(of_job uuid, of_type text, moment timestamptz) returns uuid
 language plpgsql
 set enable_seqscan = off

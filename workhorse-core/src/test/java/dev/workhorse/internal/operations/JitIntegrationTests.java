@@ -83,6 +83,25 @@ class JitIntegrationTests {
 		});
 	}
 
+	@Test
+	void retryingJobsAreCountedWithoutJit() {
+		UUID job = database.queue().enqueue("retrying", 1);
+		database.transaction().executeWithoutResult((status) -> {
+			status.setRollbackOnly();
+			database.jdbc().update("""
+					with run as (
+					  update workhorse.job_run set state = 'scheduled', attempt = 1 where job_id = ? returning job_id
+					)
+					insert into workhorse.job_event (job_id, at, kind, attempt, details)
+					select job_id, workhorse.clock(), 'attempt-failed', 1, '{"type": "Down"}' from run
+					""", job);
+			database.jdbc().execute("set local jit = on");
+			hideFromJit("job_run");
+			assertThat(database.jobs().countAwaitingRetry()).containsEntry("default", 1L);
+			assertThat(database.jobs().retryingByError().items()).hasSize(1);
+		});
+	}
+
 	// The embedded server has no JIT, so the table looks empty wherever JIT is allowed.
 	private static void hideFromJit(String table) {
 		database.jdbc().execute("""

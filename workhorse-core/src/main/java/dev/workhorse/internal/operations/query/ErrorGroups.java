@@ -29,7 +29,7 @@ final class ErrorGroups {
 	}
 
 	static Excerpt<ErrorGroup> retrying(CallerTransaction transaction) {
-		List<Row> rows = transaction.query(GROUP_RETRYING_JOBS,
+		List<Row> rows = transaction.queryMany(GROUP_RETRYING_JOBS,
 				new MapSqlParameterSource("max_scanned", Listed.MAX_SCANNED),
 				(row, index) -> new Row(group(row, SqlValues.instantOrNull(row, "next_attempt_at"), curve(row), 0,
 						row.getLong("postponements")), row.getBoolean("capped")));

@@ -135,7 +135,7 @@ public final class JobCounts {
 	public Map<String, Long> awaitingRetry() {
 		Map<String, Long> counts = new TreeMap<>();
 		this.transaction
-			.query(COUNT_AWAITING_RETRY, new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT),
+			.queryMany(COUNT_AWAITING_RETRY, new MapSqlParameterSource("max_rows", Jobs.COUNT_LIMIT),
 					(row, index) -> Map.entry(row.getString("queue"), row.getLong("jobs")))
 			.forEach((count) -> counts.put(count.getKey(), count.getValue()));
 		return counts;

@@ -7,14 +7,16 @@ create function workhorse.error_matches(error jsonb, name text) returns boolean
 language plpgsql immutable
 as $$
 declare
-  class_name text := error ->> 'type';
+  -- Each use of a stored error would decompress it again, so an operator makes a plain copy.
+  plain jsonb := error || '{}';
+  class_name text := plain ->> 'type';
   short_name text := workhorse.simple_name(class_name);
   cause text;
 begin
   if name in (class_name, short_name) then
     return true;
   end if;
-  cause := workhorse.error_cause(error);
+  cause := workhorse.error_cause(plain);
   return coalesce(name in (
     cause, workhorse.error_name(class_name, cause), workhorse.error_name(short_name, cause),
     -- Earlier releases spelled every group without a cause so.
