@@ -1,11 +1,11 @@
 package dev.workhorse.benchmarks;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
@@ -29,7 +29,9 @@ final class PageViews {
 
 	private static final String ROUTES = "dev.workhorse.autoconfigure.internal.endpoint.RoutesConfiguration";
 
-	/** Stands between two requests if the page sends the second after the first's answer. */
+	/**
+	 * Stands between two requests if the page sends the second after the first's answer.
+	 */
 	private static final String THEN = "then";
 
 	private final Router router;
@@ -87,12 +89,12 @@ final class PageViews {
 		views.put("signals", List.of("signal-waits"));
 		views.put("keys", List.of("keys"));
 		views.put("nodes", List.of("nodes"));
-		views.put("the menu's count, after another view", List.of("dead-letter-causes"));
+		views.put("the menu's count, after a view is shown", List.of("dead-letter-causes"));
 		return views;
 	}
 
 	private static List<String> overview(String history) {
-		return List.of("issues", "queues", "dead-letter-causes", "activity", "limits", history);
+		return List.of("issues", "queues", "activity", "limits", history);
 	}
 
 	private static List<String> job(String id) {

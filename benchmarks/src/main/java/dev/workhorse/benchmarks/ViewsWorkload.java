@@ -39,8 +39,7 @@ final class ViewsWorkload implements Workload {
 		StringBuilder report = new StringBuilder(
 				"| view of %s jobs | ms |\n|---|---|\n".formatted(Figures.number(count)));
 		page.requests()
-			.forEach((name, requests) -> report
-				.append(row(name, () -> page.load(requests), arguments.rounds())));
+			.forEach((name, requests) -> report.append(row(name, () -> page.load(requests), arguments.rounds())));
 		report.append("\n| whole task | ms |\n|---|---|\n");
 		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
 		long start = System.nanoTime();

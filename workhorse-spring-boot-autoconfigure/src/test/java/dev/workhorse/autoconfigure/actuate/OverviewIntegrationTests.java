@@ -5,6 +5,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 import dev.workhorse.autoconfigure.TestJobStore;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
@@ -52,11 +55,19 @@ class OverviewIntegrationTests {
 			assertThat(browser.run("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(390);
 			browser.open("about:blank");
 			browser.open(WorkhorsePageIntegrationTests.address(shop, "nodes"));
-			Polling.await("the badge after a deep link")
-				.until(() -> browser.run("document.querySelector('nav b')?.textContent ?? 'none'").asText(),
-						"18"::equals);
+			awaitBadge(browser, "18");
+			browser.click("Overview");
+			browser.awaitText("1 × label.print failed");
+			shop.getBean(Jobs.class)
+				.dismissAll(DeadLetterFilter.all().ofType("label.print"), new Audit("ada", "printed by hand"), false);
+			awaitBadge(browser, "17");
 			assertThat(browser.takeComplaints()).isEmpty();
 		}
+	}
+
+	private static void awaitBadge(Browser browser, String count) {
+		Polling.await("the count of failed jobs in the menu")
+			.until(() -> browser.run("document.querySelector('nav b')?.textContent ?? 'none'").asText(), count::equals);
 	}
 
 }

@@ -72,7 +72,7 @@ final class Diagnoses {
 	}
 
 	private List<Child> children(UUID jobId) {
-		return this.transaction.query(LIST_CHILDREN,
+		return this.transaction.queryMany(LIST_CHILDREN,
 				new MapSqlParameterSource("id", jobId).addValue("max_scanned", Jobs.COUNT_LIMIT)
 					.addValue("max_rows", MAX_CHILDREN),
 				(row, index) -> new Child(row.getObject("id", UUID.class), row.getString("child_name"),

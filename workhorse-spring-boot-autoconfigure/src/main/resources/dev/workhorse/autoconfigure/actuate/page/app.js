@@ -78,7 +78,7 @@ function useLiveView() {
 const sameView = (before, next) => before?.data && before.route.view === next.route.view
   && before.route.name === next.route.name;
 
-/** Counts the failed jobs for the menu. That is costly, so a view that does not load them asks only once. */
+/** Counts the failed jobs for the menu. That is costly, so a view that does not load them asks once, and when it sees a change. */
 function useFailedCount(shown, place) {
   const [latest, setLatest] = useState([]);
   const loaded = shown && Object.keys(shown.route.filter).length === 0 ? shown.data?.failures : undefined;
@@ -90,7 +90,7 @@ function useFailedCount(shown, place) {
       get('dead-letter-causes').then(({ items }) => current && setLatest(items), () => { /* The view reports outages. */ });
     }
     return () => { current = false; };
-  }, [loaded, place]);
+  }, [loaded, place, shown?.data?.failing]);
   return (loaded ?? latest).reduce((all, { jobs }) => all + jobs, 0);
 }
 

@@ -14,14 +14,14 @@ import { withPauses } from './queue.js';
 export const title = () => 'Overview';
 
 export async function load({ filter }) {
-  const [issues, queues, failures, activity, limits, history] = await Promise.all([
-    get('issues'), get('queues'), get('dead-letter-causes'), get('activity'), get('limits'), loadHistory(filter)]);
+  const [issues, queues, activity, limits, history] = await Promise.all([
+    get('issues'), get('queues'), get('activity'), get('limits'), loadHistory(filter)]);
   return {
     issues,
     queues: withPauses(queues).map((queue) => ({ ...queue, overridden: limits.overridden.includes(queue.queue) })),
     queuesCapped: queues.capped,
-    // For the badge in the menu.
-    failures: failures.items,
+    // The menu counts the failed jobs again when this changes.
+    failing: sum(issues.items.filter(({ kind }) => kind === 'failed').map(({ jobs }) => jobs)),
     activity,
     history,
   };
