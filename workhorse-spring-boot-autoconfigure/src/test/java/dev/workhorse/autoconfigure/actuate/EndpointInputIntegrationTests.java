@@ -297,6 +297,14 @@ class EndpointInputIntegrationTests {
 	}
 
 	@Test
+	void countsTakeAKeyFromAHeaderAndSkipHiddenPayloads() throws Exception {
+		HttpRequest.Builder request = HttpRequest.newBuilder(send("/search-counts", null).uri());
+		assertThat(http.send(request.setHeader("Workhorse-Search", "%6B").build(), BodyHandlers.ofString()).body())
+			.contains("\"all\":{\"count\":1,");
+		assertThat(send("/search-counts?q=1", null).body()).contains("\"all\":{\"count\":0,");
+	}
+
+	@Test
 	void searchTakesAKeyFromAHeaderAndSkipsHiddenPayloads() throws Exception {
 		HttpRequest.Builder request = HttpRequest.newBuilder(send("/search", null).uri());
 		assertThat(http.send(request.setHeader("Workhorse-Search", "%6B").build(), BodyHandlers.ofString()).body())

@@ -18,6 +18,7 @@ import dev.workhorse.autoconfigure.WorkhorseCustomizer;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -72,23 +73,34 @@ class FindJobsPageIntegrationTests {
 				EnqueueOptions.defaults()
 					.queue("marketing-newsletters-low-priority")
 					.tags("campaign:" + "spring".repeat(9)));
-		new JdbcTemplate(page.bean(DataSource.class))
-			.update("""
-					with run as (
-					  select cast(lpad(to_hex(cast(extract(epoch from now()) * 1000 as bigint) + n), 12, '0')
-					    || lpad(to_hex(n), 20, '0') as uuid) as id, n in (17, 18) as failed
-					  from generate_series(1, 10500) as n
-					),
-					job as (
-					  insert into workhorse.job (id, queue, type, payload, priority, options, created_at, occurrence)
-					  select id, 'default', 'stock.poll', '{}', 0, '{}', now(), jsonb_build_object('name', 'stock', 'planned', now())
-					  from run
-					)
-					insert into workhorse.job_outcome (job_id, state, attempt, error, started_at, finished_at)
-					select id, case when failed then 'failed' else 'succeeded' end, 1,
-					  case when failed then jsonb_build_object('type', 'java.net.ConnectException') end,
-					  now() - interval '42 ms', now()
-					from run""");
+		addRuns("stock", 10_500, 1);
+	}
+
+	/**
+	 * Store finished runs. The 17th and the 18th have failed.
+	 * @param direction 1 for runs after now, and -1 for runs before all other jobs
+	 */
+	private static void addRuns(String schedule, int count, int direction) {
+		new JdbcTemplate(page.bean(DataSource.class)).update(
+				"""
+						with run as (
+						  select n in (17, 18) as failed, cast(
+						    lpad(to_hex(cast(extract(epoch from now()) * 1000 as bigint) + ? + ? * n), 12, '0') || lpad('', 20, '0')
+						    as uuid
+						  ) as id
+						  from generate_series(1, ?) as n
+						),
+						job as (
+						  insert into workhorse.job (id, queue, type, payload, priority, options, created_at, occurrence)
+						  select id, 'default', 'stock.poll', '{}', 0, '{}', now(), jsonb_build_object('name', ?, 'planned', now())
+						  from run
+						)
+						insert into workhorse.job_outcome (job_id, state, attempt, error, started_at, finished_at)
+						select id, case when failed then 'failed' else 'succeeded' end, 1,
+						  case when failed then jsonb_build_object('type', 'java.net.ConnectException') end,
+						  now() - interval '42 ms', now()
+						from run""",
+				(direction < 0) ? -HOUR.toMillis() : 0, direction, count, schedule);
 	}
 
 	@Test
@@ -96,11 +108,11 @@ class FindJobsPageIntegrationTests {
 		Browser browser = page.open("");
 		browser.click("Jobs");
 		browser.awaitText("waiting to run");
-		browser.run("document.querySelector('[name=q]').click()");
+		clickWithMouse(browser, "document.querySelector('[name=q]')");
 		assertThat(browser.awaitText("Queues")).contains("archive.yearly", "billing", "customer:acme");
 		page.inspect("suggestions");
-		browser.run(
-				"[...document.querySelectorAll('[role=option]')].find((one) => one.innerText === 'invoice.send').click()");
+		clickWithMouse(browser,
+				"[...document.querySelectorAll('[role=option]')].find((one) => one.innerText === 'invoice.send')");
 		browser.awaitText("8 jobs found.");
 		awaitCounts(browser, "all 8", "waiting to run 4", "ready 1", "scheduled 2", "waiting for a step or job 1",
 				"running 1", "retrying 1", "succeeded 2", "failed 1", "cancelled 0");
@@ -182,6 +194,60 @@ class FindJobsPageIntegrationTests {
 		browser.awaitText("8 jobs found.");
 		assertThat(browser.run("performance.getEntriesByType('resource').map(({ name }) => name).join()").asText())
 			.doesNotContain("BILL");
+	}
+
+	@Test
+	void pageOfFoldsEndsAfter30000JobsAndEachFoldLeadsToItsOwnRuns() throws Exception {
+		addRuns("prices", 19_521, -1);
+		try {
+			Browser browser = page.open("jobs");
+			assertThat(browser.awaitText("30,000 jobs on this page.")).contains("19,489 runs of prices");
+			browser.click("Older");
+			browser.click("30 runs of prices");
+			browser.awaitText("30 jobs found.");
+		}
+		finally {
+			new JdbcTemplate(page.bean(DataSource.class)).update("""
+					with run as (delete from workhorse.job where occurrence ->> 'name' = 'prices' returning id)
+					delete from workhorse.job_outcome where job_id in (select id from run)""");
+		}
+	}
+
+	@Test
+	void rowsStayWhileSomeAreSelected() throws Exception {
+		Browser browser = page.open("jobs?waitingToRun=true");
+		browser.awaitText("5 jobs found.");
+		browser.run("document.querySelector('tbody [type=checkbox]').click()");
+		browser.awaitText("1 selected");
+		UUID late = invoice(9, "send", EnqueueOptions.defaults());
+		try {
+			for (int updates = 0; updates < 2; updates++) {
+				List<String> clock = texts(browser, "header .live");
+				Polling.await("an update").until(() -> !texts(browser, "header .live").equals(clock));
+			}
+			assertThat(browser.text()).contains("5 jobs found.");
+			browser.click("Clear");
+			browser.awaitText("6 jobs found.");
+		}
+		finally {
+			Jobs jobs = page.bean(Jobs.class);
+			jobs.completeBulk(jobs.prepareBulk(BulkAction.purge(), JobSearch.all().among(List.of(late))).id(), ADA);
+		}
+	}
+
+	@Test
+	void emptyPeriodPointsToRetention() throws Exception {
+		assertThat(page.open("jobs?type=invoice.send&activeUntil=2020-01-01T00:00:00Z").awaitText("No jobs found."))
+			.contains("Retention may have removed");
+	}
+
+	// A script's click would not move the focus, which closes the suggestions.
+	private static void clickWithMouse(Browser browser, String element) throws Exception {
+		JsonNode box = browser.run(element + ".getBoundingClientRect().toJSON()");
+		for (String type : List.of("mousePressed", "mouseReleased")) {
+			browser.call("Input.dispatchMouseEvent", Map.of("type", type, "button", "left", "clickCount", 1, "x",
+					box.path("x").asInt() + 10, "y", box.path("y").asInt() + 10));
+		}
 	}
 
 	private static void press(Browser browser, String key) throws Exception {

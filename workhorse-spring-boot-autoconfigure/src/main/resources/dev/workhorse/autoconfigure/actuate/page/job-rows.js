@@ -46,18 +46,17 @@ const Name = ({ name, type }) => name && name !== type && html` <span class="job
 /** @param {Hit} job */
 function Summary(job) {
   const title = html`<${JobLink} id=${job.id}>${job.type}<//>`;
-  const id = html`<code>${job.id.slice(-12)}</code>`;
+  const id = html` <code class="job-id">${job.id.slice(-12)}</code>`;
   if (job.errorType === 'erased') {
-    return html`${title}<p class="job-facts"><i>Its data was erased.</i>${id}</p>`;
+    return html`${title}${id}<p class="job-facts"><i>Its data was erased.</i></p>`;
   }
   return html`
-    ${title}<${Name} ...${job} /><${Tags} tags=${job.tags} />
+    ${title}<${Name} ...${job} /><${Tags} tags=${job.tags} />${id}
     <p class="job-facts">
       ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
       ${job.keyPreview && html`<span>key <b>${job.keyPreview}</b></span>`}
       <${Preview} ...${job} />
       <${Match} ...${job} />
-      ${id}
     </p>
     <${Reason} ...${job} />`;
 }

@@ -78,6 +78,8 @@ export function View({ route: { filter }, data }) {
         <${JobActions} found=${{ filter, items, complete, done, counts }} picked=${picked} clear=${() => select([])} />
       </div>
       ${filter.q && complete && items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
+      ${(filter.activeFrom || filter.activeUntil) && complete && items.length === 0 && html`
+        <p class="hint">Retention may have removed the jobs of this period. The overview keeps their figures for eight days.</p>`}
       ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
       ${items.length > 0 && html`<${JobRows} jobs=${items} filter=${filter} complete=${complete} picked=${ids} select=${mayAct && select} />`}
       ${done && html`<${Next} view="jobs" filter=${filter} page=${searching.search} />`}

@@ -93,7 +93,11 @@ export function useCounts(filter, update) {
  */
 export function withListed(counts, filter, { items, complete }) {
   const selected = selectedState(filter);
-  return counts && Object.fromEntries(Object.entries(counts).map(([name, counted]) => {
+  if (!counts && !(complete && selected === 'all')) {
+    return undefined;
+  }
+  return Object.fromEntries(Object.keys(CHOICES).map((name) => {
+    const counted = counts?.[name] ?? { count: 0, capped: true };
     if (name !== selected && !counted.capped) {
       return [name, counted];
     }
