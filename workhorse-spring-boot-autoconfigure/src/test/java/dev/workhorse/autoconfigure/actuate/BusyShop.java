@@ -89,7 +89,7 @@ class BusyShop {
 							with past as materialized (
 							  select
 							    date_trunc('minute', workhorse.clock()) - minute * interval '1 minute' as minute,
-							    20 + 8 * sin(minute / 7.0) + 7 * random() as level
+							    160 + 60 * sin(minute / 7.0) + 50 * random() as level
 							  from generate_series(1, 60) as minute
 							)
 							insert into workhorse.activity (minute, queue, kind, count)
@@ -102,9 +102,9 @@ class BusyShop {
 							) as usual (queue, kind, share)
 							on conflict do nothing;
 							""");
-		PastFigures.store(shop.getBean(JdbcTemplate.class), "mail.send", 18, 80);
-		PastFigures.store(shop.getBean(JdbcTemplate.class), "invoice.capture", 6, 300);
-		PastFigures.store(shop.getBean(JdbcTemplate.class), "search.index", 5, 40);
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "mail.send", 150, 80);
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "invoice.capture", 45, 300);
+		PastFigures.store(shop.getBean(JdbcTemplate.class), "search.index", 40, 40);
 		shop.getBean(JdbcTemplate.class)
 			.execute(
 					"""

@@ -144,6 +144,15 @@ class HistoryPageIntegrationTests {
 	}
 
 	@Test
+	void requestOfTheCurrentMinuteIsDrawnAsADot() throws Exception {
+		page.bean(Queue.class).enqueue("mail.send", 99);
+		Browser browser = page.open("");
+		browser.awaitText("The last hour");
+		assertThat(browser.run("document.querySelector('.dots.accepted').getAttribute('d')").asText())
+			.startsWith("M60.5 ");
+	}
+
+	@Test
 	void periodThatIsNoLongerKeptSaysSo() throws Exception {
 		page.open("overview?from=2020-01-01&until=2020-01-02").awaitText("There are figures only for the last 8 days.");
 	}

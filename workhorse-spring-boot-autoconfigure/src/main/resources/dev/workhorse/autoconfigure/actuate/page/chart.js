@@ -5,7 +5,7 @@ import { ticks, stepName } from './period.js';
 
 /**
  * @typedef {{ name: string, kind: string, shape: 'bars' | 'line', values: (number | null)[], total: string,
- *   base?: number[] }} Series `kind` is a class of the style sheet, and bars stand on `base`.
+ *   base?: number[], lastIsPartial?: boolean }} Series `kind` is a class of the style sheet, and bars stand on `base`.
  * @typedef {{ top: (highest: number) => number, format: (value: number) => string, short: (value: number) => string,
  *   counts: boolean }} Scale For `counts`, zero means that nothing happened.
  */
@@ -18,14 +18,29 @@ const DENSE = 100;
 /** One failure among thousands must still be seen. */
 const LOWEST_BAR = 1.5;
 
+/** @type {(step: number, value: number, top: number) => string} */
+const point = (step, value, top) => `${step + 0.5} ${HEIGHT - (value / top) * HEIGHT}`;
+
 /**
  * A line has a gap where there is no value.
  * @param {(number | null)[]} values
  * @param {number} top
  */
 const line = (values, top) => values.map((value, step) => (value == null ? ''
-  // h0 shows a lone value as a dot.
-  : `${values[step - 1] == null ? 'M' : 'L'}${step + 0.5} ${HEIGHT - (value / top) * HEIGHT}h0`)).join('');
+  : `${values[step - 1] == null ? 'M' : 'L'}${point(step, value, top)}`)).join('');
+
+/**
+ * Draws a line, and dots for the values that it cannot join. Jobs that arrive one by one have only those.
+ * @param {{ series: Series, top: number }} props
+ */
+function Line({ series: { kind, values, lastIsPartial }, top }) {
+  // A count would seem to fall in a step that is not over.
+  const joined = lastIsPartial ? values.slice(0, -1) : values;
+  const isAlone = (/** @type {number} */ step) => (step === joined.length ? Boolean(values[step])
+    : joined[step - 1] == null && joined[step + 1] == null);
+  const dots = values.map((value, step) => (value != null && isAlone(step) ? `M${point(step, value, top)}h0` : ''));
+  return html`<path class="stroked ${kind}" d=${line(joined, top)} /><path class="dots ${kind}" d=${dots.join('')} />`;
+}
 
 /**
  * @param {Series} series
@@ -71,7 +86,7 @@ export function Chart({ title, period, series, scale, empty, focusable }) {
   const top = scale.top(highest(series));
   const drawn = series.filter(({ values }) => values.some((value) => (scale.counts ? value : value != null)));
   /** @param {PointerEvent & { currentTarget: HTMLElement }} event */
-  function point({ clientX, currentTarget }) {
+  function follow({ clientX, currentTarget }) {
     const { left, width } = currentTarget.getBoundingClientRect();
     setPointed(Math.min(steps - 1, Math.max(0, Math.floor(((clientX - left) / width) * steps))));
   }
@@ -80,13 +95,14 @@ export function Chart({ title, period, series, scale, empty, focusable }) {
   return html`
     <figure class="chart">
       <h3>${title}</h3>
-      <div class="plot" onPointerMove=${point} onPointerDown=${point} onPointerLeave=${() => setPointed(null)}>
+      <div class="plot" onPointerMove=${follow} onPointerDown=${follow} onPointerLeave=${() => setPointed(null)}>
         ${[1, 0.5, 0].map((share) => html`
           <span class="level" style=${{ bottom: percent(share) }}>
             <span>${drawn.length > 0 && (share ? scale.short(top * share) : '0')}</span></span>`)}
         <svg role="img" class=${steps > DENSE ? 'dense' : undefined} viewBox="0 0 ${steps} ${HEIGHT}" preserveAspectRatio="none" aria-label=${peak
           ? `${title}. Highest ${peak.name}: ${scale.format(Number(peak.values[peakAt]))}, ${stepName(period, peakAt)}` : `${title}. ${empty}`}>
-          ${drawn.map((one) => html`<path class="${one.shape === 'bars' ? 'filled' : 'stroked'} ${one.kind}" d=${one.shape === 'bars' ? bars(one, top) : line(one.values, top)} />`)}
+          ${drawn.map((one) => (one.shape === 'bars'
+            ? html`<path class="filled ${one.kind}" d=${bars(one, top)} />` : html`<${Line} series=${one} top=${top} />`))}
         </svg>
         ${drawn.length === 0 && html`<p class="nothing">${empty}</p>`}
         <${TimeAxis} period=${period} focusable=${focusable} />

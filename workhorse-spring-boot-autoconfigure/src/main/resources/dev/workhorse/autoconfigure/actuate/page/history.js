@@ -63,16 +63,11 @@ export const loadHistory = ({ last, from, until }) => get('history', { last, fro
 function Charts({ report }) {
   const { overTime, total } = report;
   const per = report.stepSeconds > 60 ? 'per hour' : 'per minute';
-  const isOver = Date.parse(report.until) <= Date.now();
+  const lastIsPartial = Date.parse(report.until) > Date.now();
   /** @type {(count: Count, name: string, one?: string) => import('./chart.js').Series} */
   const bars = (count, name, one = name) => (
     { name, kind: count, shape: 'bars', values: overTime.map((step) => step[count]), total: many(total[count], one, name) });
-  /** A line would seem to fall in a step that is not over. */
-  const line = (/** @type {Count} */ count) => ({
-    ...bars(count, count),
-    shape: 'line',
-    values: overTime.map((step, index) => (isOver || index < overTime.length - 1 ? step[count] : null)),
-  });
+  const line = (/** @type {Count} */ count) => ({ ...bars(count, count), shape: 'line', lastIsPartial });
   const waits = (/** @type {'p50' | 'p95'} */ name) => ({
     name,
     kind: name,
