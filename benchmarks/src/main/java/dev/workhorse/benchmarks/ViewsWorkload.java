@@ -1,6 +1,7 @@
 package dev.workhorse.benchmarks;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
@@ -37,9 +38,9 @@ final class ViewsWorkload implements Workload {
 		Jobs jobs = workhorse.jobs();
 		PageViews page = new PageViews(workhorse, database.jdbc());
 		StringBuilder report = new StringBuilder(
-				"| view of %s jobs | ms |\n|---|---|\n".formatted(Figures.number(count)));
-		page.requests()
-			.forEach((name, requests) -> report.append(row(name, () -> page.load(requests), arguments.rounds())));
+				"| view of %s jobs | ms until shown | ms until its counts are shown, too |\n|---|---|---|\n"
+					.formatted(Figures.number(count)));
+		page.requests().forEach((name, requests) -> report.append(row(name, page, requests, arguments.rounds())));
 		report.append("\n| whole task | ms |\n|---|---|\n");
 		report.append(task("search all payloads", millis(() -> searchAll(jobs))));
 		long start = System.nanoTime();
@@ -74,12 +75,19 @@ final class ViewsWorkload implements Workload {
 		}
 	}
 
-	private static String row(String name, Runnable view, int rounds) {
+	// The list of jobs does not wait for its counts by state.
+	private static String row(String name, PageViews page, List<String> requests, int rounds) {
+		List<String> awaited = requests.stream().filter((request) -> !request.startsWith("search-counts")).toList();
+		return "| %s | %s | %s |\n".formatted(name, time(() -> page.load(awaited), rounds),
+				(awaited.equals(requests)) ? "" : time(() -> page.load(requests), rounds));
+	}
+
+	private static String time(Runnable view, int rounds) {
 		Figures times = new Figures();
 		for (int round = 0; round < rounds; round++) {
 			times.add(millis(view));
 		}
-		return "| %s | %s |\n".formatted(name, times.spread());
+		return times.spread();
 	}
 
 	private static String task(String name, double millis) {

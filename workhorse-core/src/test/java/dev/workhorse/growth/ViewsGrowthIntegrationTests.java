@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.workflow.WorkflowSummary;
@@ -103,6 +104,23 @@ class ViewsGrowthIntegrationTests extends AbstractGrowthTests {
 		seedGroup(0);
 		seedRuns(1, "true");
 		assertBudget(15, 23, 0, () -> assertThat(this.node.workflows().inProgress(10).items()).hasSize(1));
+	}
+
+	@Test
+	void issuesJudgeOnlyTheFirstRetryingMembersOfAStuckGroup() {
+		seedGroup(0);
+		seedRuns(1, "true");
+		long errors = blocks(() -> this.node.jobs().retryingByError());
+		assertBudget(4, 13, errors, () -> assertThat(this.node.jobs().issues().items()).extracting(Issue::kind)
+			.contains("stuck-workflows"));
+	}
+
+	@Test
+	void countsByStateReadTheStatesOfTheirMatchesTogether() {
+		seedRuns(0, "true");
+		JobSearch search = JobSearch.of(JobFilter.all().ofType("work"));
+		long scan = blocks(() -> this.node.jobs().search(search, null, 1));
+		assertBudget(0.5, 5, scan, () -> this.node.jobs().catalog().count(search));
 	}
 
 	@Test

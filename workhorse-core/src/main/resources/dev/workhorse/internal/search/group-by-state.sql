@@ -6,16 +6,13 @@
 -- Indexes: job_run_pk, job_outcome_pk, job_run_ready_idx, job_run_running_idx, job_run_scheduled_idx,
 -- job_run_after_uq, job_run_setback_idx, job_outcome_finished_idx, job_outcome_kept_idx, job_event_pk.
 with given as materialized (
-  select given.id, outcome.state as ended
-  from unnest(cast(:ids as uuid[])) as given (id)
-  left join lateral (select state from workhorse.job_outcome where job_id = given.id limit 1) as outcome on true
+  -- Hides the number of ids, so that each index is read in one pass whatever the planner estimates.
+  select cast(:ids as uuid[]) as ids
 ),
 run (pool, job_id, state, ahead, fence) as materialized (
-  select 'given', found.*
-  from given
-  cross join lateral (
-    select job_id, state, ahead, fence from workhorse.job_run where job_id = given.id and given.ended is null limit 1
-  ) as found
+  select 'given', job_id, state, ahead, fence
+  from workhorse.job_run
+  where job_id = any (cast((select ids from given) as uuid[]))
   union all
   (
     select 'ready', job_id, state, ahead, fence
@@ -76,7 +73,7 @@ labeled (pool, label, job_id) as (
   from (select distinct job_id from run where fence > 0 and not :candidates offset 0) as claimed
   where (select true from workhorse.current_error(job_id) limit 1)
   union all
-  select 'given', ended, id from given where ended is not null
+  select 'given', state, job_id from workhorse.job_outcome where job_id = any (cast((select ids from given) as uuid[]))
   union all
   select wanted.state, wanted.state, found.job_id
   from unnest(array['succeeded', 'failed', 'superseded', 'cancelled']) as wanted (state)

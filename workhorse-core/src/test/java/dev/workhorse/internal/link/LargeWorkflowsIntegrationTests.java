@@ -15,6 +15,7 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.internal.operations.query.WorkflowGraphs;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.BulkAction;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.SearchHit;
 import dev.workhorse.workflow.LinkedJob;
@@ -172,6 +173,16 @@ class LargeWorkflowsIntegrationTests extends AbstractLinkTests {
 				request("bad", NOW.maxAttempts(2)), request("open", LATER));
 		runFailing();
 		assertThat(causes()).containsExactly(tuple(group, members(group).get(21)));
+	}
+
+	@Test
+	void issuesFindTheOneStuckMemberBehindManyThatRetrySoon() {
+		database.jdbc().update(LIVE_NODE);
+		EnqueueOptions soon = NOW.maxAttempts(2).retryPolicy(RetryPolicy.fixed(Duration.ofSeconds(5)));
+		groupOf(Collections.nCopies(30, request("bad", soon)), request("bad", NOW.maxAttempts(2)),
+				request("bad", soon));
+		runFailing();
+		assertThat(this.jobs.issues().items()).extracting(Issue::kind).contains("stuck-workflows");
 	}
 
 	@Test

@@ -91,7 +91,8 @@ public final class Issues {
 	 */
 	private List<Excerpt<Issue>> scans(Signs signs) {
 		List<Excerpt<Issue>> scans = new ArrayList<>();
-		scans.add(new QueueIssues(this.transaction, this.jobs).find(signs));
+		Excerpt<Issue> queues = new QueueIssues(this.transaction, this.jobs).find(signs);
+		scans.add(queues);
 		Instant recent = signs.now().minus(RECENT_FAILURE);
 		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
 			scans.add(failed(recent));
@@ -100,7 +101,7 @@ public final class Issues {
 			scans.add(retrying());
 		}
 		if (signs.workflows()) {
-			scans.add(stuckWorkflows());
+			scans.add(stuckWorkflows(queues.items().stream().allMatch((issue) -> issue.kind().equals("late"))));
 		}
 		return scans;
 	}
@@ -126,8 +127,8 @@ public final class Issues {
 		return new Excerpt<>(issues, groups.capped());
 	}
 
-	private Excerpt<Issue> stuckWorkflows() {
-		Excerpt<UUID> stuck = new OpenWorkflows(this.transaction, this.jobs::holds).stuck();
+	private Excerpt<Issue> stuckWorkflows(boolean allReadyServed) {
+		Excerpt<UUID> stuck = new OpenWorkflows(this.transaction, this.jobs::holds).stuck(allReadyServed);
 		List<Issue> issues = (stuck.items().isEmpty()) ? List.of()
 				: List.of(FoundIssue.stuckWorkflows(stuck.items().size(), stuck.capped()));
 		return new Excerpt<>(issues, stuck.capped());

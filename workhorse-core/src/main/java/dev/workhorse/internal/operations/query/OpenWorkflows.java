@@ -71,7 +71,7 @@ public final class OpenWorkflows {
 
 	public Excerpt<WorkflowSummary> list(int max) {
 		Bounds.page(max);
-		Excerpt<Found> found = find(LIST_WORKFLOW_WAITS);
+		Excerpt<Found> found = find(LIST_WORKFLOW_WAITS, Integer.MAX_VALUE, false);
 		return new Excerpt<>(describe(found.items().stream().limit(max).toList()),
 				found.capped() || found.items().size() > max);
 	}
@@ -80,20 +80,23 @@ public final class OpenWorkflows {
 	 * Find the job that each stuck workflow is named after. Every node repeats this, so
 	 * it reads all waiters only while they are few. Otherwise it starts from the jobs
 	 * that may need help.
+	 * @param allReadyServed whether the caller has just seen that no queue is paused and
+	 * no ready job lacks a handler, which saves reading those jobs again
 	 */
-	public Excerpt<UUID> stuck() {
+	public Excerpt<UUID> stuck(boolean allReadyServed) {
 		boolean many = this.jobs
 			.query(FIND_MANY_WAITERS, new MapSqlParameterSource("few", FEW_WAITERS),
 					(row, index) -> row.getBoolean("many"))
 			.contains(true);
-		Excerpt<Found> found = find((many) ? LIST_TROUBLED_WAITS : LIST_WORKFLOW_WAITS);
+		Excerpt<Found> found = find((many) ? LIST_TROUBLED_WAITS : LIST_WORKFLOW_WAITS, MAX_AWAITED, allReadyServed);
 		return new Excerpt<>(found.items().stream().filter(Found::stuck).map(Found::jobId).toList(), found.capped());
 	}
 
-	private Excerpt<Found> find(SqlStatement listWaits) {
+	private Excerpt<Found> find(SqlStatement listWaits, int judgedFirst, boolean allReadyServed) {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_scanned", this.maxScanned)
 			.addValue("max_awaited", MAX_AWAITED)
 			.addValue("max_ready", Jobs.COUNT_LIMIT)
+			.addValue("all_ready_served", allReadyServed)
 			.addValue("max_halted", MAX_HALTED)
 			.addValue("max_rows", MAX_WAITS);
 		List<Wait> waits = new ArrayList<>();
@@ -104,21 +107,37 @@ public final class OpenWorkflows {
 			return row.getBoolean("capped");
 		}).contains(true);
 		Set<UUID> waiters = waits.stream().map(Wait::waiterId).collect(Collectors.toSet());
-		Map<UUID, UUID> causes = causes(waits);
+		Map<UUID, UUID> causes = causes(waits, judgedFirst);
 		return new Excerpt<>(workflows(waits).stream()
 			.map((workflow) -> judge(workflow, waiters, causes))
 			.sorted(Comparator.comparing((Found workflow) -> !workflow.stuck()).thenComparing(Found::jobId))
 			.toList(), capped);
 	}
 
-	private Map<UUID, UUID> causes(List<Wait> waits) {
+	/**
+	 * Map each stuck job to its cause.
+	 * @param judgedFirst how many live jobs of each waiter to judge in any case. The
+	 * others are skipped if it is stuck without them.
+	 */
+	private Map<UUID, UUID> causes(List<Wait> waits, int judgedFirst) {
 		if (waits.isEmpty()) {
 			return Map.of();
 		}
 		StuckJobs stuck = new StuckJobs();
 		waits.forEach((wait) -> stuck.addWait(wait.waiterId(), wait.jobId()));
 		waits.stream().filter(Wait::isFailed).map(Wait::jobId).forEach(stuck::addDeadLetter);
-		stuck.addLive(waits.stream().filter(Wait::mayBeHeld).map(Wait::jobId).toList(), this.jobs, waits.get(0).at());
+		Map<UUID, Integer> seen = new HashMap<>();
+		Map<Boolean, List<Wait>> isFirst = waits.stream()
+			.filter(Wait::mayBeHeld)
+			.collect(Collectors.partitioningBy((wait) -> seen.merge(wait.waiterId(), 1, Integer::sum) <= judgedFirst));
+		Instant now = waits.get(0).at();
+		stuck.addLive(isFirst.getOrDefault(true, List.of()).stream().map(Wait::jobId).toList(), this.jobs, now);
+		Map<UUID, UUID> known = stuck.causes();
+		stuck.addLive(isFirst.getOrDefault(false, List.of())
+			.stream()
+			.filter((wait) -> !known.containsKey(wait.waiterId()))
+			.map(Wait::jobId)
+			.toList(), this.jobs, now);
 		return stuck.causes();
 	}
 

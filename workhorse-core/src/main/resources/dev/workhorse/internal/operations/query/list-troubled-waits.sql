@@ -14,11 +14,11 @@ letter as materialized (
 retrying as materialized (
   \ir retrying-runs.part.sql
 ),
--- No index finds the jobs of a type, or the scheduled jobs of a queue.
+-- No index finds the jobs of a type, or the scheduled jobs of a queue. The caller may know that no ready one is halted.
 ready as not materialized (
   select job_id, queue, type, state, watched
   from workhorse.job_run
-  where state = 'ready'
+  where state = 'ready' and not :all_ready_served
   limit :max_ready
 ),
 not_due as materialized (
@@ -28,12 +28,9 @@ not_due as materialized (
   order by run_at
   limit :max_scanned
 ),
-ready_kind as materialized (
-  select queue, type, count(*) as jobs from ready group by queue, type
-),
 unserved as materialized (
   select queue, type
-  from (select queue, type from ready_kind union select queue, type from not_due) as kind
+  from (select distinct queue, type from ready union select queue, type from not_due) as kind
   cross join moment
   where (
     select true
@@ -113,5 +110,6 @@ select
   null, null,
   (select count(*) from walked) = 2 * :max_rows + (select count(*) from suspect)
     or :max_scanned in ((select count(*) from letter), (select count(*) from retrying), (select count(*) from not_due))
-    or (select coalesce(sum(jobs), 0) from ready_kind) = :max_ready or (select count(*) from halted) = :max_halted,
+    or (select count(*) from halted) = :max_halted
+    or (select true from workhorse.job_run where state = 'ready' offset :max_ready - 1 limit 1) is not null,
   null, null, null
