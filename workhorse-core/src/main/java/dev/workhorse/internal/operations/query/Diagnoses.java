@@ -68,7 +68,7 @@ final class Diagnoses {
 				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
 				children.stream().mapToLong(Child::retrying).max().orElse(0), new Excerpt<>(shown, !fewChildren),
 				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren),
-				JobSpans.read(this.transaction, jobId));
+				JobSpans.read(this.transaction, jobId, MAX_CHILDREN));
 	}
 
 	private List<Child> children(UUID jobId) {

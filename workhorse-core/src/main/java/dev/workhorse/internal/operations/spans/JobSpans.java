@@ -39,9 +39,14 @@ public final class JobSpans {
 	private JobSpans() {
 	}
 
-	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId) {
+	/**
+	 * Read the spans.
+	 * @param maxChildren with more children than this, none gets a span
+	 */
+	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId, int maxChildren) {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
-			.addValue("max_related", MAX_RELATED);
+			.addValue("max_children", maxChildren + 1)
+.addValue("max_related", MAX_RELATED);
 		// Steps come first, so that the moments have the claim of each.
 		List<Span> steps = transaction.query(LIST_STEP_TIMES, values, JobSpans::step);
 		List<Moment> moments = transaction.query(LIST_JOB_MOMENTS, values, Moment::read);
@@ -52,9 +57,13 @@ public final class JobSpans {
 		NavigableSet<Instant> stored = steps.stream().map(Span::from).collect(Collectors.toCollection(TreeSet::new));
 		List<Span> phases = Phases.of(Moments.complete(moments), stored, capped);
 		List<JobSpan> spans = new ArrayList<>(phases);
-		spans.addAll(withStarts(steps, phases).subList(Math.max(0, steps.size() - MAX_ROWS), steps.size()));
+		List<Span> own = withStarts(steps, phases).stream().filter((step) -> step.jobId() == null).toList();
+		spans.addAll(own.subList(Math.max(0, own.size() - MAX_ROWS), own.size()));
+		if (steps.size() - own.size() <= maxChildren) {
+			steps.stream().filter((step) -> step.jobId() != null).forEach(spans::add);
+		}
 		spans.sort(Comparator.comparing(JobSpan::from));
-		return new Excerpt<>(spans, capped || steps.size() > MAX_ROWS);
+		return new Excerpt<>(spans, capped || own.size() > MAX_ROWS);
 	}
 
 	private static Span step(ResultSet row, int index) throws SQLException {

@@ -110,7 +110,7 @@ moment as (
   select 1, 0, 'replaced', job.replaced_at, null, null, null, null, null, false, null, null, false
   from workhorse.job
   where job.id = :id
-    and job.replaced_at > (select min(since) from suspension)
+    and job.replaced_at > (select min(change.at) from change)
   union all
   select 2, 0, state, finished_at, attempt, null, started_at, null, null, false, null, null, false
   from workhorse.job_outcome

@@ -1,5 +1,5 @@
--- Lists when the latest :max_rows steps of a job were stored, oldest first, and how and when its children among them
--- ended. A live child has the present time.
+-- Lists when the latest :max_rows steps and :max_children children of a job were stored, oldest first, and how and when
+-- those children ended. A live child has the present time.
 -- Locks: none.
 -- Indexes: checkpoint_pk, job_outcome_pk, job_run_pk.
 select
@@ -7,11 +7,21 @@ select
   case when run.live is null and latest.child_id is not null then coalesce(outcome.state, 'removed') end as ending,
   case when run.live then (select workhorse.clock()) else outcome.finished_at end as until
 from (
-  select name, stored_at, seq, child_id
-  from workhorse.checkpoint
-  where job_id = :id
-  order by stored_at desc, seq desc
-  limit :max_rows
+  (
+    select name, stored_at, seq, child_id
+    from workhorse.checkpoint
+    where job_id = :id and child_id is null
+    order by stored_at desc, seq desc
+    limit :max_rows
+  )
+  union all
+  (
+    select name, stored_at, seq, child_id
+    from workhorse.checkpoint
+    where job_id = :id and child_id is not null
+    order by stored_at desc, seq desc
+    limit :max_children
+  )
 ) as latest
 left join lateral (
   select state, finished_at from workhorse.job_outcome where job_id = latest.child_id limit 1

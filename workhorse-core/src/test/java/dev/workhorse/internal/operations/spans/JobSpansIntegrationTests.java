@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
+import dev.workhorse.Debounce;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.BulkAction;
@@ -147,6 +150,48 @@ class JobSpansIntegrationTests extends AbstractStoreTests {
 		apply(BulkAction.rescheduleTo(database.clock().now().plus(HOUR)), job);
 		advanceAndRun(HOUR);
 		assertThat(spans(job)).isEqualTo("unknown 1m, scheduled 1h, running 1 succeeded");
+	}
+
+	@Test
+	void debounceWindowStaysADelayAfterItsKeyIsFreed() {
+		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset("report", HOUR));
+		UUID job = enqueue("work", debounced);
+		database.clock().advance(MINUTE);
+		enqueue("work", debounced);
+		advanceAndRun(HOUR.plus(MINUTE));
+		cleanUpAfter(HOUR);
+		assertThat(spans(job)).isEqualTo("scheduled 1h1m, queued 1m, running 1 succeeded");
+	}
+
+	@Test
+	void requestThatReplacesASleepingJobEndsItsSleep() {
+		var deduped = InvokeOptions.dedupeKey("nap");
+		UUID job = invoke("nap", deduped);
+		runDue();
+		database.clock().advance(MINUTE);
+		assertThat(this.node.conductor().invoke("nap", "again", deduped.delay(DAY))).isEqualTo(job);
+		database.clock().advance(HOUR.multipliedBy(2));
+		assertThat(spans(job)).isEqualTo("running 1 suspended, sleep pause 1m, scheduled 2h…");
+	}
+
+	@Test
+	void claimThatNeverBeganIsTimeInTheQueue() {
+		UUID job = enqueue("work", NOW);
+		database.clock().advance(MINUTE);
+		database.jdbc().update("""
+				insert into workhorse.job_event (job_id, at, kind, attempt, details)
+				values (?, workhorse.clock(), 'attempt-released', 1, '{"unbegun": true}')""", job);
+		advanceAndRun(MINUTE);
+		assertThat(spans(job)).isEqualTo("queued 2m, running 1 succeeded");
+	}
+
+	@Test
+	void stepBetweenTwoClaimsShowsARunThatLeftNoRow() {
+		UUID job = enqueue("order", NOW);
+		advanceAndRun(MINUTE);
+		advanceAndRun(HOUR);
+		database.jdbc().update("delete from workhorse.job_wait");
+		assertThat(spans(job)).isEqualTo("unknown 1h1m4s, step reserve, step charge, running 1 succeeded 5s, step ship 5s");
 	}
 
 	@Test

@@ -40,7 +40,7 @@ export const View = ({ data: job }) => html`
   <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
   <${Links} job=${job} />
-  <${Waterfall} spans=${job.spans} capped=${job.spansCapped} />
+  <${Waterfall} spans=${job.spans} capped=${job.spansCapped} manyChildren=${job.children.capped} />
   <div class="columns wide-first">
     <div>
       <${Children} parent=${job.id} ...${job.children} />

@@ -57,8 +57,8 @@ function Row({ label, spans, lead, axis }) {
     </li>`;
 }
 
-/** @param {{ spans: import('./span-rows.js').StoredSpan[], capped: boolean }} props */
-export function Waterfall({ spans: stored, capped }) {
+/** @param {{ spans: import('./span-rows.js').StoredSpan[], capped: boolean, manyChildren: boolean }} props */
+export function Waterfall({ spans: stored, capped, manyChildren }) {
   const [unfolded, setUnfolded] = useState(false);
   const [toScale, setToScale] = useState(false);
   const spans = measured(stored);
@@ -85,6 +85,7 @@ export function Waterfall({ spans: stored, capped }) {
           <button aria-expanded=${unfolded} onClick=${() => setUnfolded(!unfolded)}>${unfolded ? 'Show fewer rows' : `Show all ${number(spans.length)} rows`}</button>`}
         ${waits.length > 0 && html`
           <label><input type="checkbox" checked=${!toScale} onChange=${() => setToScale(!toScale)} /> Shorten long waits</label>`}
+        ${manyChildren && html`<span>It has too many children to draw each.</span>`}
         ${capped && html`<span>Only the latest attempts, waits and steps are shown.</span>`}
       </div>
     </section>`;
