@@ -53,7 +53,7 @@ public final class Pauses {
 				.addValue("max_scanned", Listed.MAX_SCANNED)
 				.addValue("max_pauses", Listed.MAX_SCANNED / MAX_LETTERS)
 				.addValue("max_letters", MAX_LETTERS);
-			this.transaction.query(FIND_PAUSE_ERRORS, values, StoredError::read)
+			this.transaction.queryMany(FIND_PAUSE_ERRORS, values, StoredError::read)
 				.forEach((error) -> errors.put(error.queue(), error));
 		}
 		return pauses.stream().<QueuePause>map((pause) -> pause.with(errors.get(pause.queue()))).toList();

@@ -48,8 +48,8 @@ public final class JobSpans {
 			.addValue("max_children", maxChildren + 1)
 .addValue("max_related", MAX_RELATED);
 		// Steps come first, so that the moments have the claim of each.
-		List<Span> steps = transaction.query(LIST_STEP_TIMES, values, JobSpans::step);
-		List<Moment> moments = transaction.query(LIST_JOB_MOMENTS, values, Moment::read);
+		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::step);
+		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);
 		if (moments.size() < 2) {
 			return new Excerpt<>(List.of(), false);
 		}
