@@ -64,7 +64,8 @@ public interface JobDiagnosis {
 
 	/**
 	 * Return where the job has spent its time, from its acceptance until its end or now.
-	 * This covers the latest 1,000 attempts and waits, and the latest 1,000 steps. It leaves out children if there are more than 20.
+	 * This covers the latest 1,000 attempts and waits, and the latest 1,000 steps. It
+	 * leaves out children if there are more than 20.
 	 * @return the spans in the order of their starts
 	 */
 	default Excerpt<JobSpan> spans() {

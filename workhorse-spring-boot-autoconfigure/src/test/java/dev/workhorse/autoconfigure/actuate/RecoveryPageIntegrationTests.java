@@ -150,7 +150,7 @@ class RecoveryPageIntegrationTests {
 		browser.run("document.querySelector('[type=checkbox]').click()");
 		Polling.await()
 			.until(() -> browser.run("document.querySelector('.selection').innerText").asText().contains("Dismiss"));
-		browser.run("document.querySelector('.selection button:last-child').click()");
+		browser.run("document.querySelector('.selection .choices > :last-child').click()");
 		confirm("Dismiss 1 job?", "dismiss");
 		browser.awaitText("1 job dismissed.");
 		browser.click("Close");

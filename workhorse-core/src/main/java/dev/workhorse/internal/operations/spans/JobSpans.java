@@ -46,7 +46,7 @@ public final class JobSpans {
 	public static Excerpt<JobSpan> read(CallerTransaction transaction, UUID jobId, int maxChildren) {
 		MapSqlParameterSource values = new MapSqlParameterSource("id", jobId).addValue("max_rows", MAX_ROWS + 1)
 			.addValue("max_children", maxChildren + 1)
-.addValue("max_related", MAX_RELATED);
+			.addValue("max_related", MAX_RELATED);
 		// Steps come first, so that the moments have the claim of each.
 		List<Span> steps = transaction.queryMany(LIST_STEP_TIMES, values, JobSpans::step);
 		List<Moment> moments = transaction.queryMany(LIST_JOB_MOMENTS, values, Moment::read);

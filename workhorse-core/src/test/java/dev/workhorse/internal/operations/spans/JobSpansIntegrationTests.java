@@ -191,7 +191,8 @@ class JobSpansIntegrationTests extends AbstractStoreTests {
 		advanceAndRun(MINUTE);
 		advanceAndRun(HOUR);
 		database.jdbc().update("delete from workhorse.job_wait");
-		assertThat(spans(job)).isEqualTo("unknown 1h1m4s, step reserve, step charge, running 1 succeeded 5s, step ship 5s");
+		assertThat(spans(job))
+			.isEqualTo("unknown 1h1m4s, step reserve, step charge, running 1 succeeded 5s, step ship 5s");
 	}
 
 	@Test
