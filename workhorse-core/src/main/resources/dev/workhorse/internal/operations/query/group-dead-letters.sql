@@ -18,7 +18,9 @@ grouped as (
   select
     dead.type, dead.error_type, case when :by_cause then workhorse.error_cause(stored.error) end as cause,
     count(*) as jobs, max(dead.attempt) as highest_attempt, min(dead.finished_at) as first_at,
-    max(dead.finished_at) as latest_at, (array_agg(dead.id order by dead.finished_at desc))[1] as latest_id,
+    max(dead.finished_at) as latest_at,
+    -- An ordered aggregate would sort all letters.
+    (array_agg(dead.id))[array_position(array_agg(dead.finished_at), max(dead.finished_at))] as latest_id,
     count(
       case when (select true from workhorse.job_failure limit 1) then coalesce(
         workhorse.failure_state(dead.id),

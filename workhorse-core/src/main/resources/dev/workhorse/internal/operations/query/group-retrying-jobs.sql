@@ -27,7 +27,8 @@ grouped as (
     type, error_type, cause, count(*) as jobs, max(attempt) as highest_attempt, max(at) as latest_at,
     min(run_at) filter (where state = 'scheduled') as next_attempt_at,
     coalesce(max(postponements), 0) as postponements, min(postponed_since) as postponed_since,
-    array_agg(job_id order by event_id desc) as ids, max(event_id) as latest_event, count(*) over () as groups
+    array_agg(job_id) as ids, (array_agg(job_id))[array_position(array_agg(event_id), max(event_id))] as latest_id,
+    max(event_id) as latest_event, count(*) over () as groups
   from failing
   group by type, error_type, cause
   order by jobs desc, type, error_type, cause
@@ -35,9 +36,9 @@ grouped as (
 )
 select
   type, error_type, cause, workhorse.error_name(error_type, cause) as error_name, jobs, highest_attempt, latest_at,
-  next_attempt_at, postponements, ids[1] as latest_id, least(curve.first_at, postponed_since) as first_at,
+  next_attempt_at, postponements, latest_id, least(curve.first_at, postponed_since) as first_at,
   coalesce(curve.minutes_ago, '{}') as minutes_ago, coalesce(curve.failures, '{}') as failures,
-  (select details ->> 'message' from workhorse.job_event where job_id = ids[1] and id = latest_event) as error_message,
+  (select details ->> 'message' from workhorse.job_event where job_id = latest_id and id = latest_event) as error_message,
   groups > 1000 or (select count(*) from scanned) = :max_scanned as capped
 from grouped
 cross join lateral (
