@@ -38,7 +38,9 @@ select
   type, error_type, cause, workhorse.error_name(error_type, cause) as error_name, jobs, highest_attempt, latest_at,
   next_attempt_at, postponements, latest_id, least(curve.first_at, postponed_since) as first_at,
   coalesce(curve.minutes_ago, '{}') as minutes_ago, coalesce(curve.failures, '{}') as failures,
-  (select details ->> 'message' from workhorse.job_event where job_id = latest_id and id = latest_event) as error_message,
+  (
+    select details ->> 'message' from workhorse.job_event where job_id = latest_id and id = latest_event
+  ) as error_message,
   groups > 1000 or (select count(*) from scanned) = :max_scanned as capped
 from grouped
 cross join lateral (
