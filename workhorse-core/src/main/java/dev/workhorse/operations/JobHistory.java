@@ -125,7 +125,7 @@ public sealed interface JobHistory permits Internal.History {
 
 		/**
 		 * Estimate how long attempts waited from being due until they started.
-		 * @param percentile above 0 and up to 100, such as 95
+		 * @param percentile above 0 and up to 1, such as 0.95
 		 * @return the time, exact to 10% from 1 ms to 30 days; {@code null} if none
 		 * started
 		 */
@@ -133,7 +133,7 @@ public sealed interface JobHistory permits Internal.History {
 
 		/**
 		 * Estimate how long handlers ran, until they returned, failed or began to wait.
-		 * @param percentile above 0 and up to 100, such as 95
+		 * @param percentile above 0 and up to 1, such as 0.95
 		 * @return the time, exact to 10% from 1 ms to 30 days; {@code null} if none ran
 		 */
 		@Nullable Duration ran(double percentile);

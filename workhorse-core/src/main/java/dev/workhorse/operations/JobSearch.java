@@ -22,7 +22,9 @@ public final class JobSearch {
 
 	private boolean retrying;
 
-	private boolean troubled;
+	private boolean everFailed;
+
+	private boolean everPostponed;
 
 	private @Nullable Instant activeFrom;
 
@@ -82,20 +84,32 @@ public final class JobSearch {
 	}
 
 	/**
-	 * Select the jobs that have failed, had a failed attempt, lost a lease or were
-	 * postponed, whatever became of them. With {@link #activeFrom(Instant)} or
-	 * {@link #activeUntil(Instant)}, that must have happened in this period.
+	 * Select the jobs that have failed, had a failed attempt or lost a lease, whatever
+	 * became of them. With {@link #activeFrom(Instant)} or {@link #activeUntil(Instant)},
+	 * that must have happened in this period.
 	 * @return the narrowed search
 	 */
-	public JobSearch troubled() {
+	public JobSearch everFailed() {
 		JobSearch copy = copy();
-		copy.troubled = true;
+		copy.everFailed = true;
 		return copy;
 	}
 
 	/**
-	 * Select the jobs that were accepted, were {@linkplain #troubled() troubled} or
-	 * finished in a period, such as that of a {@link JobHistory.Report}.
+	 * Select the jobs that were postponed, whatever became of them. With
+	 * {@link #activeFrom(Instant)} or {@link #activeUntil(Instant)}, this period must
+	 * overlap the time from their first postponement to their last.
+	 * @return the narrowed search
+	 */
+	public JobSearch everPostponed() {
+		JobSearch copy = copy();
+		copy.everPostponed = true;
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that were accepted, failed, were postponed or finished in a period,
+	 * such as that of a {@link JobHistory.Report}.
 	 * @param from when the period begins
 	 * @return the narrowed search
 	 */
@@ -264,11 +278,19 @@ public final class JobSearch {
 	}
 
 	/**
-	 * Whether only troubled jobs are selected.
-	 * @return true after {@link #troubled()}
+	 * Whether only jobs with a failure are selected.
+	 * @return true after {@link #everFailed()}
 	 */
-	public boolean isTroubled() {
-		return this.troubled;
+	public boolean isEverFailed() {
+		return this.everFailed;
+	}
+
+	/**
+	 * Whether only jobs with a postponement are selected.
+	 * @return true after {@link #everPostponed()}
+	 */
+	public boolean isEverPostponed() {
+		return this.everPostponed;
 	}
 
 	/**
@@ -370,7 +392,8 @@ public final class JobSearch {
 	private JobSearch copy() {
 		JobSearch copy = new JobSearch(this.filter);
 		copy.retrying = this.retrying;
-		copy.troubled = this.troubled;
+		copy.everFailed = this.everFailed;
+		copy.everPostponed = this.everPostponed;
 		copy.activeFrom = this.activeFrom;
 		copy.activeUntil = this.activeUntil;
 		copy.waitingToRun = this.waitingToRun;

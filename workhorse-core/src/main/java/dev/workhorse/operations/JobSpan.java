@@ -15,6 +15,8 @@ public sealed interface JobSpan permits Internal.Span {
 	 * <ul>
 	 * <li>{@code scheduled}, {@code prerequisites}, {@code backoff} and
 	 * {@code postponed}: it was not due yet
+	 * <li>{@code postponements}: it was postponed, queued and run several times, of which
+	 * only the whole is stored
 	 * <li>{@code queued}: it was due, and waited for a worker, a limit, a pause or an
 	 * earlier job of its key
 	 * <li>{@code running}: from a claim until its result was stored

@@ -109,7 +109,7 @@ class DeadLetterDocsIntegrationTests {
 		JobHistory.Figures charges = week.byType().get("charge"); // null without jobs
 
 		long failed = charges.failed();
-		Duration slow = charges.ran(95);
+		Duration slow = charges.ran(0.95);
 		// end::history[]
 		assertThat(failed).isPositive();
 		assertThat(slow).isPositive();

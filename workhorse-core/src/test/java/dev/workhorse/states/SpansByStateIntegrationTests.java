@@ -36,9 +36,9 @@ class SpansByStateIntegrationTests {
 			case SLEEPING -> "running 1 suspended, sleep nap 1m…";
 			case AWAITING_RETRY ->
 				"running 1 failed, backoff 1h, running 2 failed, backoff 1h, running 3 failed, backoff 1m…";
-			case POSTPONED -> "postponed 2h, running 1 postponed, postponed 1m…";
+			case POSTPONED -> "postponements 2h, running 1 postponed, postponed 1m…";
 			case POSTPONED_AFTER_A_FAILURE ->
-				"running 1 failed, backoff 1h, postponed 2h, running 2 postponed, postponed 1m…";
+				"running 1 failed, backoff 1h, postponements 2h, running 2 postponed, postponed 1m…";
 			case FAILED_PROBE -> "queued 1s, running 1 postponed, queued 1m…";
 			case LEASE_LOST -> "running 1 lost 10m1s, queued 1m…";
 			case SUCCEEDED, ERASED_SUCCESS -> "running 1 succeeded";
@@ -48,7 +48,7 @@ class SpansByStateIntegrationTests {
 			case DEAD_LETTER, DISMISSED, ERASED_LETTER, REDRIVEN_LETTER, REPLACED_LETTER, LETTER_WITH_FAILURE_JOB,
 					FAILED_FAILURE_JOB, FAILED_OCCURRENCE ->
 				"running 1 failed";
-			case ERASED_WHILE_POSTPONED -> "postponed 2h, running 1 postponed, postponed 0.001s";
+			case ERASED_WHILE_POSTPONED -> "postponements 2h, running 1 postponed, postponed 0.001s";
 			case RETRIED -> "running 1 postponed, postponed 1h, running 1 failed, dead-letter 0.001s, queued 1m…";
 			case SUPERSEDED -> "running 1 postponed";
 			case SUPERSEDED_OCCURRENCE -> "running 1 postponed, postponed 20m";

@@ -71,14 +71,15 @@ final class Histogram {
 	 * was counted.
 	 */
 	@Nullable Duration percentile(double percentile) {
-		if (!(percentile > 0 && percentile <= 100)) {
-			throw new InvalidRequestException("percentile", "above 0 and at most 100", String.valueOf(percentile));
+		if (!(percentile > 0 && percentile <= 1)) {
+			throw new InvalidRequestException("percentile", "above 0 and at most 1, such as 0.95",
+					String.valueOf(percentile));
 		}
 		long all = Arrays.stream(this.counts).sum();
 		long seen = 0;
 		for (int bucket = 0; bucket < this.counts.length; bucket++) {
 			seen += this.counts[bucket];
-			if (seen > 0 && seen * 100.0 >= all * percentile) {
+			if (seen > 0 && (double) seen / all >= percentile) {
 				double millis = (bucket == 0) ? 0.5 : Math.pow(2, (bucket - 0.5) / BUCKETS_PER_DOUBLING);
 				return Duration.ofNanos(Math.round(millis * NANOS_PER_MILLI));
 			}

@@ -72,7 +72,7 @@ public final class JobScanner {
 	 */
 	public static boolean selectsAll(JobSearch search) {
 		return search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isWaitingToRun()
-				&& !search.isTroubled()
+				&& !search.isEverFailed() && !search.isEverPostponed()
 				&& Stream
 					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
 							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
@@ -220,7 +220,8 @@ public final class JobScanner {
 			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
 			.addValue("max_walked", this.maxWalked)
 			.addValue("retrying", search.isRetrying())
-			.addValue("troubled", search.isTroubled())
+			.addValue("ever_failed", search.isEverFailed())
+			.addValue("ever_postponed", search.isEverPostponed())
 			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))
 			.addValue("active_until", timeOr(search.activeUntil(), OffsetDateTime.MAX))
 			.addValue("waiting_to_run", search.isWaitingToRun())

@@ -54,7 +54,7 @@ public final class OriginScanner {
 	 */
 	public void forEachPage(Consumer<List<Origin>> action) {
 		JobSearch search = this.search;
-		if (search.isRetrying() || search.isTroubled() || search.isWaitingToRun()
+		if (search.isRetrying() || search.isEverFailed() || search.isEverPostponed() || search.isWaitingToRun()
 				|| Stream
 					.of(search.filter().state(), search.error(), search.parentId(), search.groupId(),
 							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())

@@ -73,15 +73,15 @@ class CountedFiguresIntegrationTests extends AbstractStoreTests {
 		enqueue("work", LATER.deadline(database.clock().now().plus(HOUR).plusSeconds(1)));
 		advanceAndRun(HOUR.multipliedBy(2));
 		assertThat(figures("work")).returns(2L, Figures::failed).returns(0L, Figures::failedAttempts);
-		assertThat(figures("work").ran(100)).isNull();
+		assertThat(figures("work").ran(1)).isNull();
 	}
 
 	@Test
 	void waitBeginsWhenAJobIsDue() {
 		enqueue("work", LATER);
 		advanceAndRun(HOUR.plusMinutes(10));
-		assertThat(figures("work").waited(50).toSeconds()).isCloseTo(600, withinPercentage(10));
-		assertThat(figures("work").ran(50)).isPositive().isLessThan(Duration.ofMinutes(5));
+		assertThat(figures("work").waited(0.5).toSeconds()).isCloseTo(600, withinPercentage(10));
+		assertThat(figures("work").ran(0.5)).isPositive().isLessThan(Duration.ofMinutes(5));
 	}
 
 	private Figures figures(String type) {

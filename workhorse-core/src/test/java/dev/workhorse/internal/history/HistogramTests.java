@@ -18,15 +18,15 @@ class HistogramTests {
 	@Test
 	void everyTimeFromAMillisecondToThirtyDaysIsExactToTenPercent() {
 		for (double nanos = 1e6; nanos <= Duration.ofDays(30).toNanos(); nanos *= 1.003) {
-			assertThat(of(Duration.ofNanos((long) nanos)).percentile(50).toNanos()).isCloseTo((long) nanos,
+			assertThat(of(Duration.ofNanos((long) nanos)).percentile(0.5).toNanos()).isCloseTo((long) nanos,
 					withinPercentage(10));
 		}
 	}
 
 	@Test
 	void timesBeyondEitherEndCountInTheOutermostBuckets() {
-		assertThat(of(Duration.ofMillis(-3), Duration.ZERO).percentile(100)).isLessThan(Duration.ofMillis(1));
-		assertThat(of(Duration.ofDays(365_000)).percentile(1)).isBetween(Duration.ofDays(35), Duration.ofDays(42));
+		assertThat(of(Duration.ofMillis(-3), Duration.ZERO).percentile(1)).isLessThan(Duration.ofMillis(1));
+		assertThat(of(Duration.ofDays(365_000)).percentile(0.01)).isBetween(Duration.ofDays(35), Duration.ofDays(42));
 	}
 
 	@Test
@@ -34,9 +34,9 @@ class HistogramTests {
 		Histogram histogram = of(IntStream.rangeClosed(1, 100)
 			.mapToObj((job) -> Duration.ofSeconds((job <= 95) ? 1 : 60))
 			.toArray(Duration[]::new));
-		assertThat(histogram.percentile(95).toMillis()).isCloseTo(1_000, withinPercentage(10));
-		assertThat(histogram.percentile(95.1).toMillis()).isCloseTo(60_000, withinPercentage(10));
-		assertThat(new Histogram().percentile(50)).isNull();
+		assertThat(histogram.percentile(0.95).toMillis()).isCloseTo(1_000, withinPercentage(10));
+		assertThat(histogram.percentile(0.951).toMillis()).isCloseTo(60_000, withinPercentage(10));
+		assertThat(new Histogram().percentile(0.5)).isNull();
 	}
 
 	@Test
@@ -48,10 +48,10 @@ class HistogramTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(doubles = { 0, -1, 100.1, Double.NaN })
+	@ValueSource(doubles = { 0, -1, 95, Double.NaN })
 	void percentileOutOfRangeIsRefused(double percentile) {
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> of().percentile(percentile))
-			.withMessageContaining("above 0 and at most 100");
+			.withMessageContaining("above 0 and at most 1, such as 0.95");
 	}
 
 	private static Histogram of(Duration... durations) {

@@ -71,8 +71,8 @@ class HistoryIntegrationTests {
 			.returns(false, Report::isCapped);
 		assertThat(succeeded(hour)).hasSize(61).endsWith(0L, 22L, 0L);
 		assertThat(hour.byType().keySet()).containsExactly("invoice", "mail");
-		assertThat(hour.byType().get("mail").ran(50).toNanos()).isCloseTo(10_000_000, withinPercentage(10));
-		assertThat(hour.byType().get("mail").ran(95).toMillis()).isCloseTo(4_000, withinPercentage(10));
+		assertThat(hour.byType().get("mail").ran(0.5).toNanos()).isCloseTo(10_000_000, withinPercentage(10));
+		assertThat(hour.byType().get("mail").ran(0.95).toMillis()).isCloseTo(4_000, withinPercentage(10));
 	}
 
 	@Test
@@ -187,8 +187,8 @@ class HistoryIntegrationTests {
 	}
 
 	private static String describe(Report report) {
-		return succeeded(report) + " " + report.overTime().stream().map((step) -> step.ran(95)).toList() + " "
-				+ report.byType() + " " + report.byType().get("mail").ran(50);
+		return succeeded(report) + " " + report.overTime().stream().map((step) -> step.ran(0.95)).toList() + " "
+				+ report.byType() + " " + report.byType().get("mail").ran(0.5);
 	}
 
 	private static void maintain() {

@@ -49,7 +49,7 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 	}
 
 	@Test
-	void periodSelectsTheJobsThatWereAcceptedTroubledOrFinishedInIt() {
+	void periodSelectsTheJobsThatWereAcceptedFailedPostponedOrFinishedInIt() {
 		UUID before = run("work", NOW);
 		UUID finished = enqueue("work", LATER);
 		UUID failedAgain = run("call", TWICE);
@@ -64,8 +64,10 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 		UUID[] all = { before, finished, failedAgain, postponed, idle, accepted, after };
 		JobSearch period = JobSearch.all().activeFrom(from).activeUntil(from.plus(HOUR));
 		assertThat(hits(period, all)).containsExactlyInAnyOrder(finished, failedAgain, postponed, accepted);
-		assertThat(hits(period.troubled(), all)).containsExactlyInAnyOrder(failedAgain, postponed);
-		assertThat(hits(JobSearch.all().troubled(), all)).containsExactlyInAnyOrder(failedAgain, postponed, after);
+		assertThat(hits(period.everFailed(), all)).containsExactly(failedAgain);
+		assertThat(hits(period.everPostponed(), all)).containsExactly(postponed);
+		assertThat(hits(period.everFailed().everPostponed(), all)).isEmpty();
+		assertThat(hits(JobSearch.all().everFailed(), all)).containsExactlyInAnyOrder(failedAgain, after);
 		assertThat(hits(JobSearch.all().activeFrom(from.plus(HOUR)), all)).containsExactlyInAnyOrder(postponed, after);
 	}
 

@@ -119,10 +119,11 @@ class EndpointInputIntegrationTests {
 			/history?last=7 | | 'last' needs a unit
 			/history?last=0s | | 'last' must be 1 ms to 365 days
 			/history?last=1d&from=2026-12-01 | | 'last' cannot be combined
-			/history?from=2026-12-01 | | 'until' is required
+			/history?until=2026-12-01 | | 'from' is required
+			/history?last=1w | | 'last' must be a duration such as
 			/history?from=2026-12-02&until=2026-12-01 | | 'until' must be a time after from
-			/history?type=mail | | 'type' is not a filter
-			/search?troubled=false | | 'troubled' must be true or left out
+			/history?type=mail | | 'type' is not a filter of this list; use last, from, until
+			/search?everFailed=false | | 'everFailed' must be true or left out
 			/jobs?state=tired | | 'state' must be
 			/queues/Default | {"action":"pause"} | Did you mean 'default'?
 			/queues/default | {} | action

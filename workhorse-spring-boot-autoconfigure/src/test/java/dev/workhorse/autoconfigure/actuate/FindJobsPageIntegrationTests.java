@@ -136,6 +136,22 @@ class FindJobsPageIntegrationTests {
 	}
 
 	@Test
+	void enterChoosesAFullNameAndAPartOfOneLeadsToIt() throws Exception {
+		Browser browser = page.open("jobs");
+		browser.fill("Search", "billing");
+		Polling.await("the queue").until(() -> texts(browser, "[aria-selected=true]"), List.of("billing")::equals);
+		press(browser, "Enter");
+		assertThat(browser.awaitText("8 jobs found.")).contains("queue billing");
+
+		browser.fill("Search", "invoice.s");
+		browser.click("Search");
+		browser.awaitText("Did you mean");
+		page.inspect("did-you-mean");
+		browser.click("the type invoice.send");
+		assertThat(browser.awaitText("8 jobs found.")).contains("type invoice.send", "queue billing");
+	}
+
+	@Test
 	void foldsTheRunsOfAScheduleAndOffersNoActionOnAllJobs() throws Exception {
 		Browser browser = page.open("jobs");
 		assertThat(browser.awaitText("10,509 jobs found."))
@@ -172,8 +188,8 @@ class FindJobsPageIntegrationTests {
 	@Test
 	void keyboardChoosesASuggestionAndEveryOtherCriterionStaysUntilItIsRemoved() throws Exception {
 		String from = Instant.now().minus(HOUR).toString().substring(0, 17) + "17.250Z";
-		Browser browser = page.open("jobs?troubled=true&activeFrom=" + from + "&from=" + from);
-		browser.awaitText("with a failed attempt");
+		Browser browser = page.open("jobs?everFailed=true&activeFrom=" + from + "&from=" + from);
+		browser.awaitText("with a failure");
 		browser.click("Filters");
 		browser.fill("Search", "BILL");
 		browser.awaitText("Queues");
@@ -183,7 +199,7 @@ class FindJobsPageIntegrationTests {
 		Polling.await("the queue").until(() -> texts(browser, ".criterion b").contains("billing"));
 		browser.awaitText("2 jobs found.");
 		assertThat(browser.run("decodeURIComponent(location.hash)").asText())
-			.isEqualTo("#/jobs?troubled=true&activeFrom=" + from + "&from=" + from + "&queue=billing");
+			.isEqualTo("#/jobs?everFailed=true&activeFrom=" + from + "&from=" + from + "&queue=billing");
 		assertThat(browser.run("document.activeElement.name + '=' + document.activeElement.value").asText())
 			.isEqualTo("q=");
 		page.inspect("filters");

@@ -108,6 +108,14 @@ class HistoryPageIntegrationTests {
 	}
 
 	@Test
+	void periodWithoutAnEndLastsUntilNowAndLeadsToPostponedJobs() throws Exception {
+		Browser browser = page.open("overview?from=" + night.minusHours(1).toInstant());
+		assertThat(browser.awaitText("12 postponements")).doesNotContain("The last hour");
+		browser.run("document.querySelector('.types .warn a').click()");
+		assertThat(browser.awaitText("12 jobs found")).contains("with a postponement");
+	}
+
+	@Test
 	void otherDayHasNoneOfTheFailuresOrTheirJobs() throws Exception {
 		Browser browser = page.open("overview?last=7d");
 		String weekday = night.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.UK);

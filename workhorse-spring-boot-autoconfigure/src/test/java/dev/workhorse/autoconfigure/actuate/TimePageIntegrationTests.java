@@ -14,6 +14,7 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,6 +63,8 @@ class TimePageIntegrationTests {
 					"Child label succeeded", "Waiting for a signal: approval"));
 		browser.click("Child label succeeded");
 		browser.awaitText("label.print");
+		page.bean(Workflows.class).signal(job, "approval", "yes");
+		page.open("job/" + job).awaitText("Attempt 2 succeeded, at");
 	}
 
 	@Test
@@ -99,6 +102,10 @@ class TimePageIntegrationTests {
 		browser.click("Show all 1,002 rows");
 		browser.awaitText("Show fewer rows");
 		assertThat(rows(browser)).hasSize(1002);
+		this.jdbc.update("""
+				insert into workhorse.checkpoint (job_id, name, seq, value, stored_at)
+				select job_id, 'summary', 1001, '1', finished_at from workhorse.job_outcome where job_id = ?""", job);
+		browser.awaitText("The slowest of its latest 1,000 steps was");
 	}
 
 	@Test

@@ -115,7 +115,7 @@ final class Phases {
 			Instant since = end.postponedSince();
 			if (since != null && !since.isBefore(this.cursor) && since.isBefore(start)) {
 				add(Span.UNKNOWN, null, since);
-				add("postponed", null, start);
+				add("postponements", null, start);
 			}
 			add((known) ? queued(start) : Span.UNKNOWN, null, start);
 		}

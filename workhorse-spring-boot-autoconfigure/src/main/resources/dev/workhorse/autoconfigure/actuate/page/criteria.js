@@ -13,7 +13,7 @@ const NAMES = {
 };
 
 /** @type {Record<string, string>} */
-const FLAGS = { retrying: 'being retried', waitingToRun: 'waiting to run', troubled: 'with a failed attempt or a postponement' };
+const FLAGS = { retrying: 'being retried', waitingToRun: 'waiting to run', everFailed: 'with a failure', everPostponed: 'with a postponement' };
 
 const TIMES = ['from', 'until', 'activeFrom', 'activeUntil'];
 

@@ -99,7 +99,7 @@ function OtherDays({ from }) {
 /** @param {{ filter: Filter, report: Report }} props */
 export function History({ filter: { last, from, until }, report }) {
   const chosen = from && until ? { from, until } : undefined;
-  const recent = chosen ? undefined : RECENT.find((choice) => choice.last === last);
+  const recent = from ? undefined : RECENT.find((choice) => choice.last === last);
   return html`
     <section class="history">
       <div class="period">

@@ -57,8 +57,10 @@ export const View = ({ data: job }) => html`
 
 const hasOwnSection = ({ kind }, job) => kind === 'signal' && job.signalWait;
 
-function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed }) {
-  const after = finishedAt && startedAt ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
+function stands({ state, holds, node, attempt, maxAttempts, runAt, startedAt, finishedAt, redrivenAs, newerJob, dismissed, spans }) {
+  // A job that has waited starts again, so its last start would understate the attempt.
+  const resumed = spans.some((span) => span.ending === 'suspended' && span.attempt === attempt);
+  const after = finishedAt && startedAt && !resumed ? ` after ${duration(Date.parse(finishedAt) - Date.parse(startedAt))}` : '';
   switch (state) {
     case 'scheduled': return holds.some(({ until }) => until === runAt) ? `It has used ${attempt} of ${maxAttempts} attempts.`
       : html`It starts at <${Time} at=${runAt} />.`;

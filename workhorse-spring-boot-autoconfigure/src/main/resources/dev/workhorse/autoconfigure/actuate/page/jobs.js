@@ -12,6 +12,7 @@ import { QueueSummary, withPauses } from './queue.js';
 import { link } from './route.js';
 import { MAX_LIVE_SCAN, countJobs, findById, timeOf, useSearch } from './search.js';
 import { StateCounts, useCounts, withListed } from './state-counts.js';
+import { useNamesLike } from './suggest.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
 /** @typedef {{ queue?: import('./queue.js').Queue, exact?: import('./job-rows.js').Hit }} Data */
@@ -40,11 +41,17 @@ function Status({ search: { status, items, scanned, next }, stop, resume }) {
 }
 
 /** @param {{ filter: Criteria }} props */
-const OtherSearches = ({ filter: { q, ...filter } }) => html`
-  <p>
-    Search for it <a href=${link('jobs', null, { ...filter, errorType: q })}>as an error name</a>
-    ${' or '}<a href=${link('jobs', null, { ...filter, type: q })}>as a job type</a> instead.
-  </p>`;
+function OtherSearches({ filter: { q = '', ...filter } }) {
+  const names = useNamesLike(q);
+  return html`
+    ${names.length > 0 && html`
+      <p class="other-names">Did you mean${names.map(({ kind, value }) => html`
+        <a href=${link('jobs', null, { ...filter, [kind]: value })}>the ${kind} ${value}</a>`)}</p>`}
+    <p>
+      Search for it <a href=${link('jobs', null, { ...filter, errorType: q })}>as an error name</a>
+      ${' or '}<a href=${link('jobs', null, { ...filter, type: q })}>as a job type</a> instead.
+    </p>`;
+}
 
 /** @param {{ route: { filter: Criteria }, data: Data }} props */
 export function View({ route: { filter }, data }) {

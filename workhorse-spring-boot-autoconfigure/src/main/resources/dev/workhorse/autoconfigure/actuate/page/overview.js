@@ -65,7 +65,7 @@ function Queues({ queues, capped, activity }) {
       <a href=${link('queue', queue)}>${queue}</a>${paused && ' (paused)'}${overridden && html` <mark>override</mark>`}` },
     { name: 'running', kind: 'number', cell: ({ jobs }) => count(jobs.running) },
     { name: 'ready', kind: 'number', cell: ({ jobs }) => count(jobs.ready) },
-    { name: 'retrying', kind: 'number wide', cell: ({ jobs }) => count(jobs.retrying) },
+    { name: 'retry later', kind: 'number wide', cell: ({ jobs }) => count(jobs.retrying) },
     { name: 'scheduled', kind: 'number wide', cell: ({ jobs }) => count(jobs.scheduled) },
     { name: 'waiting', kind: 'number wide', cell: ({ jobs }) => count(jobs.waiting) },
     { name: 'oldest', kind: 'number', cell: ({ readySince }) => (readySince ? since(readySince) : '–') },

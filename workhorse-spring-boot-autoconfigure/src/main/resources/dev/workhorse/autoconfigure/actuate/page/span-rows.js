@@ -26,6 +26,7 @@ const WORDS = {
   running: ['Attempt', 'attempts', 'running'],
   backoff: ['Backoff', 'backoffs', 'in backoff'],
   postponed: ['Postponed', 'postponements', 'postponed'],
+  postponements: ['Postponed and tried again', 'series of postponements', 'in repeated postponements (with their runs and waits for a turn)'],
   sleep: ['Sleeping', 'sleeps', 'sleeping'],
   signal: ['Waiting for a signal', 'waits for a signal', 'waiting for a signal'],
   event: ['Waiting for an event', 'waits for an event', 'waiting for an event'],
@@ -135,8 +136,12 @@ export function fewRows(spans) {
 
 const list = new Intl.ListFormat('en-GB');
 
-/** Says where the time went, the largest part first. @param {Span[]} spans */
-export function inWords(spans) {
+/**
+ * Says where the time went, the largest part first.
+ * @param {Span[]} spans
+ * @param {boolean} capped Whether earlier spans are missing.
+ */
+export function inWords(spans, capped) {
   const phases = phasesOf(spans);
   const kinds = grouped(phases, ({ kind }) => kind).sort((one, other) => total(other) - total(one));
   const parts = kinds.filter(([{ kind }]) => kind !== 'unknown').map((alike) => `${length(total(alike))} ${WORDS[alike[0].kind]?.[2] ?? alike[0].kind}`);
@@ -148,6 +153,6 @@ export function inWords(spans) {
     parts.length > 0 && `${kinds.length > 1 ? `Of ${length(total(phases))}${open ? ' so far' : ''}, it` : 'It'} ${open ? 'has spent' : 'spent'} ${list.format(parts)}.`,
     unknown && `It is not recorded how it spent ${length(total(unknown))}.`,
     kinds[0]?.[0].kind === 'queued' && total(kinds[0]) >= BRIEF.time && 'A job’s turn depends on free workers, limits, pauses and earlier jobs of its key.',
-    steps.length > 1 && total([slowest]) > 0 && `The slowest of its ${many(steps.length, 'step')} was ${slowest.name}, with ${length(total([slowest]))}.`,
+    steps.length > 1 && total([slowest]) > 0 && `The slowest of its ${capped ? 'latest ' : ''}${many(steps.length, 'step')} was ${slowest.name}, with ${length(total([slowest]))}.`,
   ].filter(Boolean).join(' ');
 }

@@ -1,6 +1,6 @@
 // A text field that suggests types, queues and tags. It filters them in the browser, because the text may be a key.
 
-import { html, useLayoutEffect, useRef, useState } from './preact.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { get } from './api.js';
 import { number } from './format.js';
 
@@ -40,18 +40,33 @@ function matching(suggestions, kinds, text) {
 }
 
 /**
+ * Returns the types and queues whose names contain a text.
+ * @param {string} text
+ * @returns {Choice[]}
+ */
+export function useNamesLike(text) {
+  const [suggestions, setSuggestions] = useState(undefined);
+  useEffect(() => {
+    load().then(setSuggestions);
+  }, [text]);
+  return matching(suggestions, ['type', 'queue'], text.toLowerCase()).flatMap(({ kind, shown }) => shown.map((value) => ({ kind, value })));
+}
+
+/**
  * @param {{ name: string, label: string, kinds: string[], value?: string, placeholder?: string, version: string,
  *   choose: (choice: Choice, edited: boolean) => void }} props The field returns to `value` whenever `version` changes.
  */
 export function SuggestingField({ name, label, kinds, value = '', placeholder, version, choose }) {
   const [typed, setTyped] = useState(null);
   const [open, setOpen] = useState(false);
-  const [active, setActive] = useState(-1);
+  const [chosen, setActive] = useState(null);
   const [suggestions, setSuggestions] = useState(undefined);
   const input = useRef(null);
   const id = `suggested-${name}`;
   const groups = open ? matching(suggestions, kinds, (typed ?? '').trim().toLowerCase()) : [];
   const choices = groups.flatMap(({ kind, shown }) => shown.map((one) => ({ kind, value: one })));
+  // A search finds tags, but neither types nor queues.
+  const active = chosen ?? choices.findIndex(({ kind, value: one }) => kind !== 'tag' && one === typed?.trim());
 
   function show() {
     setOpen(true);
@@ -60,7 +75,7 @@ export function SuggestingField({ name, label, kinds, value = '', placeholder, v
 
   function close() {
     setOpen(false);
-    setActive(-1);
+    setActive(null);
   }
 
   function reset() {
@@ -117,7 +132,7 @@ export function SuggestingField({ name, label, kinds, value = '', placeholder, v
           autocomplete="off" autocapitalize="off" role="combobox" aria-autocomplete="list" aria-controls=${id}
           aria-expanded=${choices.length > 0} aria-activedescendant=${choices[active] ? `${id}-${active}` : undefined}
           onClick=${show} onBlur=${close} onKeyDown=${onKeyDown}
-          onInput=${() => { setTyped(input.current.value); setActive(-1); show(); }} />
+          onInput=${() => { setTyped(input.current.value); setActive(null); show(); }} />
       </label>
       <div id=${id} role="listbox" aria-label="Suggestions" tabindex="-1" hidden=${choices.length === 0}
           onMouseDown=${(/** @type {Event} */ event) => event.preventDefault()}>

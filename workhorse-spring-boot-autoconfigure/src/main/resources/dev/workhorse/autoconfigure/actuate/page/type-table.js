@@ -39,9 +39,9 @@ function columnsOf({ from, until, stepSeconds }) {
     counted('accepted', 'accepted', ''),
     counted('succeeded', 'succeeded', '', { state: 'succeeded' }),
     { name: stepSeconds > 60 ? 'per hour' : 'per minute', kind: 'wide', value: (row) => row.succeeded / steps || undefined, format: rate },
-    counted('failed', 'failed', 'bad', { state: 'failed', troubled: 'true' }),
-    counted('failed attempts', 'failedAttempts', 'bad', { troubled: 'true' }),
-    counted('postponed', 'postponements', 'warn', { troubled: 'true' }),
+    counted('failed', 'failed', 'bad', { state: 'failed', everFailed: 'true' }),
+    counted('failed attempts', 'failedAttempts', 'bad', { everFailed: 'true' }),
+    counted('postponed', 'postponements', 'warn', { everPostponed: 'true' }),
     ...timed('waited', 'waitedMs'),
     ...timed('ran', 'ranMs'),
   ];

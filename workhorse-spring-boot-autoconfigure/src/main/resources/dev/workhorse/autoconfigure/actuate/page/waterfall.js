@@ -19,7 +19,7 @@ function tone({ kind, ending }) {
   if (kind === 'dead-letter' || ending === 'failed' || ending === 'lost') {
     return 'failed';
   }
-  if (kind === 'backoff' || kind === 'postponed' || ending === 'postponed') {
+  if (kind === 'backoff' || kind === 'postponed' || kind === 'postponements' || ending === 'postponed') {
     return 'setback';
   }
   return kind === 'running' || kind === 'step' || kind === 'child' ? 'work' : 'idle';
@@ -72,7 +72,7 @@ export function Waterfall({ spans: stored, capped, manyChildren }) {
   return html`
     <section class="waterfall">
       <h2>Where the time went</h2>
-      <p>${inWords(spans)}</p>
+      <p>${inWords(spans, capped)}</p>
       <div class="axis" aria-hidden="true">
         <span><${Time} at=${spans[0].from} /> to ${last.open ? 'now' : html`<${Time} at=${last.until} />`}</span>
         <svg>${axis.ticks.map(({ left, text, centered }) => html`<text x="${left}%" y="12" text-anchor=${centered ? 'middle' : 'start'}>${text}</text>`)}</svg>

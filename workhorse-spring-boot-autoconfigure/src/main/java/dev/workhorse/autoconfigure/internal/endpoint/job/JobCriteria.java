@@ -42,7 +42,9 @@ final class JobCriteria {
 
 	private static final Parameter<Boolean> RETRYING = flag("retrying");
 
-	private static final Parameter<Boolean> TROUBLED = flag("troubled");
+	private static final Parameter<Boolean> EVER_FAILED = flag("everFailed");
+
+	private static final Parameter<Boolean> EVER_POSTPONED = flag("everPostponed");
 
 	private static final Parameter<Instant> ACTIVE_FROM = Parameter.time("activeFrom").asFilter();
 
@@ -56,7 +58,7 @@ final class JobCriteria {
 	static final List<Parameter<?>> SEARCH = Stream
 		.<Parameter<?>>concat(FILTER.stream(),
 				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING,
-						WAITING_TO_RUN, TROUBLED, ACTIVE_FROM, ACTIVE_UNTIL))
+						WAITING_TO_RUN, EVER_FAILED, EVER_POSTPONED, ACTIVE_FROM, ACTIVE_UNTIL))
 		.toList();
 
 	private JobCriteria() {
@@ -80,7 +82,8 @@ final class JobCriteria {
 		search = with(search, request.get(RECURRING_JOB), JobSearch::occurrencesOf);
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
-		search = (request.get(TROUBLED, false)) ? search.troubled() : search;
+		search = (request.get(EVER_FAILED, false)) ? search.everFailed() : search;
+		search = (request.get(EVER_POSTPONED, false)) ? search.everPostponed() : search;
 		search = with(search, request.get(ACTIVE_FROM), JobSearch::activeFrom);
 		search = with(search, request.get(ACTIVE_UNTIL), JobSearch::activeUntil);
 		search = (request.get(WAITING_TO_RUN, false)) ? search.waitingToRun() : search;

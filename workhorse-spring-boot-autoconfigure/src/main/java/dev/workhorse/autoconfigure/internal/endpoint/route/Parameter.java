@@ -36,7 +36,7 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 			if (text.matches("[+-]?\\d+")) {
 				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
 			}
-			return convert(name, text, Duration.class);
+			return convert(name, text, Duration.class, "must be a duration such as 30s, 1h or 7d");
 		});
 	}
 
@@ -52,11 +52,15 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	 * Convert text as Spring Boot converts properties.
 	 */
 	public static <T> T convert(String name, String text, Class<T> type) {
+		return convert(name, text, type, "must be of type " + type.getSimpleName());
+	}
+
+	private static <T> T convert(String name, String text, Class<T> type, String problem) {
 		try {
 			return Objects.requireNonNull(ApplicationConversionService.getSharedInstance().convert(text, type));
 		}
 		catch (ConversionException ex) {
-			throw Refusal.of(name, "must be of type " + type.getSimpleName());
+			throw Refusal.of(name, problem);
 		}
 	}
 

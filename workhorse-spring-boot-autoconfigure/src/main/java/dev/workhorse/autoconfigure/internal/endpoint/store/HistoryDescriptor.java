@@ -66,8 +66,8 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 	record Percentiles(long p50, long p95) {
 
 		static @Nullable Percentiles of(DoubleFunction<@Nullable Duration> percentile) {
-			Duration median = percentile.apply(50);
-			Duration high = percentile.apply(95);
+			Duration median = percentile.apply(0.5);
+			Duration high = percentile.apply(0.95);
 			return (median != null && high != null) ? new Percentiles(millis(median), millis(high)) : null;
 		}
 

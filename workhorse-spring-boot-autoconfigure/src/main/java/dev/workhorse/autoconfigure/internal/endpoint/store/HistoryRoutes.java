@@ -18,7 +18,10 @@ import dev.workhorse.operations.Jobs;
  */
 public final class HistoryRoutes {
 
-	private static final Parameter<Duration> LAST = Parameter.duration("last");
+	private static final Parameter<Duration> LAST = Parameter.duration("last").asFilter();
+
+	/** A report ends with the current step at the latest. */
+	private static final Instant OPEN_END = Instant.parse("9999-12-31T00:00:00Z");
 
 	private final Jobs jobs;
 
@@ -41,7 +44,7 @@ public final class HistoryRoutes {
 		if (request.get(LAST) != null) {
 			throw Refusal.of("last", "cannot be combined with from or until");
 		}
-		return this.jobs.history().between(request.require(Parameters.FROM), request.require(Parameters.UNTIL));
+		return this.jobs.history().between(request.require(Parameters.FROM), request.get(Parameters.UNTIL, OPEN_END));
 	}
 
 }
