@@ -206,7 +206,7 @@ class FindJobsPageIntegrationTests {
 		browser.click("Cancel…");
 		assertThat(browser.awaitText("Cancel 1 job?")).contains("active from");
 		browser.click("Go back");
-		browser.click("with a failed attempt");
+		browser.click("with a failure");
 		browser.awaitText("8 jobs found.");
 		assertThat(browser.run("performance.getEntriesByType('resource').map(({ name }) => name).join()").asText())
 			.doesNotContain("BILL");

@@ -128,6 +128,39 @@ class HistoryPageIntegrationTests {
 	}
 
 	@Test
+	void daysOfAHalfHourZoneDoNotOverlap() throws Exception {
+		Browser browser = Browser.shared();
+		browser.call("Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Kolkata"));
+		try {
+			page.open("overview?last=7d");
+			browser.click("Today");
+			browser.click("‹");
+			browser.awaitText("›");
+			assertThat(browser.text()).contains(", from 00:30");
+			String hours = "document.querySelector('.plot svg').viewBox.baseVal.width";
+			assertThat(browser.run(hours).asInt()).isEqualTo(24);
+		}
+		finally {
+			browser.call("Emulation.setTimezoneOverride", Map.of("timezoneId", ""));
+		}
+	}
+
+	@Test
+	void countWhoseJobsHaveMovedOnDoesNotBlameRetention() throws Exception {
+		page.open("jobs?type=sms.send&state=failed&activeFrom=" + night.minusHours(1).toInstant())
+			.awaitText("The jobs of this period are in other states by now.");
+	}
+
+	@Test
+	void wrongPeriodLeavesTheRestOfTheOverview() throws Exception {
+		Browser browser = page.open("overview?last=99");
+		assertThat(browser.awaitText("needs a unit")).contains("Queues");
+		browser.click("Hour");
+		browser.awaitText("The last hour");
+		assertThat(browser.takeComplaints()).allMatch((complaint) -> complaint.contains("400"));
+	}
+
+	@Test
 	void tableIsSortedByAColumnAndShowsAllTypesOnRequest() throws Exception {
 		Browser browser = page.open("overview?last=1d");
 		browser.awaitText("The last 24 hours");

@@ -1,7 +1,7 @@
 // Draws figures over time, with a scale on both axes.
 
 import { html, useState } from './preact.js';
-import { ticks, stepName } from './period.js';
+import { axisOf, stepName, stepsOf, ticks } from './period.js';
 
 /**
  * @typedef {{ name: string, kind: string, shape: 'bars' | 'line', values: (number | null)[], total: string,
@@ -82,7 +82,8 @@ const Readout = ({ period, series, scale, step, steps }) => html`
  */
 export function Chart({ title, period, series, scale, empty, focusable }) {
   const [pointed, setPointed] = useState(null);
-  const steps = series[0].values.length;
+  const axis = axisOf(period);
+  const steps = stepsOf(axis);
   const top = scale.top(highest(series));
   const drawn = series.filter(({ values }) => values.some((value) => (scale.counts ? value : value != null)));
   /** @param {PointerEvent & { currentTarget: HTMLElement }} event */
@@ -105,8 +106,8 @@ export function Chart({ title, period, series, scale, empty, focusable }) {
             ? html`<path class="filled ${one.kind}" d=${bars(one, top)} />` : html`<${Line} series=${one} top=${top} />`))}
         </svg>
         ${drawn.length === 0 && html`<p class="nothing">${empty}</p>`}
-        <${TimeAxis} period=${period} focusable=${focusable} />
-        ${pointed != null && pointed < steps && drawn.length > 0 && html`
+        <${TimeAxis} period=${axis} focusable=${focusable} />
+        ${pointed != null && pointed < stepsOf(period) && drawn.length > 0 && html`
           <${Readout} period=${period} series=${drawn} scale=${scale} step=${pointed} steps=${steps} />`}
       </div>
       <figcaption>${drawn.map(({ kind, total }) => html`<span class="key ${kind}">${total}</span>`)}</figcaption>

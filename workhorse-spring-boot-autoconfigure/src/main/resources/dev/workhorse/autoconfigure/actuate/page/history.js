@@ -55,9 +55,10 @@ const TIMES = {
 
 /**
  * @param {Filter} filter
- * @returns {Promise<Report>}
+ * @returns {Promise<Report | { refusal: string }>} A wrong period in the address must not hide the issues.
  */
-export const loadHistory = ({ last, from, until }) => get('history', { last, from, until });
+export const loadHistory = ({ last, from, until }) => get('history', { last, from, until })
+  .catch((error) => (error.status === 400 ? { refusal: error.message } : Promise.reject(error)));
 
 /** @param {{ report: Report }} props */
 function Charts({ report }) {
@@ -96,14 +97,19 @@ function OtherDays({ from }) {
     ${after.from < Date.now() && html`<a href=${after.href} aria-label=${after.name}>${after.label} ›</a>`}`;
 }
 
-/** @param {{ filter: Filter, report: Report }} props */
+/** @param {{ report: Report }} props */
+const Details = ({ report }) => (report.overTime.length > 0
+  ? html`<${Charts} report=${report} /><${TypeTable} report=${report} />`
+  : html`<p class="empty">There are figures only for the last ${DAYS_KEPT} days.</p>`);
+
+/** @param {{ filter: Filter, report: Report | { refusal: string } }} props */
 export function History({ filter: { last, from, until }, report }) {
   const chosen = from && until ? { from, until } : undefined;
-  const recent = from ? undefined : RECENT.find((choice) => choice.last === last);
+  const recent = from || until ? undefined : RECENT.find((choice) => choice.last === last);
   return html`
     <section class="history">
       <div class="period">
-        <h2 aria-live="polite">${recent?.name ?? periodName(chosen ?? report)}</h2>
+        <h2 aria-live="polite">${'refusal' in report ? 'Choose a period' : recent?.name ?? periodName(chosen ?? report)}</h2>
         ${chosen && isDay(chosen) && html`<${OtherDays} from=${chosen.from} />`}
         ${last === '7d' && html`<span class="details">Choose a day in a chart to see it alone.</span>`}
         <nav aria-label="Period">
@@ -111,8 +117,6 @@ export function History({ filter: { last, from, until }, report }) {
             <a href=${link('overview', null, { last: choice.last })} aria-current=${choice === recent ? 'true' : undefined}>${choice.label}</a>`)}
         </nav>
       </div>
-      ${report.overTime.length > 0
-        ? html`<${Charts} report=${report} /><${TypeTable} report=${report} />`
-        : html`<p class="empty">There are figures only for the last ${DAYS_KEPT} days.</p>`}
+      ${'refusal' in report ? html`<p class="hint" role="alert">${report.refusal}</p>` : html`<${Details} report=${report} />`}
     </section>`;
 }

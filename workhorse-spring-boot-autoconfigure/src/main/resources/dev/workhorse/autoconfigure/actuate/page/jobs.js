@@ -86,7 +86,8 @@ export function View({ route: { filter }, data }) {
       </div>
       ${filter.q && complete && items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
       ${(filter.activeFrom || filter.activeUntil) && complete && items.length === 0 && html`
-        <p class="hint">Retention may have removed the jobs of this period. The overview keeps their figures for eight days.</p>`}
+        <p class="hint">${counts?.all?.count > 0 ? 'The jobs of this period are in other states by now. Choose a count to see them.'
+          : 'Retention may have removed the jobs of this period. The overview keeps their figures for eight days.'}</p>`}
       ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
       ${items.length > 0 && html`<${JobRows} jobs=${items} filter=${filter} complete=${complete} picked=${ids} select=${mayAct && select} />`}
       ${done && html`<${Next} view="jobs" filter=${filter} page=${searching.search} />`}

@@ -15,13 +15,13 @@ const weekday = new Intl.DateTimeFormat('en-GB', { weekday: 'short' });
 const longDay = new Intl.DateTimeFormat('en-GB', { weekday: 'long', day: 'numeric', month: 'long' });
 
 /**
- * Days are not all 24 hours long.
+ * Days are not all 24 hours long. The figures are kept by UTC hours, so in India a day begins at 00:30.
  * @param {string | number} at
  * @param {number} days
  */
 function midnight(at, days = 0) {
   const date = new Date(at);
-  return new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime();
+  return Math.ceil(new Date(date.getFullYear(), date.getMonth(), date.getDate() + days).getTime() / HOUR) * HOUR;
 }
 
 /**
@@ -39,7 +39,26 @@ export function day(at, days = 0) {
 export const isDay = ({ from, until }) => Date.parse(from) === midnight(from) && Date.parse(until) === midnight(from, 1);
 
 /** @param {{ from: string, until: string }} period */
-export const periodName = (period) => (isDay(period) ? day(period.from).name : `${time(period.from)} to ${time(period.until)}`);
+export function periodName(period) {
+  if (!isDay(period)) {
+    return `${time(period.from)} to ${time(period.until)}`;
+  }
+  const begins = hourAndMinute(period.from);
+  return `${day(period.from).name}${begins === '00:00' ? '' : `, from ${begins}`}`;
+}
+
+const isInDays = (/** @type {Period} */ { from, until }) => Date.parse(until) - Date.parse(from) > 48 * HOUR;
+
+/**
+ * Returns the period to draw. One of several days includes all of its last day, which leaves room to choose today.
+ * @param {Period} period
+ * @returns {Period}
+ */
+export const axisOf = (period) => (isInDays(period)
+  ? { ...period, until: new Date(day(Date.parse(period.until) - HOUR).until).toISOString() } : period);
+
+/** @param {Period} period */
+export const stepsOf = ({ from, until, stepSeconds }) => (Date.parse(until) - Date.parse(from)) / 1000 / stepSeconds;
 
 /**
  * @param {Period} period
@@ -59,11 +78,12 @@ export function ticks(period) {
   const [from, until] = [Date.parse(period.from), Date.parse(period.until)];
   const length = until - from;
   const found = [];
-  if (length > 48 * HOUR) {
+  if (isInDays(period)) {
     for (let next = day(from); next.from < until; next = day(next.from, 1)) {
       const [begins, ends] = [Math.max(from, next.from), Math.min(until, next.until)];
       const width = (ends - begins) / length;
-      found.push({ ...next, at: (begins - from) / length, width, label: width > 0.07 ? next.label : '' });
+      const label = next.from <= Date.now() && Date.now() < next.until ? 'Today' : next.label;
+      found.push({ ...next, at: (begins - from) / length, width, label: width > 0.07 ? label : '' });
     }
     return found;
   }

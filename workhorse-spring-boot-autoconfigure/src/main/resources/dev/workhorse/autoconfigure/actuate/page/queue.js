@@ -129,6 +129,6 @@ export const View = ({ route: { name }, data: { queue, tuning } }) => html`
   </div>
   <${HowToAct} />
   <div class="queue-counts">
-    ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state}</a>`)}
+    ${STATES.map((state) => html`<a href=${link('jobs', null, state === 'retrying' ? { queue: name, retrying: 'true' } : { queue: name, state })}><b>${count(queue.jobs[state])}</b> ${state === 'retrying' ? 'to retry later' : state}</a>`)}
   </div>
   ${tuning && html`<${Limits} queue=${name} tuning=${tuning} />`}`;
