@@ -22,7 +22,8 @@ public sealed interface JobCatalog permits Internal.Catalog {
 	 * Take one step of a {@linkplain Jobs#search search}, but return one hit for all
 	 * occurrences of a recurring job that have the same state and, if they have failed,
 	 * the same class of error. A running occurrence is never folded. The next step starts
-	 * new folds.
+	 * new folds. A step that finds few jobs of a type, queue or state goes on through up
+	 * to 250,000 more.
 	 * @param search the criteria
 	 * @param after the cursor of the previous step, or {@code null} to begin
 	 * @param max the maximum number of hits that are not folds, 1 to 1,000; there are up

@@ -22,6 +22,8 @@ public final class JobSearch {
 
 	private boolean retrying;
 
+	private boolean finished;
+
 	private boolean everFailed;
 
 	private boolean everPostponed;
@@ -80,6 +82,18 @@ public final class JobSearch {
 	public JobSearch retrying() {
 		JobSearch copy = copy();
 		copy.retrying = true;
+		return copy;
+	}
+
+	/**
+	 * Select the jobs that have succeeded, failed or were cancelled. With
+	 * {@link #activeFrom(Instant)} or {@link #activeUntil(Instant)}, they must have
+	 * finished in this period.
+	 * @return the narrowed search
+	 */
+	public JobSearch finished() {
+		JobSearch copy = copy();
+		copy.finished = true;
 		return copy;
 	}
 
@@ -278,6 +292,14 @@ public final class JobSearch {
 	}
 
 	/**
+	 * Whether only finished jobs are selected.
+	 * @return true after {@link #finished()}
+	 */
+	public boolean isFinished() {
+		return this.finished;
+	}
+
+	/**
 	 * Whether only jobs with a failure are selected.
 	 * @return true after {@link #everFailed()}
 	 */
@@ -392,6 +414,7 @@ public final class JobSearch {
 	private JobSearch copy() {
 		JobSearch copy = new JobSearch(this.filter);
 		copy.retrying = this.retrying;
+		copy.finished = this.finished;
 		copy.everFailed = this.everFailed;
 		copy.everPostponed = this.everPostponed;
 		copy.activeFrom = this.activeFrom;

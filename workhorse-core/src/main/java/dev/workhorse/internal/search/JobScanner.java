@@ -72,7 +72,7 @@ public final class JobScanner {
 	 */
 	public static boolean selectsAll(JobSearch search) {
 		return search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isWaitingToRun()
-				&& !search.isEverFailed() && !search.isEverPostponed()
+				&& !search.isFinished() && !search.isEverFailed() && !search.isEverPostponed()
 				&& Stream
 					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
 							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
@@ -91,9 +91,12 @@ public final class JobScanner {
 	 * Take one step of a list, and return all of its matches.
 	 */
 	Scan step(JobSearch search, @Nullable String after) {
+		return scan(search, (selectsOnlyLive(search)) ? Source.LIVE : Source.ALL, cursor(after));
+	}
+
+	static boolean selectsOnlyLive(JobSearch search) {
 		JobState state = search.filter().state();
-		boolean live = search.isRetrying() || search.isWaitingToRun() || (state != null && !state.isFinished());
-		return scan(search, (live) ? Source.LIVE : Source.ALL, cursor(after));
+		return search.isRetrying() || search.isWaitingToRun() || (state != null && !state.isFinished());
 	}
 
 	/**
@@ -182,7 +185,7 @@ public final class JobScanner {
 		return (rareTag && source == Source.ALL) ? read(search, Source.TAGGED, after) : scan;
 	}
 
-	private static @Nullable Source narrowest(JobSearch search) {
+	static @Nullable Source narrowest(JobSearch search) {
 		if (search.ids() != null) {
 			return Source.GIVEN;
 		}
@@ -220,6 +223,7 @@ public final class JobScanner {
 			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
 			.addValue("max_walked", this.maxWalked)
 			.addValue("retrying", search.isRetrying())
+			.addValue("finished", search.isFinished())
 			.addValue("ever_failed", search.isEverFailed())
 			.addValue("ever_postponed", search.isEverPostponed())
 			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))

@@ -54,7 +54,8 @@ public final class OriginScanner {
 	 */
 	public void forEachPage(Consumer<List<Origin>> action) {
 		JobSearch search = this.search;
-		if (search.isRetrying() || search.isEverFailed() || search.isEverPostponed() || search.isWaitingToRun()
+		if (search.isRetrying() || search.isFinished() || search.isEverFailed() || search.isEverPostponed()
+				|| search.isWaitingToRun()
 				|| Stream
 					.of(search.filter().state(), search.error(), search.parentId(), search.groupId(),
 							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())

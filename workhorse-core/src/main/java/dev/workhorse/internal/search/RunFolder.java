@@ -28,16 +28,16 @@ final class RunFolder {
 
 	private final CallerTransaction transaction;
 
-	private final JobScanner scanner;
+	private final JobSkimmer skimmer;
 
 	RunFolder(CallerTransaction transaction, JobScanner scanner) {
 		this.transaction = transaction;
-		this.scanner = scanner;
+		this.skimmer = new JobSkimmer(transaction, scanner);
 	}
 
 	SearchStep search(JobSearch search, @Nullable String after, int max) {
 		Rows rows = new Rows(Bounds.page(max));
-		JobScanner.Scan scan = this.scanner.step(search, after);
+		JobScanner.Scan scan = this.skimmer.step(search, after);
 		List<UUID> ids = scan.ids();
 		// Most steps are full after their first few matches.
 		int few = Math.min(ids.size(), max + MAX_FOLDS);

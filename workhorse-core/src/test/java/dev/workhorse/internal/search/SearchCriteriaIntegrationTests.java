@@ -66,6 +66,8 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 		assertThat(hits(period, all)).containsExactlyInAnyOrder(finished, failedAgain, postponed, accepted);
 		assertThat(hits(period.everFailed(), all)).containsExactly(failedAgain);
 		assertThat(hits(period.everPostponed(), all)).containsExactly(postponed);
+		assertThat(hits(period.finished(), all)).containsExactlyInAnyOrder(finished, failedAgain);
+		assertThat(hits(JobSearch.all().activeUntil(from).finished(), all)).containsExactly(before);
 		assertThat(hits(period.everFailed().everPostponed(), all)).isEmpty();
 		assertThat(hits(JobSearch.all().everFailed(), all)).containsExactlyInAnyOrder(failedAgain, after);
 		assertThat(hits(JobSearch.all().activeFrom(from.plus(HOUR)), all)).containsExactlyInAnyOrder(postponed, after);

@@ -75,6 +75,17 @@ class FocusPageIntegrationTests {
 	}
 
 	@Test
+	void destructiveButtonNeverTakesOverFromAnother() throws Exception {
+		this.jobs.pause("idle", AUDIT);
+		this.queue.enqueue("unhandled", 1, EnqueueOptions.defaults().queue("idle"));
+		this.browser = page.open("queue/idle");
+		open("Resume…");
+		page.confirm("Resume");
+		awaitFocus("Pause…");
+		this.jobs.purge("idle", AUDIT);
+	}
+
+	@Test
 	void buttonThatDisappearsBehindItsDialogHandsOver() throws Exception {
 		this.jobs.pause("default", AUDIT);
 		this.browser = page.open("queue/default");

@@ -146,9 +146,17 @@ class HistoryPageIntegrationTests {
 	}
 
 	@Test
-	void countWhoseJobsHaveMovedOnDoesNotBlameRetention() throws Exception {
-		page.open("jobs?type=sms.send&state=failed&activeFrom=" + night.minusHours(1).toInstant())
-			.awaitText("The jobs of this period are in other states by now.");
+	void failedJobsOfAPeriodAreThoseThatEndedInItAndStayFindableAfterwards() throws Exception {
+		Browser browser = page
+			.open("overview?from=" + night.minusHours(1).toInstant() + "&until=" + night.plusHours(2).toInstant());
+		browser.awaitText("12 failed jobs");
+		browser.run("document.querySelector('.types [data-name=failed] a').click()");
+		browser.awaitText("12 jobs found");
+		page.bean(JdbcTemplate.class)
+			.update("update workhorse.job_outcome set finished_at = finished_at + interval '5 hours' where state = 'failed'");
+		browser.awaitText("They may have been run again");
+		browser.click("Show all jobs with a failure");
+		browser.awaitText("12 jobs found");
 	}
 
 	@Test

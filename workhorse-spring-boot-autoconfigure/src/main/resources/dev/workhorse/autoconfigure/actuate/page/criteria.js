@@ -13,7 +13,9 @@ const NAMES = {
 };
 
 /** @type {Record<string, string>} */
-const FLAGS = { retrying: 'being retried', waitingToRun: 'waiting to run', everFailed: 'with a failure', everPostponed: 'with a postponement' };
+const FLAGS = {
+  retrying: 'being retried', waitingToRun: 'waiting to run', finished: 'finished', everFailed: 'with a failure', everPostponed: 'with a postponement',
+};
 
 const TIMES = ['from', 'until', 'activeFrom', 'activeUntil'];
 

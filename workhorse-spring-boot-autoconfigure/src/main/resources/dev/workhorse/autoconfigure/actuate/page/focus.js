@@ -37,15 +37,16 @@ function remember({ target }) {
 const mayTakeOver = (control) => control.checkVisibility() && !control.matches(':disabled, dialog .primary');
 
 /**
- * Finds the nearest control with the same name, such as the same button in the next row, or else the nearest one.
+ * Finds the nearest control with the same name, such as the same button in the next row, or else the nearest harmless one.
  * @param {Place} place
  */
 function neighbour({ name, path }) {
   for (const { parent, index } of path.filter((step) => step.parent.isConnected)) {
     const near = controlsIn(parent).map((control, other) => ({ control, distance: Math.abs(other - index + 0.1) }))
       .filter(({ control }) => mayTakeOver(control)).sort((one, other) => one.distance - other.distance).map(({ control }) => control);
-    if (near.length > 0) {
-      return near.find((control) => nameOf(control) === name) ?? near[0];
+    const found = near.find((control) => nameOf(control) === name) ?? near.find((control) => !control.matches('.danger'));
+    if (found) {
+      return found;
     }
   }
   return undefined;

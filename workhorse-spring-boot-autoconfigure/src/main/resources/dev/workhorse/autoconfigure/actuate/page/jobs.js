@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
+import { changed } from './criteria.js';
 import { many } from './format.js';
 import { JobActions } from './job-actions.js';
 import { JobFilter } from './job-filter.js';
@@ -86,8 +87,12 @@ export function View({ route: { filter }, data }) {
       </div>
       ${filter.q && complete && items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
       ${(filter.activeFrom || filter.activeUntil) && complete && items.length === 0 && html`
-        <p class="hint">${counts?.all?.count > 0 ? 'The jobs of this period are in other states by now. Choose a count to see them.'
-          : 'Retention may have removed the jobs of this period. The overview keeps their figures for eight days.'}</p>`}
+        <p class="hint">
+          ${filter.state === 'failed' ? html`
+            They may have been run again, or retention may have removed them.${' '}
+            <a href=${changed(filter, { state: undefined, finished: undefined, everFailed: 'true' })}>Show all jobs with a failure in this period</a>.`
+            : 'Retention may have removed the jobs of this period. The overview keeps their figures for eight days.'}
+        </p>`}
       ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
       ${items.length > 0 && html`<${JobRows} jobs=${items} filter=${filter} complete=${complete} picked=${ids} select=${mayAct && select} />`}
       ${done && html`<${Next} view="jobs" filter=${filter} page=${searching.search} />`}

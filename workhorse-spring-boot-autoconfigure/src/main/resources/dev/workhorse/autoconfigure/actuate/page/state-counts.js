@@ -136,5 +136,7 @@ export function StateCounts({ filter, counts }) {
       ${['all', 'waitingToRun'].map(choice)}
       <div role="group" aria-label="Waiting to run">${WAITING_TO_RUN.map(choice)}</div>
       ${['running', 'retrying', 'succeeded', 'failed', 'cancelled'].map(choice)}
-    </nav>`;
+    </nav>
+    ${Object.values(counts ?? {}).some((counted) => shown(counted) === '?') && html`
+      <p class="hint">Counting stopped early. Choose a state with a ? to search all jobs.</p>`}`;
 }

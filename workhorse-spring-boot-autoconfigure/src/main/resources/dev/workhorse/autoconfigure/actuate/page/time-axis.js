@@ -12,7 +12,7 @@ import { length, phasesOf, total } from './span-rows.js';
 const MAX_SHORTENED = 5;
 
 /** Waits are shortened only if the job ran for less than this share of its time. */
-const VISIBLE_SHARE = 0.1;
+const VISIBLE_SHARE = 0.01;
 
 /** The percent of the axis that the shortened waits share. */
 const SHORTENED_WIDTH = 60;

@@ -37,9 +37,9 @@ function columnsOf({ from, until, stepSeconds }) {
     { name: `${name} p95`, value: (row) => row[time]?.p95, format: estimate }];
   return [
     counted('accepted', 'accepted', ''),
-    counted('succeeded', 'succeeded', '', { state: 'succeeded' }),
+    counted('succeeded', 'succeeded', '', { state: 'succeeded', finished: 'true' }),
     { name: stepSeconds > 60 ? 'per hour' : 'per minute', kind: 'wide', value: (row) => row.succeeded / steps || undefined, format: rate },
-    counted('failed', 'failed', 'bad', { state: 'failed', everFailed: 'true' }),
+    counted('failed', 'failed', 'bad', { state: 'failed', finished: 'true' }),
     counted('failed attempts', 'failedAttempts', 'bad', { everFailed: 'true' }),
     counted('postponed', 'postponements', 'warn', { everPostponed: 'true' }),
     ...timed('waited', 'waitedMs'),

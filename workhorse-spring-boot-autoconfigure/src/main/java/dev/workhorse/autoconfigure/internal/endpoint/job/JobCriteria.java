@@ -42,6 +42,8 @@ final class JobCriteria {
 
 	private static final Parameter<Boolean> RETRYING = flag("retrying");
 
+	private static final Parameter<Boolean> FINISHED = flag("finished");
+
 	private static final Parameter<Boolean> EVER_FAILED = flag("everFailed");
 
 	private static final Parameter<Boolean> EVER_POSTPONED = flag("everPostponed");
@@ -58,7 +60,7 @@ final class JobCriteria {
 	static final List<Parameter<?>> SEARCH = Stream
 		.<Parameter<?>>concat(FILTER.stream(),
 				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING,
-						WAITING_TO_RUN, EVER_FAILED, EVER_POSTPONED, ACTIVE_FROM, ACTIVE_UNTIL))
+						WAITING_TO_RUN, FINISHED, EVER_FAILED, EVER_POSTPONED, ACTIVE_FROM, ACTIVE_UNTIL))
 		.toList();
 
 	private JobCriteria() {
@@ -82,6 +84,7 @@ final class JobCriteria {
 		search = with(search, request.get(RECURRING_JOB), JobSearch::occurrencesOf);
 		search = with(search, request.get(IDS), JobSearch::among);
 		search = (request.get(RETRYING, false)) ? search.retrying() : search;
+		search = (request.get(FINISHED, false)) ? search.finished() : search;
 		search = (request.get(EVER_FAILED, false)) ? search.everFailed() : search;
 		search = (request.get(EVER_POSTPONED, false)) ? search.everPostponed() : search;
 		search = with(search, request.get(ACTIVE_FROM), JobSearch::activeFrom);

@@ -1,0 +1,103 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+import dev.workhorse.internal.search.JobScanner.Scan;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Lengthens a step of a search that has found little, so that a rare type or state needs
+ * a few steps among a million jobs instead of a hundred.
+ */
+final class JobSkimmer {
+
+	private static final SqlStatement SKIM_JOBS = SqlStatement.load(JobSkimmer.class, "skim-jobs.sql");
+
+	private static final int MAX_PASSED = 250_000;
+
+	/** With more matches, three ordinary steps fill a page. */
+	private static final int FEW = 20;
+
+	private final CallerTransaction transaction;
+
+	private final JobScanner scanner;
+
+	private final int maxPassed;
+
+	JobSkimmer(CallerTransaction transaction, JobScanner scanner) {
+		this(transaction, scanner, MAX_PASSED);
+	}
+
+	JobSkimmer(CallerTransaction transaction, JobScanner scanner, int maxPassed) {
+		this.transaction = transaction;
+		this.scanner = scanner;
+		this.maxPassed = maxPassed;
+	}
+
+	Scan step(JobSearch search, @Nullable String after) {
+		Scan scan = this.scanner.step(search, after);
+		String source = source(search);
+		if (source == null || scan.lastId() == null || scan.ids().size() >= FEW) {
+			return scan;
+		}
+		JobFilter filter = search.filter();
+		JobState state = filter.state();
+		MapSqlParameterSource values = new MapSqlParameterSource("source", source).addValue("before_id", scan.lastId())
+			.addValue("from_id", JobScanner.firstId(filter.acceptedFrom(), new UUID(0, 0)))
+			.addValue("type", filter.type(), Types.VARCHAR)
+			.addValue("queue", filter.queue(), Types.VARCHAR)
+			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
+			.addValue("retrying", search.isRetrying())
+			.addValue("max_rows", this.maxPassed)
+			.addValue("max_jobs", JobScanner.MAX_JOBS);
+		Skimmed skimmed = this.transaction.queryMany(SKIM_JOBS, values, Skimmed::read).get(0);
+		List<UUID> ids = new ArrayList<>(scan.ids());
+		ids.addAll(this.scanner.passing(search, skimmed.ids()));
+		return new Scan(ids, List.of(), Map.of(), scan.scanned() + skimmed.passed(), skimmed.lastId());
+	}
+
+	/**
+	 * Choose the table that is likely to leave the fewest candidates, or {@code null} if
+	 * the search has a better source or none would help.
+	 */
+	private static @Nullable String source(JobSearch search) {
+		JobFilter filter = search.filter();
+		if (search.text() != null || filter.tag() != null || JobScanner.narrowest(search) != null) {
+			return null;
+		}
+		if (JobScanner.selectsOnlyLive(search)) {
+			return "live";
+		}
+		if (search.isEverFailed() || search.isEverPostponed()) {
+			return "with-events";
+		}
+		if (filter.state() == JobState.FAILED || filter.state() == JobState.CANCELLED) {
+			return "unsuccessful";
+		}
+		return (filter.type() != null || filter.queue() != null) ? "all" : null;
+	}
+
+	private record Skimmed(Set<UUID> ids, int passed, @Nullable UUID lastId) {
+
+		static Skimmed read(ResultSet row, int index) throws SQLException {
+			return new Skimmed(Set.of((UUID[]) row.getArray("ids").getArray()), row.getInt("passed"),
+					row.getObject("last_id", UUID.class));
+		}
+
+	}
+
+}

@@ -1,0 +1,130 @@
+package dev.workhorse.internal.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.internal.key.KeyHasher;
+import dev.workhorse.internal.key.KeySecret;
+import dev.workhorse.internal.search.JobScanner.Scan;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Among 30,000 live and 30,000 finished jobs, every 1,499th is unusual in some way. The
+ * oldest 12,000 are of a type of their own, which is more than a step can return.
+ */
+@Tag(Kind.COST)
+class JobSkimmerIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.unused();
+
+	private final CallerTransaction transaction = new CallerTransaction(database.dataSource(), "workhorse");
+
+	private final JobScanner scanner = new JobScanner(this.transaction,
+			new KeyHasher(new KeySecret(this.transaction, null)));
+
+	@BeforeAll
+	static void seed() {
+		database.jdbc()
+			.execute(
+					"""
+							create temporary table seeded as
+							select
+							  cast(lpad(to_hex(n), 32, '0') as uuid) as id, n % 2 = 0 as live,
+							  case when n % 1499 = 1 then 'rare' when n <= 12000 then 'old' else 'usual' end as type,
+							  case when n % 1499 = 2 then 'rare' else 'default' end as queue, n % 1499 as oddity
+							from generate_series(1, 60000) as n;
+							insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
+							select id, queue, type, '1', 0, '{}', now() from seeded;
+							insert into workhorse.job_run (
+							  job_id, queue, type, priority, state, run_at, attempt, fence, ahead, worker, started_at, lease_until
+							)
+							select
+							  id, queue, type, 0, cast(state as workhorse.run_state), now(), cast(oddity in (3, 4) as integer),
+							  cast(oddity in (3, 4) as integer), oddity = 4, case when oddity = 4 then gen_random_uuid() end,
+							  case when oddity = 4 then now() end, case when oddity = 4 then now() end
+							from seeded, lateral (select case oddity when 4 then 'running' when 5 then 'ready' else 'scheduled' end) as s (state)
+							where live;
+							insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
+							select id, case oddity when 3 then 'failed' when 4 then 'superseded' when 5 then 'cancelled' else 'succeeded' end, 1, now()
+							from seeded
+							where not live;
+							insert into workhorse.job_event (job_id, at, kind, attempt, details)
+							select id, now(), 'attempt-failed', attempt, '{"type": "down"}' from seeded, generate_series(1, 2) as attempt
+							where oddity = 3;
+							drop table seeded""");
+	}
+
+	@AfterAll
+	static void empty() {
+		database.jdbc()
+			.execute("truncate workhorse.job, workhorse.job_run, workhorse.job_outcome, workhorse.job_event");
+	}
+
+	static Stream<JobSearch> searches() {
+		JobFilter all = JobFilter.all();
+		return Stream.of(JobSearch.of(all.ofType("rare")), JobSearch.of(all.ofType("old")),
+				JobSearch.of(all.inQueue("rare")).waitingToRun(), JobSearch.of(all.in(JobState.READY)),
+				JobSearch.of(all.in(JobState.FAILED)), JobSearch.of(all.in(JobState.CANCELLED)),
+				JobSearch.all().retrying(), JobSearch.all().everFailed());
+	}
+
+	@ParameterizedTest
+	@MethodSource("searches")
+	void findsWhatOrdinaryStepsFindInFewerSteps(JobSearch search) {
+		List<Scan> ordinary = steps(search, this.scanner::step);
+		List<UUID> found = ids(ordinary);
+		assertThat(found).isNotEmpty();
+		List<Scan> skimming = steps(search, new JobSkimmer(this.transaction, this.scanner)::step);
+		assertThat(ids(skimming)).isEqualTo(found);
+		assertThat(skimming).hasSizeLessThanOrEqualTo(2).hasSizeLessThan(ordinary.size());
+		assertThat(ids(steps(search, new JobSkimmer(this.transaction, this.scanner, 1_993)::step))).isEqualTo(found);
+	}
+
+	@Test
+	void stepStopsAtItsBoundAndCountsTheJobsThatItPassed() {
+		JobSearch search = JobSearch.of(JobFilter.all().ofType("none"));
+		assertThat(steps(search, new JobSkimmer(this.transaction, this.scanner, 25_000)::step))
+			.extracting(Scan::scanned)
+			.containsExactly(35_000, 25_000);
+	}
+
+	@Test
+	void stepThatFindsEnoughStaysShort() {
+		JobSearch search = JobSearch.of(JobFilter.all().ofType("usual"));
+		assertThat(database.jobs().catalog().searchFolded(search, null, 50).scanned()).isEqualTo(10_000);
+		assertThat(
+				database.jobs().catalog().searchFolded(JobSearch.of(JobFilter.all().ofType("rare")), null, 100).hits())
+			.hasSize(41);
+	}
+
+	private static List<Scan> steps(JobSearch search, BiFunction<JobSearch, String, Scan> step) {
+		List<Scan> steps = new ArrayList<>(List.of(step.apply(search, null)));
+		for (UUID last = steps.get(0).lastId(); last != null; last = steps.get(steps.size() - 1).lastId()) {
+			steps.add(step.apply(search, last.toString()));
+		}
+		return steps;
+	}
+
+	private static List<UUID> ids(List<Scan> steps) {
+		return steps.stream().flatMap((step) -> step.ids().stream()).toList();
+	}
+
+}
