@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import dev.workhorse.autoconfigure.actuate.PageDescriptor;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
+import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
@@ -69,6 +71,10 @@ final class PageViews {
 		views.put("jobs by state", List.of("search?size=50&fold=true&state=failed", "search-counts"));
 		views.put("jobs by error", List.of("search?size=50&fold=true&retrying=true&errorType=ConnectException",
 				"search-counts?errorType=ConnectException"));
+		views.put("the oldest job, by its type", List.of("search?size=50&fold=true&type=import.waiting"));
+		views.put("old dead letters of a type", List.of("search?size=50&fold=true&type=import.row&state=failed"));
+		views.put("old jobs of a type with a failure",
+				List.of("search?size=50&fold=true&type=import.row&everFailed=true"));
 		views.put("children", List.of("search?size=50&fold=true&parent=" + parent, "search-counts?parent=" + parent));
 		views.put("members of a group",
 				List.of("search?size=50&fold=true&group=" + halfDone, "search-counts?group=" + halfDone));
@@ -119,10 +125,20 @@ final class PageViews {
 				sent.forEach(CompletableFuture::join);
 			}
 			else {
-				sent.add(CompletableFuture.runAsync(() -> get(request), (task) -> new Thread(task).start()));
+				sent.add(CompletableFuture.runAsync(() -> getFirstRows(request), (task) -> new Thread(task).start()));
 			}
 		}
 		sent.forEach(CompletableFuture::join);
+	}
+
+	// A search by text is measured by its first step.
+	private void getFirstRows(String request) {
+		Object answer = get(request);
+		while (!request.contains("&q=") && answer instanceof Extended extended
+				&& extended.descriptor() instanceof PageDescriptor<?> step && step.items().isEmpty()
+				&& step.next() != null) {
+			answer = get(request + "&after=" + step.next());
+		}
 	}
 
 	Object get(String request) {
