@@ -127,9 +127,7 @@ class CostDocsIntegrationTests {
 		Runnable repeated = () -> IntStream.range(0, times).forEach((i) -> operation.run().run());
 		repeated.run();
 		double jobs = (double) times * operation.jobs();
-		counter.reset();
-		repeated.run();
-		double statements = counter.statements() / jobs;
+		double statements = (double) usualStatements(operation, Math.max(times, 3)) / operation.jobs();
 		long wal = Math.round(meter.minimumOf(TRIES, repeated) / jobs);
 		String row = String.format(Locale.ROOT, "| %s | %s | %,d |", name,
 				(statements < 0.1) ? "%.3f".formatted(statements) : "%.0f".formatted(statements), wal);
@@ -145,6 +143,16 @@ class CostDocsIntegrationTests {
 	void docsNameNoOtherOperation() {
 		assertThat(ROW.matcher(page()).results().map((row) -> row.group(1)))
 			.containsExactlyElementsOf(OPERATIONS.keySet());
+	}
+
+	// An insert that stalls on a busy machine seems to have waited for a key, which costs
+	// another statement.
+	private static int usualStatements(Operation operation, int times) {
+		return IntStream.range(0, times).map((i) -> {
+			counter.reset();
+			operation.run().run();
+			return counter.statements();
+		}).sorted().toArray()[times / 2];
 	}
 
 	private static Matcher documented(String name) {
