@@ -2,19 +2,12 @@ package dev.workhorse.internal.search;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
@@ -24,9 +17,7 @@ import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
-import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.SearchStep;
 import org.jspecify.annotations.Nullable;
 
@@ -67,18 +58,6 @@ public final class JobScanner {
 		this.hasher = hasher;
 	}
 
-	/**
-	 * Return whether a search has no criterion.
-	 */
-	public static boolean selectsAll(JobSearch search) {
-		return search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isWaitingToRun()
-				&& !search.isFinished() && !search.isEverFailed() && !search.isEverPostponed()
-				&& Stream
-					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
-							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
-					.allMatch(Objects::isNull);
-	}
-
 	public SearchStep search(JobSearch search, @Nullable String after, int max) {
 		Bounds.page(max);
 		Scan scan = step(search, after);
@@ -91,12 +70,7 @@ public final class JobScanner {
 	 * Take one step of a list, and return all of its matches.
 	 */
 	Scan step(JobSearch search, @Nullable String after) {
-		return scan(search, (selectsOnlyLive(search)) ? Source.LIVE : Source.ALL, cursor(after));
-	}
-
-	static boolean selectsOnlyLive(JobSearch search) {
-		JobState state = search.filter().state();
-		return search.isRetrying() || search.isWaitingToRun() || (state != null && !state.isFinished());
+		return scan(search, (ScanCriteria.selectsOnlyLive(search)) ? Source.LIVE : Source.ALL, cursor(after));
 	}
 
 	/**
@@ -129,7 +103,7 @@ public final class JobScanner {
 
 	// Reads all ids at once, because each step would follow all links again.
 	private void forEachLinkedStep(JobSearch search, Source source, Consumer<List<UUID>> action) {
-		MapSqlParameterSource values = values(search, Objects.requireNonNull(narrowest(search)), null)
+		MapSqlParameterSource values = values(search, Objects.requireNonNull(ScanCriteria.narrowest(search)), null)
 			.addValue("needed", source.label())
 			.addValue("max_jobs", this.maxWalked);
 		Scan scan;
@@ -176,7 +150,7 @@ public final class JobScanner {
 	}
 
 	private Scan candidates(JobSearch search, Source source, @Nullable UUID after) {
-		Source narrowest = narrowest(search);
+		Source narrowest = ScanCriteria.narrowest(search);
 		if (narrowest != null) {
 			return read(search, narrowest, after);
 		}
@@ -185,70 +159,18 @@ public final class JobScanner {
 		return (rareTag && source == Source.ALL) ? read(search, Source.TAGGED, after) : scan;
 	}
 
-	static @Nullable Source narrowest(JobSearch search) {
-		if (search.ids() != null) {
-			return Source.GIVEN;
-		}
-		if (search.parentId() != null) {
-			return Source.CHILDREN;
-		}
-		if (search.groupId() != null) {
-			return Source.MEMBERS;
-		}
-		return (search.workflowJobId() != null) ? Source.WORKFLOW : null;
-	}
-
 	private Scan read(JobSearch search, Source source, @Nullable UUID after) {
 		return read(values(search, source, after));
 	}
 
-	private Scan read(MapSqlParameterSource values) {
-		return this.transaction.queryMany(SCAN_JOBS, values, (row, index) -> Scan.read(row, this.maxWalked)).get(0);
-	}
-
 	private MapSqlParameterSource values(JobSearch search, Source source, @Nullable UUID after) {
-		JobFilter filter = search.filter();
-		JobState state = filter.state();
-		return new MapSqlParameterSource("source", source.label()).addValue("needed", Source.ALL.label())
-			.addValue("before_id", (after != null) ? after : firstId(acceptedUntil(search), new UUID(-1, -1)))
-			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
-			.addValue("ids", SqlArrays.uuid(Objects.requireNonNullElse(search.ids(), Set.of())))
-			.addValue("queue", filter.queue(), Types.VARCHAR)
-			.addValue("type", filter.type(), Types.VARCHAR)
-			.addValue("tag", filter.tag(), Types.VARCHAR)
-			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
-			.addValue("parent_id", search.parentId(), Types.OTHER)
-			.addValue("group_id", search.groupId(), Types.OTHER)
-			.addValue("workflow_id", search.workflowJobId(), Types.OTHER)
-			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
+		return ScanCriteria.values(search, source, after)
 			.addValue("max_walked", this.maxWalked)
-			.addValue("retrying", search.isRetrying())
-			.addValue("finished", search.isFinished())
-			.addValue("ever_failed", search.isEverFailed())
-			.addValue("ever_postponed", search.isEverPostponed())
-			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))
-			.addValue("active_until", timeOr(search.activeUntil(), OffsetDateTime.MAX))
-			.addValue("waiting_to_run", search.isWaitingToRun())
-			.addValue("error", search.error(), Types.VARCHAR)
 			.addValue("max_jobs", MAX_JOBS);
 	}
 
-	private static OffsetDateTime timeOr(@Nullable Instant time, OffsetDateTime unbounded) {
-		return (time != null) ? time.atOffset(ZoneOffset.UTC) : unbounded;
-	}
-
-	// No job is active before it is accepted, but its id has the time of a node's clock.
-	private static @Nullable Instant acceptedUntil(JobSearch search) {
-		Instant active = search.activeUntil();
-		return Stream.of(search.filter().acceptedUntil(), (active != null) ? active.plus(1, ChronoUnit.HOURS) : null)
-			.filter(Objects::nonNull)
-			.min(Comparator.naturalOrder())
-			.orElse(null);
-	}
-
-	// Ids begin with the time of acceptance.
-	static UUID firstId(@Nullable Instant at, UUID unbounded) {
-		return (at != null) ? new UUID(Math.max(0, at.toEpochMilli()) << 16, 0) : unbounded;
+	private Scan read(MapSqlParameterSource values) {
+		return this.transaction.queryMany(SCAN_JOBS, values, (row, index) -> Scan.read(row, this.maxWalked)).get(0);
 	}
 
 	private static @Nullable UUID cursor(@Nullable String after) {

@@ -57,7 +57,7 @@ final class JobSkimmer {
 		JobFilter filter = search.filter();
 		JobState state = filter.state();
 		MapSqlParameterSource values = new MapSqlParameterSource("source", source).addValue("before_id", scan.lastId())
-			.addValue("from_id", JobScanner.firstId(filter.acceptedFrom(), new UUID(0, 0)))
+			.addValue("from_id", ScanCriteria.firstId(filter.acceptedFrom(), new UUID(0, 0)))
 			.addValue("type", filter.type(), Types.VARCHAR)
 			.addValue("queue", filter.queue(), Types.VARCHAR)
 			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
@@ -76,10 +76,10 @@ final class JobSkimmer {
 	 */
 	private static @Nullable String source(JobSearch search) {
 		JobFilter filter = search.filter();
-		if (search.text() != null || filter.tag() != null || JobScanner.narrowest(search) != null) {
+		if (search.text() != null || filter.tag() != null || ScanCriteria.narrowest(search) != null) {
 			return null;
 		}
-		if (JobScanner.selectsOnlyLive(search)) {
+		if (ScanCriteria.selectsOnlyLive(search)) {
 			return "live";
 		}
 		if (search.isEverFailed() || search.isEverPostponed()) {

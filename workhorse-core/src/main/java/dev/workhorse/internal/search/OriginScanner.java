@@ -88,9 +88,9 @@ public final class OriginScanner {
 				&& (filter.queue() == null || filter.queue().equals(row.getString("queue")))
 				&& (filter.type() == null || filter.type().equals(row.getString("type")))
 				&& (filter.tag() == null || origin.has("tag", filter.tag()))
-				&& origin.id().compareTo(JobScanner.firstId(filter.acceptedFrom(), origin.id())) >= 0
+				&& origin.id().compareTo(ScanCriteria.firstId(filter.acceptedFrom(), origin.id())) >= 0
 				&& (filter.acceptedUntil() == null
-						|| origin.id().compareTo(JobScanner.firstId(filter.acceptedUntil(), origin.id())) < 0);
+						|| origin.id().compareTo(ScanCriteria.firstId(filter.acceptedUntil(), origin.id())) < 0);
 	}
 
 	private boolean hasText(Origin origin, ResultSet row) throws SQLException {

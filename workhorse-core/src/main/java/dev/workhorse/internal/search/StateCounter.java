@@ -58,7 +58,7 @@ final class StateCounter {
 	}
 
 	JobCatalog.Counts count(JobSearch search) {
-		if (JobScanner.selectsAll(search)) {
+		if (ScanCriteria.selectsAll(search)) {
 			List<Group> pooled = read(search, List.of(), MAX_POOL + 1, false);
 			return counts(pooled, cutShort(pooled));
 		}

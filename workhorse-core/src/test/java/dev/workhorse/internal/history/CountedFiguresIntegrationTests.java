@@ -84,6 +84,13 @@ class CountedFiguresIntegrationTests extends AbstractStoreTests {
 		assertThat(figures("work").ran(0.5)).isPositive().isLessThan(Duration.ofMinutes(5));
 	}
 
+	@Test
+	void backoffIsNoWait() {
+		run("call", TWICE);
+		advanceAndRun(HOUR.plusMinutes(10));
+		assertThat(figures("call").waited(1).toSeconds()).isCloseTo(600, withinPercentage(10));
+	}
+
 	private Figures figures(String type) {
 		return this.jobs.history().last(DAY).byType().get(type);
 	}

@@ -11,8 +11,8 @@ import dev.workhorse.internal.key.KeyHasher;
 import dev.workhorse.internal.removal.JobErasure;
 import dev.workhorse.internal.search.ErasureCriteria;
 import dev.workhorse.internal.search.ErasureScanner;
-import dev.workhorse.internal.search.JobScanner;
 import dev.workhorse.internal.search.OriginScanner;
+import dev.workhorse.internal.search.ScanCriteria;
 import dev.workhorse.internal.search.ScheduleScanner;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -98,7 +98,7 @@ final class ErasureSelection {
 	}
 
 	private static void requireCriterion(JobSearch search) {
-		if (JobScanner.selectsAll(search)) {
+		if (ScanCriteria.selectsAll(search)) {
 			throw new InvalidRequestException("search",
 					"narrowed by at least one criterion for an erasure, such as a tag, a text or ids", "all jobs");
 		}

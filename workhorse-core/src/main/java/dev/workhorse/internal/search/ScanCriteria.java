@@ -1,0 +1,105 @@
+package dev.workhorse.internal.search;
+
+import java.sql.Types;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.workhorse.internal.search.JobScanner.Source;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Translates a search for {@code scan-jobs.sql}. A new criterion belongs in
+ * {@link #selectsAll} and {@link #values}.
+ */
+public final class ScanCriteria {
+
+	private ScanCriteria() {
+	}
+
+	/**
+	 * Return whether a search has no criterion.
+	 */
+	public static boolean selectsAll(JobSearch search) {
+		return search.filter().equals(JobFilter.all()) && !search.isRetrying() && !search.isWaitingToRun()
+				&& !search.isFinished() && !search.isEverFailed() && !search.isEverPostponed()
+				&& Stream
+					.of(search.text(), search.ids(), search.error(), search.parentId(), search.groupId(),
+							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
+					.allMatch(Objects::isNull);
+	}
+
+	static boolean selectsOnlyLive(JobSearch search) {
+		JobState state = search.filter().state();
+		return search.isRetrying() || search.isWaitingToRun() || (state != null && !state.isFinished());
+	}
+
+	static @Nullable Source narrowest(JobSearch search) {
+		if (search.ids() != null) {
+			return Source.GIVEN;
+		}
+		if (search.parentId() != null) {
+			return Source.CHILDREN;
+		}
+		if (search.groupId() != null) {
+			return Source.MEMBERS;
+		}
+		return (search.workflowJobId() != null) ? Source.WORKFLOW : null;
+	}
+
+	static MapSqlParameterSource values(JobSearch search, Source source, @Nullable UUID after) {
+		JobFilter filter = search.filter();
+		JobState state = filter.state();
+		return new MapSqlParameterSource("source", source.label()).addValue("needed", Source.ALL.label())
+			.addValue("before_id", (after != null) ? after : firstId(acceptedUntil(search), new UUID(-1, -1)))
+			.addValue("from_id", firstId(filter.acceptedFrom(), new UUID(0, 0)))
+			.addValue("ids", SqlArrays.uuid(Objects.requireNonNullElse(search.ids(), Set.of())))
+			.addValue("queue", filter.queue(), Types.VARCHAR)
+			.addValue("type", filter.type(), Types.VARCHAR)
+			.addValue("tag", filter.tag(), Types.VARCHAR)
+			.addValue("state", (state != null) ? state.label() : null, Types.VARCHAR)
+			.addValue("parent_id", search.parentId(), Types.OTHER)
+			.addValue("group_id", search.groupId(), Types.OTHER)
+			.addValue("workflow_id", search.workflowJobId(), Types.OTHER)
+			.addValue("schedule", search.recurringJob(), Types.VARCHAR)
+			.addValue("retrying", search.isRetrying())
+			.addValue("finished", search.isFinished())
+			.addValue("ever_failed", search.isEverFailed())
+			.addValue("ever_postponed", search.isEverPostponed())
+			.addValue("active_from", timeOr(search.activeFrom(), OffsetDateTime.MIN))
+			.addValue("active_until", timeOr(search.activeUntil(), OffsetDateTime.MAX))
+			.addValue("waiting_to_run", search.isWaitingToRun())
+			.addValue("error", search.error(), Types.VARCHAR);
+	}
+
+	private static OffsetDateTime timeOr(@Nullable Instant time, OffsetDateTime unbounded) {
+		return (time != null) ? time.atOffset(ZoneOffset.UTC) : unbounded;
+	}
+
+	// No job is active before it is accepted, but its id has the time of a node's clock.
+	private static @Nullable Instant acceptedUntil(JobSearch search) {
+		Instant active = search.activeUntil();
+		return Stream.of(search.filter().acceptedUntil(), (active != null) ? active.plus(1, ChronoUnit.HOURS) : null)
+			.filter(Objects::nonNull)
+			.min(Comparator.naturalOrder())
+			.orElse(null);
+	}
+
+	// Ids begin with the time of acceptance.
+	static UUID firstId(@Nullable Instant at, UUID unbounded) {
+		return (at != null) ? new UUID(Math.max(0, at.toEpochMilli()) << 16, 0) : unbounded;
+	}
+
+}
