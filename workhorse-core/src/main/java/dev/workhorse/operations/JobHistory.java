@@ -83,7 +83,7 @@ public sealed interface JobHistory permits Internal.History {
 	}
 
 	/**
-	 * What happened to some jobs in some time.
+	 * The counts and times of a period, a step or a job type.
 	 */
 	sealed interface Figures permits Internal.HistoryFigures {
 

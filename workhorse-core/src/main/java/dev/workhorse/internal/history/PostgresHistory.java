@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobHistory;
@@ -59,8 +59,8 @@ public final class PostgresHistory implements Internal.History {
 			Sums sums = new Sums(period);
 			session.jdbc()
 				.forEachRow(SUM_HISTORY,
-						new MapSqlParameterSource("from", period.from().atOffset(ZoneOffset.UTC))
-							.addValue("until", period.until().atOffset(ZoneOffset.UTC))
+						new MapSqlParameterSource("from", SqlValues.utc(period.from()))
+							.addValue("until", SqlValues.utc(period.until()))
 							.addValue("step_seconds", period.step().toSeconds())
 							.addValue("max_rows", period.steps() + HistoryCounter.MAX_TYPES + 1),
 						sums::addRow);

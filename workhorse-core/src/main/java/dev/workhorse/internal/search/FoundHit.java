@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * What a list shows of a job.
+ * A job in the results of a search.
  *
  * @param id the job
  * @param queue its queue

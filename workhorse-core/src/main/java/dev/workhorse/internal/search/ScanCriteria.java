@@ -3,7 +3,6 @@ package dev.workhorse.internal.search;
 import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 
 import dev.workhorse.internal.search.JobScanner.Source;
 import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
@@ -85,7 +85,7 @@ public final class ScanCriteria {
 	}
 
 	private static OffsetDateTime timeOr(@Nullable Instant time, OffsetDateTime unbounded) {
-		return (time != null) ? time.atOffset(ZoneOffset.UTC) : unbounded;
+		return Objects.requireNonNullElse(SqlValues.utc(time), unbounded);
 	}
 
 	// No job is active before it is accepted, but its id has the time of a node's clock.

@@ -73,7 +73,7 @@ export function JobFilter({ filter }) {
   }
 
   /**
-   * What was typed into the search box to find a suggestion is not a search text.
+   * Applies a suggestion, and drops the text that the user typed to find it.
    * @type {(field: string) => (choice: import('./suggest.js').Choice, edited: boolean) => void}
    */
   const choose = (field) => ({ kind, value }, edited) => go(
