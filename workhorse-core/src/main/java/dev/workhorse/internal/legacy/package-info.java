@@ -1,6 +1,6 @@
 /**
- * Code that exists only for earlier releases: for the keys that they stored, and for
- * their nodes during a rolling upgrade.
+ * Guesses that released applications rely on. Narrow one where it is wrong, but do not
+ * extend it.
  */
 @NullMarked
 package dev.workhorse.internal.legacy;

@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
 
+import dev.workhorse.autoconfigure.internal.legacy.AdviceKinds;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.SuspendExecution;

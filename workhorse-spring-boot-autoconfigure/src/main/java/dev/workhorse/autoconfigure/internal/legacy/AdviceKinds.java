@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.handler;
+package dev.workhorse.autoconfigure.internal.legacy;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
  * either, so the {@link SuspendExecution} passes through an advice that is known to let
  * it pass, which skips the code after its call.
  */
-final class AdviceKinds {
+public final class AdviceKinds {
 
 	private AdviceKinds() {
 	}
@@ -36,7 +36,7 @@ final class AdviceKinds {
 	/**
 	 * Whether an advice lets a {@link SuspendExecution} pass without counting it.
 	 */
-	static boolean letsWaitsPass(Advice advice) {
+	public static boolean letsWaitsPass(Advice advice) {
 		if (advice instanceof AfterReturningAdvice || advice instanceof AbstractCacheInvoker) {
 			return true;
 		}
@@ -47,7 +47,7 @@ final class AdviceKinds {
 	/**
 	 * The class with the code of an advice.
 	 */
-	static Class<?> classOf(Advice advice) {
+	public static Class<?> classOf(Advice advice) {
 		return (advice instanceof AbstractAspectJAdvice aspect) ? aspect.getAspectJAdviceMethod().getDeclaringClass()
 				: ClassUtils.getUserClass(advice);
 	}

@@ -1,4 +1,4 @@
-package dev.workhorse.internal.handler;
+package dev.workhorse.internal.legacy;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
@@ -27,7 +27,7 @@ import org.springframework.util.ReflectionUtils;
  * connection until a statement has succeeded. It takes no round trip, and knows nothing
  * where it cannot watch.
  */
-final class FirstStatement implements ConnectionHandle {
+public final class FirstStatement implements ConnectionHandle {
 
 	/** Spring has no other way to follow the use of a transaction's connection. */
 	private static final @Nullable Field HANDLE = ReflectionUtils.findField(ConnectionHolder.class, "connectionHandle");
@@ -44,14 +44,14 @@ final class FirstStatement implements ConnectionHandle {
 
 	private State state = State.NONE_YET;
 
-	FirstStatement(ConnectionHolder holder) {
+	public FirstStatement(ConnectionHolder holder) {
 		this.holder = holder;
 		// whoever is using the connection would get past the watch
 		this.original = (!holder.isOpen()) ? holder.getConnectionHandle() : null;
 		handOut(this);
 	}
 
-	void stopWatching() {
+	public void stopWatching() {
 		if (this.holder.getConnectionHandle() == this) {
 			handOut(this.original);
 		}
@@ -67,7 +67,7 @@ final class FirstStatement implements ConnectionHandle {
 		}
 	}
 
-	boolean failedAloneOn(ConnectionHolder aborted) {
+	public boolean failedAloneOn(ConnectionHolder aborted) {
 		return aborted == this.holder && this.state == State.FAILED_ALONE;
 	}
 
