@@ -1,6 +1,6 @@
 /**
- * Guesses that released applications rely on. Narrow one where it is wrong, but do not
- * extend it.
+ * Code that exists only for earlier releases: for the keys that they stored, for their
+ * nodes during a rolling upgrade, and for the guesses that their applications rely on.
  */
 @NullMarked
 package dev.workhorse.internal.legacy;
