@@ -311,6 +311,11 @@
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>
+						<!-- The same order on every machine, for classes and for nested classes -->
+						<runOrder>alphabetical</runOrder>
+						<properties>
+							<configurationParameters>junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$ClassName</configurationParameters>
+						</properties>
 						<redirectTestOutputToFile>true</redirectTestOutputToFile>
 						<trimStackTrace>false</trimStackTrace>
 					</configuration>
