@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.search.ErasureCriteria;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -12,9 +13,9 @@ import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next jobs of an erasure, without those that another person's request has replaced
- * since the count. A job that was removed stays among them, because it leads to its
- * relatives.
+ * The next jobs of an erasure. If another person's request has replaced one since the
+ * count, its relatives take its place. A job that was removed stays among them, because
+ * it leads to its relatives.
  */
 final class ErasedSlice {
 
@@ -26,6 +27,8 @@ final class ErasedSlice {
 
 	private final Set<UUID> jobIds;
 
+	private final Set<UUID> heirs = new LinkedHashSet<>();
+
 	private int removed;
 
 	ErasedSlice(SchemaJdbc jdbc, BulkOperation.Slice slice) {
@@ -35,13 +38,13 @@ final class ErasedSlice {
 	}
 
 	/**
-	 * Check the jobs, and return those that are left.
+	 * Check the jobs, and return those that are left and the heirs of the others.
 	 */
 	List<UUID> stillMatching() {
 		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
 				this.action.values().addValue("ids", SqlArrays.uuid(this.jobIds)),
 				(row, index) -> new Changed(row.getObject("id", UUID.class), row.getBoolean("removed"),
-						row.getString("criteria")));
+						row.getString("criteria"), List.of((UUID[]) row.getArray("heirs").getArray())));
 		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(Changed::id).toList();
 		this.removed = changed.size() - replaced.size();
 		String criteria = (replaced.isEmpty()) ? null : changed.get(0).criteria();
@@ -49,7 +52,11 @@ final class ErasedSlice {
 			new ErasureCriteria(this.action.id(), criteria).mismatches(this.jdbc, replaced)
 				.forEach(this.jobIds::remove);
 		}
-		return List.copyOf(this.jobIds);
+		changed.stream()
+			.filter((job) -> !this.jobIds.contains(job.id()))
+			.map(Changed::heirs)
+			.forEach(this.heirs::addAll);
+		return Stream.concat(this.jobIds.stream(), this.heirs.stream()).toList();
 	}
 
 	/**
@@ -59,7 +66,7 @@ final class ErasedSlice {
 		return this.jobIds.size() - this.removed;
 	}
 
-	private record Changed(UUID id, boolean removed, @Nullable String criteria) {
+	private record Changed(UUID id, boolean removed, @Nullable String criteria, List<UUID> heirs) {
 	}
 
 }

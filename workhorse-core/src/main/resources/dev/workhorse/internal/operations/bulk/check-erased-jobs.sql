@@ -1,13 +1,26 @@
 -- Lists those of the given jobs of an erasure that were removed or replaced since the count, a replaced one with the
 -- criteria that it must still match. An erasure that an old node has prepared has none.
+-- heirs are the relatives that the counted request has left behind. After several replacements, one that was born
+-- since the count may belong to another request, so it is left out.
 -- Locks: none.
--- Indexes: bulk_action_pk, bulk_action_job_id_idx, job_pk, event_pk.
-select given.id, job.id is null as removed, (select criteria from workhorse.bulk_action where id = :id) as criteria
+-- Indexes: bulk_action_pk, bulk_action_job_id_idx, job_pk, event_pk, job_origin_pk.
+select given.id, job.id is null as removed, action.criteria, array(
+  select heir_id
+  from workhorse.job_origin
+  where origin_id = job.id and marks <> '{}' and heir_id <> job.id
+    and (job.replacements = counted.replacements + 1 or action.prepared_at > coalesce(
+      (select heir.created_at from workhorse.job as heir where heir.id = heir_id),
+      (select event.emitted_at from workhorse.event where event.id = heir_id)
+    ))
+) as heirs
 from unnest(cast(:ids as uuid[])) as given (id)
+join workhorse.bulk_action as action on action.id = :id
 left join lateral (select id, replacements from workhorse.job where job.id = given.id limit 1) as job on true
+left join lateral (
+  select replacements from workhorse.bulk_action_job where job.replacements > 0 and job_id = job.id and action_id = :id
+  limit 1
+) as counted on true
 where case
   when job.id is null then (select true from workhorse.event where event.id = given.id) is null
-  when job.replacements > 0 then job.replacements <> (
-    select replacements from workhorse.bulk_action_job where job_id = given.id and action_id = :id limit 1
-  )
+  else job.replacements <> counted.replacements
 end

@@ -1,5 +1,5 @@
--- Lists jobs that hold data of an erasure's jobs, and that no index leads to: those whose event was emitted by one and
--- has been pruned, and the failure jobs of earlier failures.
+-- Lists the relatives of an erasure's jobs that older releases left without a row in job_origin: the jobs of pruned
+-- events (up to 0.4.0), and the failure jobs of earlier failures (up to 0.5.0).
 -- Locks: none.
 -- Indexes: bulk_action_job_pk and those of find-family.sql. It scans job once, because an index would slow down every
 -- request.

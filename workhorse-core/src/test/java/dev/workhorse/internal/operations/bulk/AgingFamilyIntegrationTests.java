@@ -128,6 +128,71 @@ class AgingFamilyIntegrationTests extends AbstractStoreTests {
 		assertThat(database.count("job_origin")).isZero();
 	}
 
+	@ParameterizedTest
+	@MethodSource("ages")
+	void erasesAFamilyThatIsBornAfterTheCount(Consumer<AgingFamilyIntegrationTests> aging) {
+		order("order", HER_ADDRESS, 7);
+		order("order", HIS_ADDRESS, 8);
+		UUID erasure = countHers();
+		database.jdbc().update("update workhorse.bulk_action set prepared_at = prepared_at + interval '1 year'");
+		runDue();
+		for (int retry = 0; retry < 2; retry++) {
+			this.jobs.retryAll(ALL, "retry-" + retry, ADA, false);
+			runDue();
+		}
+		aging.accept(this);
+		long his = jobsWith(HIS_ADDRESS);
+		this.jobs.completeBulk(erasure, ADA);
+		assertErased();
+		assertThat(jobsWith(HIS_ADDRESS)).isEqualTo(his).isPositive();
+	}
+
+	@Test
+	void erasesTheChildOfAFailureJobThatWasRemovedBeforeTheRetry() {
+		UUID letter = order("call", HER_ADDRESS, 7);
+		UUID erasure = countHers();
+		runDue();
+		remove(job(job(letter).failureJob()).type());
+		Recovery.RETRY.one(this.jobs, letter);
+		runDue();
+		cleanUpAfter(Duration.ZERO);
+		this.jobs.completeBulk(erasure, ADA);
+		assertErased();
+	}
+
+	@Test
+	void erasesHerChildrenOfAJobThatHisRequestReplacesAfterTheCount() {
+		UUID parent = this.node.conductor().invoke("slow", HER_ADDRESS, sharedKey(7));
+		UUID erasure = countHers();
+		advanceAndRun(HOUR);
+		// as when the job has lost an earlier key
+		database.jdbc().update("insert into workhorse.job_origin values (?, '{1}', ?)", parent, parent);
+		invokeSlow(HIS_ADDRESS, sharedKey(8));
+		assertThat(this.jobs.completeBulk(erasure, ADA).skipped()).isOne();
+		assertErased();
+		assertThat(job(parent).payload()).contains(HIS_ADDRESS);
+	}
+
+	@Test
+	void keepsHisEventIfHisRequestIsReplacedAfterTheCountToo() {
+		handle("announce", (address, job) -> {
+			remind(address, job);
+			job.emit("unheard", address);
+			job.sleep("pause", MONTH);
+			return null;
+		});
+		this.node.conductor().invoke("announce", HER_ADDRESS, sharedKey(7));
+		runDue();
+		database.clock().advance(Duration.ofSeconds(1));
+		UUID erasure = countHers();
+		this.node.conductor().invoke("announce", HIS_ADDRESS, sharedKey(8));
+		runDue();
+		this.node.conductor().invoke("announce", "nothing personal", sharedKey(9));
+		this.jobs.completeBulk(erasure, ADA);
+		assertErased();
+		assertThat(new StoredText(database.jdbc()).columnsWith(HIS_ADDRESS)).containsExactly("event.payload");
+	}
+
 	@Test
 	void erasesAFamilyThatHasJustBegun() {
 		runOnly(order("order", HER_ADDRESS, 7));
@@ -157,8 +222,8 @@ class AgingFamilyIntegrationTests extends AbstractStoreTests {
 
 	@Test
 	void erasesHerChildrenOfAJobThatHisRequestHasReplaced() {
-		UUID parent = invokeSlow(HER_ADDRESS, InvokeOptions.dedupeKey("product").tags("customer:7"));
-		assertThat(invokeSlow(HIS_ADDRESS, InvokeOptions.dedupeKey("product").tags("customer:8"))).isEqualTo(parent);
+		UUID parent = invokeSlow(HER_ADDRESS, sharedKey(7));
+		assertThat(invokeSlow(HIS_ADDRESS, sharedKey(8))).isEqualTo(parent);
 		this.jobs.erase(HERS, ADA);
 		assertErased();
 		assertThat(job(parent).payload()).contains(HIS_ADDRESS);
@@ -274,6 +339,14 @@ class AgingFamilyIntegrationTests extends AbstractStoreTests {
 			.tags("customer:" + customer)
 			.concurrencyKey("Özil-" + customer);
 		return Objects.requireNonNull(this.node.conductor().invoke(type, address, options));
+	}
+
+	private UUID countHers() {
+		return this.jobs.prepareBulk(BulkAction.erase(), HERS).id();
+	}
+
+	private static InvokeOptions sharedKey(int customer) {
+		return InvokeOptions.dedupeKey("product").tags("customer:" + customer);
 	}
 
 	private UUID invokeSlow(String address, InvokeOptions options) {

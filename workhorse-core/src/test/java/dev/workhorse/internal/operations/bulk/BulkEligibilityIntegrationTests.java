@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,6 +118,28 @@ class BulkEligibilityIntegrationTests extends AbstractStoreTests {
 		assertThat(this.jobs.completeBulk(reschedule, ADA).skipped()).isOne();
 		advanceAndRun(HOUR);
 		assertThat(this.jobs.completeBulk(cancel, ADA).skipped()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void removalCancelsAChildThatIsBornAfterTheCount(boolean purges) {
+		UUID parent = this.node.queue().enqueue("parent", "unhandled");
+		BulkProgress count = prepare((purges) ? BulkAction.purge() : BulkAction.cancel(), parent);
+		runDue();
+		UUID child = child(parent);
+		assertThat(this.jobs.completeBulk(count.id(), ADA).applied()).isOne();
+		runDue();
+		assertThat(state(child)).isEqualTo(JobState.CANCELLED);
+	}
+
+	@Test
+	void retryRevivesADependentThatIsBornAfterTheCount() {
+		UUID letter = enqueueAndRun("call");
+		BulkProgress count = prepare(BulkAction.retry(), letter);
+		UUID dependent = run("work", NOW.after(letter));
+		assertThat(state(dependent)).isEqualTo(JobState.FAILED);
+		this.jobs.completeBulk(count.id(), ADA);
+		assertThat(state(dependent)).isNotEqualTo(JobState.FAILED);
 	}
 
 	@Test

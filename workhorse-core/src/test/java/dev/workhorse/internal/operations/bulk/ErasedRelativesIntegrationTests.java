@@ -129,13 +129,15 @@ class ErasedRelativesIntegrationTests extends AbstractStoreTests {
 		assertErased(letter, failureJob);
 	}
 
-	@Test
-	void reachesTheFailureJobOfAnEarlierFailure() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void reachesTheFailureJobOfAnEarlierFailure(boolean retriedByOldNode) {
 		addFailureHandler();
 		UUID letter = enqueueAndRun("call");
 		UUID earlier = Objects.requireNonNull(job(letter).failureJob());
 		Recovery.RETRY.one(this.jobs, letter);
 		runDue();
+		database.jdbc().update("delete from workhorse.job_origin where ?", retriedByOldNode);
 		erase(letter);
 		assertErased(earlier);
 	}
