@@ -2,7 +2,10 @@
  * The racing test. In each {@code Round}, several {@code Caller} threads draw calls
  * against two nodes with real workers. The {@code History} records the calls, the runs of
  * handlers and, through triggers, every committed change of a job. Once all jobs have
- * ended, each {@code Feature} checks its rules on that history.
+ * ended, each {@code Feature} checks its rules on that history: nothing ran twice, early,
+ * out of order or after its cancellation, nothing waits for ever, counts are true, and
+ * the server logged no deadlock. Calls use each isolation level, and a third of the
+ * rounds run under an old snapshot.
  * <p>
  * To add a feature, write one class like {@code Pauses} and list it in
  * {@code Feature.all()}.

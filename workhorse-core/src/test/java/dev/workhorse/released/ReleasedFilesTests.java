@@ -27,7 +27,7 @@ class ReleasedFilesTests {
 	void releasedFileIsUnchanged(String line) {
 		String[] checksumAndFile = line.split(" +", 2);
 		assertThat(Path.of(checksumAndFile[1]))
-			.as("A released file has changed. Restore it, and put the change into the next upgrade (CONTRIBUTING.md)")
+			.as("A released file has changed. Restore it, and put the change into the next upgrade (docs/contributing/schema.md)")
 			.hasDigest("SHA-256", checksumAndFile[0]);
 	}
 

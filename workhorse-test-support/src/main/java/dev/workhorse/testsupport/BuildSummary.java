@@ -64,7 +64,7 @@ public final class BuildSummary {
 				.add(String.format(Locale.ROOT, "  %6.1f s  %s", report.seconds(), report.name())));
 		List<Report> incomplete = reports.stream().filter((report) -> report.skipped() > 0).toList();
 		if (!incomplete.isEmpty()) {
-			lines.add("Skipped, because this machine lacks something that they need (see CONTRIBUTING.md):");
+			lines.add("Skipped, because this machine lacks something that they need (see docs/contributing/tests.md):");
 			incomplete.forEach((report) -> lines.add("  %8d  %s".formatted(report.skipped(), report.name())));
 		}
 		return lines;

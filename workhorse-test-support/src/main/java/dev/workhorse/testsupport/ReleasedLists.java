@@ -58,7 +58,7 @@ public final class ReleasedLists {
 		}
 		if (!breaks.isEmpty()) {
 			throw new AssertionError(
-					"This change breaks programs written for a release. Keep the released form; see \"Extend the API\" in CONTRIBUTING.md.\n"
+					"This change breaks programs written for a release. Keep the released form; see docs/contributing/compatibility.md.\n"
 							+ String.join("\n", breaks));
 		}
 	}

@@ -63,7 +63,7 @@ public final class SchemaCommand {
 		Matcher row = UPCOMING_RELEASE.matcher(Files.readString(this.sources.upgradeGuide()));
 		Assert.state(row.find(), """
 				docs/upgrade.md lists no -SNAPSHOT release that could have the next schema version.
-				Set the next version first, as the last step of "Publish a release" in CONTRIBUTING.md says.""");
+				Set the next version first, as the last step of docs/contributing/releases.md says.""");
 
 		int next = version + 1;
 		Path directory = Files.createDirectories(this.sources.upgrade(next));
