@@ -15,7 +15,7 @@ final class RecentKeys {
 
 	private static final int CAPACITY = 8_192;
 
-	/** A lookup that finds a holder saves about as much as three that find none cost. */
+	/** One hit pays for about three misses. */
 	private static final int SAVED_BY_LOOKUP = 3;
 
 	private static final int MAX_CREDIT = 12;

@@ -14,7 +14,7 @@ import dev.workhorse.operations.JobActivity.Minutes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts counts of minutes together to curves.
+ * Builds time series from per-minute counts.
  */
 final class ActivityReader {
 

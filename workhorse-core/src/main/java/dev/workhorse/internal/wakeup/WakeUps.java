@@ -76,8 +76,8 @@ public final class WakeUps {
 	}
 
 	/**
-	 * A job will be due, or may have nothing left to wait for.
-	 * @param delay how long until then
+	 * Wake this node's promoter after the given delay.
+	 * @param delay the time until a job is due or its wait may be over
 	 */
 	public void scheduled(Duration delay) {
 		tell((listener) -> listener.onScheduled(delay));
