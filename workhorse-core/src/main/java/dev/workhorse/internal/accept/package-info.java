@@ -1,6 +1,16 @@
 /**
  * Accepts requests for jobs: validates them, decides them by their keys, stores the jobs,
  * and notifies workers after the commit.
+ * <p>
+ * A request inserts with {@code on conflict do nothing}: an update would rewrite the row
+ * on a replay, and a unique violation would break the caller's transaction. If the key is
+ * held, the request reads the holder. After waiting for a holder, it decides with a new
+ * snapshot and time, because a window may have ended.
+ * <p>
+ * If a new job must wait for a started one, {@code after_id} and {@code next_id} link the
+ * two under the lock of the started run. {@code newer_id} records that a key has passed
+ * on. A request never claims its job inside the caller's transaction, where a failed
+ * claim would fail the caller's commit.
  */
 @NullMarked
 package dev.workhorse.internal.accept;

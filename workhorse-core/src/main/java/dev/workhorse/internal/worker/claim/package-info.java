@@ -1,5 +1,12 @@
 /**
  * Claims jobs, in the order and within the limits of their queue, and forms batches.
+ * <p>
+ * A claim for a free slot counts as an attempt. A claim ahead of free slots sets
+ * {@code ahead} until a heartbeat or step shows that the job has begun. Earlier
+ * {@code crashes} stop counting after a step, since a workflow may outlive many nodes.
+ * Limits also count the rows of {@code lingering_handler}, which are inserted by the
+ * transaction that ends an attempt whose handler still runs. An ordered key offers only
+ * its first job, whatever its state, so order does not depend on the promoter.
  */
 @NullMarked
 package dev.workhorse.internal.worker.claim;
