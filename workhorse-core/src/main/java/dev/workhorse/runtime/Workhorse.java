@@ -101,6 +101,17 @@ public final class Workhorse {
 	 * Create the listener that tells Workhorse when transactions begin and end. Add it to
 	 * the transaction manager of the job database, after any other listeners. The Spring
 	 * Boot starter adds it to every transaction manager bean.
+	 * <p>
+	 * Without it, Workhorse has to infer when a transaction ends:
+	 * <ul>
+	 * <li>A call in {@code afterCommit} may be committed only after the last such
+	 * callback, and a callback may need a second connection.
+	 * <li>With a second manager or {@code SYNCHRONIZATION_NEVER}, meters may miss a call,
+	 * and its job may wait for the next poll. If the pool also has auto-commit off, a
+	 * call after the commit can be lost. Workhorse logs a warning.
+	 * <li>A second manager that binds no resource to the thread, such as JTA, is mistaken
+	 * for that of the job database. Never combine them without the listener.
+	 * </ul>
 	 * @return the listener
 	 */
 	public static TransactionExecutionListener transactionListener() {
