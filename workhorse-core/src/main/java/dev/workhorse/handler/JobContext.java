@@ -151,6 +151,10 @@ public interface JobContext {
 	 * node dies, so pass an idempotency key to the other system. The work itself still
 	 * runs in the handler's transaction. Write to your database after this call, because
 	 * a rollback would lose a write inside it permanently.
+	 * <p>
+	 * The call returns only once the value is stored. If that is held up while the
+	 * handler has a transaction, it throws an {@code Error} that you must not catch: the
+	 * handler rolls back, and runs again in the same attempt.
 	 * @param <T> the type of the value
 	 * @param name the name of the step; reusing it returns the first value
 	 * @param type the type to read the stored JSON as

@@ -64,8 +64,8 @@ public interface JobFailure {
 	 * because a retry would treat them as done. Joins any transaction on the job store's
 	 * {@code DataSource}, including that of a transactional handler. If the handler takes
 	 * an {@linkplain JobContext#effect(String, Class, java.util.concurrent.Callable)
-	 * effect}, the mark is stored again after a rollback. Repeating the call changes
-	 * nothing.
+	 * effect}, the mark is stored at once instead, so no rollback, timeout or crash takes
+	 * it back. Repeating the call changes nothing.
 	 * @throws LeaseLostException if the attempt has lost its lease
 	 */
 	void compensated();

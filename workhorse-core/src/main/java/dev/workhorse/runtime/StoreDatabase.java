@@ -85,6 +85,13 @@ final class StoreDatabase {
 		return new StoreDatabase(dataSource, null, DatabaseGuard.Mode.DECLARED);
 	}
 
+	/**
+	 * The worker's pool if the application uses it too, otherwise {@code null}.
+	 */
+	@Nullable DataSource sharedPool() {
+		return (this.workerConnections.equals(this.connections)) ? this.dataSource : null;
+	}
+
 	synchronized void startNotifications(boolean receive) {
 		if (!this.notifying && !this.work.isShutdown()) {
 			this.notifications.start(receive);

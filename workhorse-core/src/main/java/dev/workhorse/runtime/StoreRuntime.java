@@ -218,11 +218,8 @@ final class StoreRuntime {
 		});
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
-				new Children(transaction, requests, acceptance, listeners), events,
-				new StepSupport(
-						new StepWarnings(transaction,
-								(type) -> FailureHandlers.existsFor(type, this.handlers.values())),
-						(this.manual) ? null : new EffectWriter(workerJdbc, database.effects)));
+				new Children(transaction, requests, acceptance, listeners), events, new StepSupport(new StepWarnings(),
+						new EffectWriter(workerJdbc, database.effects, database.sharedPool()), this.manual));
 		PostgresRecurringJobs recurring = new PostgresRecurringJobs(transaction, new JobReader(enqueue, codec, types),
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;

@@ -11,6 +11,7 @@ import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.durable.EffectWriter;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.postgresql.PGConnection;
 
@@ -64,7 +65,7 @@ final class SharedConnections implements BeanPostProcessor {
 		return () -> {
 			SHARED.set(shared);
 			try {
-				return work.getAsInt();
+				return EffectWriter.onOneConnection(work);
 			}
 			finally {
 				SHARED.remove();

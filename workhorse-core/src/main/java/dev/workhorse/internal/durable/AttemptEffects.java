@@ -1,129 +1,138 @@
 package dev.workhorse.internal.durable;
 
-import java.lang.reflect.Type;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.internal.durable.Effect.Outcome;
+import dev.workhorse.internal.sql.DatabaseFailure;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.BoundTransactions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 /**
- * Stores the effects of one attempt. An effect that cannot be stored at once is late: the
- * handler goes on, because its own transaction may be in the way, and the attempt stores
- * the effect before its result.
+ * Stores the effects of one attempt. A handler never gets past an effect that is not
+ * stored: it waits, or gives way if its own transaction may be the obstacle. If the
+ * attempt ends meanwhile, the effect is stored together with that end.
  */
-final class AttemptEffects {
+public final class AttemptEffects {
 
 	private static final Logger logger = LoggerFactory.getLogger(AttemptEffects.class);
-
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	private final DurableExecution durable;
 
 	private final Lease lease;
 
-	private final List<Late> late = new ArrayList<>();
+	private final BooleanSupplier isOver;
 
-	AttemptEffects(DurableExecution durable, Lease lease) {
+	private final Queue<Effect> unstored = new ConcurrentLinkedQueue<>();
+
+	private volatile @Nullable GivingWay givingWay;
+
+	AttemptEffects(DurableExecution durable, Lease lease, BooleanSupplier isOver) {
 		this.durable = durable;
 		this.lease = lease;
+		this.isOver = isOver;
 	}
 
 	/**
 	 * Store an effect whose work is done.
-	 * @return whether it is stored; otherwise it is late
-	 * @throws LeaseLostException if the attempt has lost its lease
+	 * @throws LeaseLostException if the attempt has ended
 	 */
-	boolean store(Step effect, Type type) {
-		if (!BoundTransactions.isAnyKnown()) {
-			return storeOnThisThread(effect, type);
+	void store(Effect effect) {
+		this.unstored.add(effect);
+		boolean holdsConnection = BoundTransactions.isAnyKnown();
+		if (holdsConnection && this.durable.effectWriter().hasOneConnection()) {
+			// the handler's rollback would take it back
+			return;
 		}
-		EffectWriter writer = this.durable.effectWriter();
-		Future<Boolean> writing = (writer != null) ? writer.store(effect.values(this.lease, type)) : null;
-		if (writing != null && await(writing, effect)) {
-			return true;
+		if (holdsConnection || !storeOnThisThread(effect)) {
+			await(effect, holdsConnection || this.durable.isManual());
 		}
-		this.late.add(new Late(effect, type, writing));
-		return false;
+		this.unstored.remove(effect);
 	}
 
-	private boolean storeOnThisThread(Step effect, Type type) {
+	private boolean storeOnThisThread(Effect effect) {
 		try {
-			this.durable.storeCheckpoint(this.lease, effect, type);
-			return true;
-		}
-		catch (LeaseLostException ex) {
-			throw ex;
+			return this.durable.transaction()
+				.write("store a step", (session) -> effect.store(session.jdbc())) == Outcome.STORED;
 		}
 		catch (RuntimeException ex) {
-			// the database may be back before the handler ends
-			this.late.add(new Late(effect, type, null));
-			throw ex;
-		}
-	}
-
-	private boolean await(Future<Boolean> writing, Step effect) {
-		try {
-			if (!writing.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
-				throw new LeaseLostException("effect '%s'".formatted(effect.name()));
-			}
-			return true;
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return false;
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			logger.warn("Effect '{}' of job {} is not stored after {} s, because the worker has no free connection or "
-					+ "the job is locked; retrying while the handler goes on. If this repeats, enlarge the pool that "
-					+ "the worker uses", PrintableText.of(effect.name()), this.lease.jobId(), PATIENCE.toSeconds());
+			logger.debug("Could not store an effect; retrying on the worker's connections", ex);
 			return false;
 		}
 	}
 
-	/**
-	 * Store the late effects on this thread, in its transaction if it has one. They stay
-	 * late, because that transaction may roll back.
-	 */
-	void storeLate() {
-		this.late.forEach((each) -> this.durable.storeCheckpoint(this.lease, each.effect(), each.type()));
-	}
-
-	/**
-	 * End the tries in the background, and make a last one.
-	 * @param committed whether {@link #storeLate()} has been committed
-	 */
-	void finish(boolean committed) {
-		this.late.forEach(Late::cancel);
+	private void await(Effect effect, boolean mayGiveWay) {
 		try {
-			if (!committed) {
-				storeLate();
+			Outcome outcome = this.durable.effectWriter().store(effect, this.isOver, (obstacle) -> {
+				logger.warn("Could not store {} of job {} yet, so its handler {}: {}", PrintableText.of(effect.what()),
+						this.lease.jobId(), (mayGiveWay) ? "rolls back and runs again" : "waits", obstacle);
+				if (mayGiveWay) {
+					throw giveWay(effect);
+				}
+			});
+			if (outcome != Outcome.STORED) {
+				throw new LeaseLostException(effect.what());
 			}
 		}
-		catch (RuntimeException ex) {
-			logger.warn("Could not store an effect of job {}, so its work may run again: {}", this.lease.jobId(),
-					ex.getMessage());
+		catch (ExecutionException ex) {
+			this.unstored.remove(effect);
+			throw unstorable(effect.what(), DatabaseFailure.cause(ex), ex);
 		}
-		this.late.clear();
 	}
 
-	private record Late(Step effect, Type type, @Nullable Future<Boolean> writing) {
-
-		void cancel() {
-			if (this.writing != null) {
-				this.writing.cancel(false);
-			}
+	private GivingWay giveWay(Effect effect) {
+		GivingWay exit = new GivingWay(PrintableText.of(effect.what()));
+		this.givingWay = exit;
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(exit);
 		}
+		return exit;
+	}
 
+	static PermanentFailureException unstorable(String what, @Nullable String reason, Exception cause) {
+		return new PermanentFailureException(("The value of %s cannot be stored, so a retry would repeat its work; "
+				+ "return a smaller or simpler value, such as an id. %s")
+			.formatted(what, reason), cause);
+	}
+
+	/**
+	 * Whether the handler had to leave, so that its job runs again in the same attempt.
+	 */
+	public boolean hasGivenWay() {
+		return this.givingWay != null;
+	}
+
+	/**
+	 * Stop a handler that had to leave, but has gone on.
+	 */
+	public void leaveIfGivingWay() {
+		GivingWay exit = this.givingWay;
+		if (exit != null) {
+			throw exit;
+		}
+	}
+
+	public boolean areStored() {
+		return this.unstored.isEmpty();
+	}
+
+	/**
+	 * Store the missing effects in the transaction that records the attempt's end. They
+	 * still count as missing, because that transaction may roll back.
+	 * @return whether that end may be recorded
+	 */
+	public boolean storeWithEnd(SchemaJdbc jdbc) {
+		return this.unstored.stream().allMatch((effect) -> effect.store(jdbc) == Outcome.STORED);
 	}
 
 }

@@ -14,7 +14,6 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.CheckpointReadException;
 import dev.workhorse.handler.EventMatch;
-import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.accept.Children;
@@ -114,7 +113,15 @@ public final class DurableExecution {
 		return this.support.warnings();
 	}
 
-	@Nullable EffectWriter effectWriter() {
+	CallerTransaction transaction() {
+		return this.transaction;
+	}
+
+	boolean isManual() {
+		return this.support.manual();
+	}
+
+	EffectWriter effectWriter() {
 		return this.support.effects();
 	}
 
@@ -122,7 +129,7 @@ public final class DurableExecution {
 	 * Create the check for one attempt, {@code null} on a worker.
 	 */
 	@Nullable MisplacedWrites misplacedWrites() {
-		return (this.support.isManual()) ? new MisplacedWrites(this.transaction) : null;
+		return (isManual()) ? new MisplacedWrites(this.transaction) : null;
 	}
 
 	@Nullable String store() {
@@ -275,13 +282,6 @@ public final class DurableExecution {
 				throw new LeaseLostException("event '%s'".formatted(event));
 			}
 		});
-	}
-
-	/**
-	 * The dead letter that the attempt of a failure job runs for.
-	 */
-	public JobFailure failure(Lease lease, UUID letterId) {
-		return new StoredFailure(this, this.transaction, lease, letterId);
 	}
 
 	Children children() {

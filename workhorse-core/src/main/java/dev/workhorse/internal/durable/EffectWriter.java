@@ -2,18 +2,25 @@ package dev.workhorse.internal.durable;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.durable.Effect.Outcome;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.sql.SqlStatement;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.core.namedparam.SqlParameterSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Stores effects outside the transactions of their handlers. One thread does that for a
@@ -22,9 +29,12 @@ import org.springframework.jdbc.core.namedparam.SqlParameterSource;
  */
 public final class EffectWriter {
 
-	private static final Logger logger = LoggerFactory.getLogger(EffectWriter.class);
+	private static final ThreadLocal<Boolean> ON_ONE_CONNECTION = ThreadLocal.withInitial(() -> false);
 
-	private static final SqlStatement COMMIT_EFFECT = SqlStatement.load(EffectWriter.class, "commit-effect.sql");
+	private static final String FULL_POOL = "the worker shares its connection pool with the handlers, which may hold "
+			+ "every connection; enlarge that pool, or give the worker its own";
+
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	private static final Duration AFTER_LOCK = Duration.ofMillis(20);
 
@@ -36,14 +46,18 @@ public final class EffectWriter {
 
 	private final ScheduledExecutorService thread;
 
+	private final @Nullable DataSource sharedPool;
+
 	/**
 	 * Create a writer.
 	 * @param jdbc runs statements on the worker's connections
 	 * @param thread the database's {@linkplain #newThread() thread}
+	 * @param sharedPool the source of those connections, if handlers use it too
 	 */
-	public EffectWriter(SchemaJdbc jdbc, ScheduledExecutorService thread) {
+	public EffectWriter(SchemaJdbc jdbc, ScheduledExecutorService thread, @Nullable DataSource sharedPool) {
 		this.jdbc = jdbc;
 		this.thread = thread;
+		this.sharedPool = sharedPool;
 	}
 
 	/**
@@ -58,41 +72,108 @@ public final class EffectWriter {
 	}
 
 	/**
-	 * Keep trying to store an effect, until the returned future is done or cancelled.
-	 * @return {@code true} once it is stored, {@code false} if the lease is lost
+	 * Run jobs on a thread whose connections are all views of a test's transaction.
 	 */
-	Future<Boolean> store(SqlParameterSource checkpoint) {
-		CompletableFuture<Boolean> stored = new CompletableFuture<>();
-		tryAfter(Duration.ZERO, checkpoint, stored);
-		return stored;
-	}
-
-	private void tryAfter(Duration delay, SqlParameterSource checkpoint, CompletableFuture<Boolean> stored) {
-		Future<?> unused = this.thread.schedule(() -> {
-			if (!stored.isDone()) {
-				tryNow(checkpoint, stored);
-			}
-		}, delay.toNanos(), TimeUnit.NANOSECONDS);
-	}
-
-	private void tryNow(SqlParameterSource checkpoint, CompletableFuture<Boolean> stored) {
+	public static int onOneConnection(IntSupplier jobs) {
+		ON_ONE_CONNECTION.set(true);
 		try {
-			Answer answer = this.jdbc.queryOne(COMMIT_EFFECT, checkpoint,
-					(row, index) -> new Answer(row.getBoolean("stored"), row.getBoolean("has_lease")));
-			if (answer.stored() || !answer.hasLease()) {
-				stored.complete(answer.stored());
-			}
-			else {
-				tryAfter(AFTER_LOCK, checkpoint, stored);
-			}
+			return jobs.getAsInt();
 		}
-		catch (RuntimeException ex) {
-			logger.debug("Could not store an effect; retrying", ex);
-			tryAfter(AFTER_FAILURE, checkpoint, stored);
+		finally {
+			ON_ONE_CONNECTION.remove();
 		}
 	}
 
-	private record Answer(boolean stored, boolean hasLease) {
+	/**
+	 * Whether nothing can be stored outside the transaction of this thread's handler.
+	 */
+	boolean hasOneConnection() {
+		return ON_ONE_CONNECTION.get() || this.sharedPool instanceof SingleConnectionDataSource;
+	}
+
+	/**
+	 * Keep trying to store an effect until its attempt is over, even after an interrupt.
+	 * @param whenBlocked told the obstacle once, if the write takes long for another
+	 * reason than a slow database
+	 * @throws ExecutionException if the database refuses the value
+	 */
+	Outcome store(Effect effect, BooleanSupplier isOver, Consumer<String> whenBlocked) throws ExecutionException {
+		Write write = new Write(effect, (this.sharedPool != null) ? FULL_POOL : null);
+		this.thread.execute(write);
+		boolean interrupted = false;
+		boolean told = false;
+		try {
+			do {
+				try {
+					return write.outcome.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+				}
+				catch (InterruptedException ex) {
+					interrupted = true;
+				}
+				catch (TimeoutException ex) {
+					String obstacle = write.obstacle;
+					if (obstacle != null && !told) {
+						told = true;
+						whenBlocked.accept(obstacle);
+					}
+				}
+			}
+			while (!isOver.getAsBoolean());
+			return Outcome.LEASE_LOST;
+		}
+		finally {
+			write.outcome.cancel(false);
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * Tries to store one effect, until its outcome is known or cancelled.
+	 */
+	private final class Write implements Runnable {
+
+		private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+
+		private final Effect effect;
+
+		private volatile @Nullable String obstacle;
+
+		Write(Effect effect, @Nullable String obstacle) {
+			this.effect = effect;
+			this.obstacle = obstacle;
+		}
+
+		@Override
+		public void run() {
+			if (this.outcome.isDone()) {
+				return;
+			}
+			try {
+				Outcome answer = this.effect.store(EffectWriter.this.jdbc);
+				if (answer == Outcome.LOCKED) {
+					retry(AFTER_LOCK, "a transaction has locked the job");
+				}
+				else {
+					this.outcome.complete(answer);
+				}
+			}
+			catch (RuntimeException | Error ex) {
+				if (DatabaseFailure.isRefusal(ex)) {
+					this.outcome.completeExceptionally(ex);
+				}
+				else {
+					retry(AFTER_FAILURE, DatabaseFailure.cause(ex));
+				}
+			}
+		}
+
+		private void retry(Duration delay, String obstacle) {
+			this.obstacle = obstacle;
+			Future<?> unused = EffectWriter.this.thread.schedule(this, delay.toNanos(), TimeUnit.NANOSECONDS);
+		}
+
 	}
 
 }

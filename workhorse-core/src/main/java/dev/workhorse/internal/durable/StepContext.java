@@ -17,6 +17,7 @@ import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.accept.Children.Child;
@@ -47,7 +48,11 @@ public abstract class StepContext implements JobContext {
 
 	private final RepeatedWaits repeatedWaits;
 
+	private final AttemptEffects effects;
+
 	private final ValueSteps values;
+
+	private final @Nullable JobFailure failure;
 
 	private @Nullable MisplacedWrites misplacedWrites;
 
@@ -61,15 +66,25 @@ public abstract class StepContext implements JobContext {
 	/**
 	 * Begin with the steps of an attempt.
 	 * @param depth how many ancestors the job has
+	 * @param letterId the dead letter that the job is the failure job of
 	 */
-	protected StepContext(DurableExecution durable, Lease lease, int depth) {
+	@SuppressWarnings("this-escape") // the effects ask only while the handler runs
+	protected StepContext(DurableExecution durable, Lease lease, int depth, @Nullable UUID letterId) {
 		this.durable = durable;
 		this.lease = lease;
 		this.depth = depth;
 		this.record = new StepRecord(durable, lease);
 		this.children = new ChildLookup(durable, lease.jobId(), this.record);
 		this.repeatedWaits = new RepeatedWaits(lease.jobId());
+		this.effects = new AttemptEffects(durable, lease, this::isOver);
 		this.values = new ValueSteps(durable, lease, this.record);
+		this.failure = (letterId != null)
+				? new StoredFailure(durable, new Compensation(durable, lease, this.effects, letterId), letterId) : null;
+	}
+
+	@Override
+	public final @Nullable JobFailure failure() {
+		return this.failure;
 	}
 
 	@Override
@@ -151,25 +166,8 @@ public abstract class StepContext implements JobContext {
 		}
 	}
 
-	/**
-	 * Store the effects that could not be stored at once, in the transaction that also
-	 * stores the attempt's result.
-	 */
-	public final void commitLateEffects() {
-		this.values.effects().storeLate();
-	}
-
-	/**
-	 * Store the effects that are still missing, after the handler's transaction has ended
-	 * and before the attempt's result is recorded. Never throws.
-	 * @param committed whether that transaction has stored them, with the result
-	 */
-	public final void finishEffects(boolean committed) {
-		this.values.effects().finish(committed);
-		// no rollback takes back a refund, even one whose call threw
-		if (this.values.hasUsedEffects() && !committed && failure() instanceof StoredFailure failure) {
-			failure.keepCompensation();
-		}
+	public final AttemptEffects effects() {
+		return this.effects;
 	}
 
 	/**
@@ -408,6 +406,7 @@ public abstract class StepContext implements JobContext {
 
 	private void prepare(String name) {
 		Bounds.name("name", name);
+		this.effects.leaveIfGivingWay();
 		if (this.suspension != null) {
 			throw this.suspension;
 		}

@@ -13,11 +13,8 @@ import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobState;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -27,17 +24,11 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class StoredFailure implements JobFailure {
 
-	private static final Logger logger = LoggerFactory.getLogger(StoredFailure.class);
-
 	private static final SqlStatement FIND_FAILURE = SqlStatement.load(StoredFailure.class, "find-failure.sql");
-
-	private static final SqlStatement MARK_COMPENSATED = SqlStatement.load(StoredFailure.class, "mark-compensated.sql");
 
 	private final DurableExecution durable;
 
-	private final CallerTransaction transaction;
-
-	private final Lease lease;
+	private final Compensation compensation;
 
 	private final UUID jobId;
 
@@ -47,12 +38,9 @@ final class StoredFailure implements JobFailure {
 
 	private Map<String, AwaitedChild> children = Map.of();
 
-	private boolean compensated;
-
-	StoredFailure(DurableExecution durable, CallerTransaction transaction, Lease lease, UUID jobId) {
+	StoredFailure(DurableExecution durable, Compensation compensation, UUID jobId) {
 		this.durable = durable;
-		this.transaction = transaction;
-		this.lease = lease;
+		this.compensation = compensation;
 		this.jobId = jobId;
 	}
 
@@ -78,7 +66,7 @@ final class StoredFailure implements JobFailure {
 
 	private Ending ending() {
 		if (this.ending == null) {
-			this.ending = this.transaction
+			this.ending = this.durable.transaction()
 				.query(FIND_FAILURE, new MapSqlParameterSource("letter_id", this.jobId),
 						(row, index) -> new Ending(row.getInt("attempt"), row.getString("error_type"),
 								row.getString("error_message")))
@@ -143,25 +131,11 @@ final class StoredFailure implements JobFailure {
 
 	@Override
 	public void compensated() {
-		this.durable.write(this.lease, "the compensation", MARK_COMPENSATED,
-				this.lease.values().addValue("letter_id", this.jobId), (row, index) -> true);
-		this.compensated = true;
+		this.compensation.declare();
 	}
 
-	/**
-	 * Store the mark of {@link #compensated()} again, in case a rollback has taken it
-	 * back. Never throws.
-	 */
-	void keepCompensation() {
-		try {
-			if (this.compensated) {
-				compensated();
-			}
-		}
-		catch (RuntimeException ex) {
-			logger.warn("Could not record that steps of job {} may be undone; do not retry it before its failure job "
-					+ "has succeeded: {}", this.jobId, ex.getMessage());
-		}
+	Compensation compensation() {
+		return this.compensation;
 	}
 
 	@Override

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import dev.workhorse.handler.LeaseLostException;
-import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.internal.json.KotlinFailures;
+import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.BoundTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueSteps {
 
+	private static final SqlStatement COMMIT_EFFECT = SqlStatement.load(ValueSteps.class, "commit-effect.sql");
+
 	private final DurableExecution durable;
 
 	private final Lease lease;
 
 	private final StepRecord record;
 
-	private final AttemptEffects effects;
+	/** How many effects this call of the handler has done. */
+	private int effectsDone;
 
 	private boolean hasUsedEffects;
 
@@ -34,15 +37,6 @@ final class ValueSteps {
 		this.durable = durable;
 		this.lease = lease;
 		this.record = record;
-		this.effects = new AttemptEffects(durable, lease);
-	}
-
-	AttemptEffects effects() {
-		return this.effects;
-	}
-
-	boolean hasUsedEffects() {
-		return this.hasUsedEffects;
 	}
 
 	boolean hasStoredValue() {
@@ -64,11 +58,6 @@ final class ValueSteps {
 		}
 		// before the work, which would otherwise run again at every attempt
 		this.durable.requireWritable();
-		// a handler that uses both calls has chosen between them
-		boolean warns = !this.hasUsedEffects;
-		if (warns) {
-			this.durable.warnings().beforeCheckpoint(job.type(), name, job.isTransactional());
-		}
 		T value = run(work);
 		Step checkpoint = toStep(name, what, value);
 		job.underLease(() -> {
@@ -77,16 +66,30 @@ final class ValueSteps {
 		});
 		this.record.add(checkpoint);
 		this.hasStoredValue = true;
-		if (warns) {
-			this.durable.warnings().afterCheckpoint(job.type(), name);
-		}
+		warnAtRollback(job.type(), name, value != null);
 		return value;
+	}
+
+	private void warnAtRollback(String jobType, String checkpoint, boolean hasValue) {
+		int effectsBefore = this.effectsDone;
+		this.durable.afterRollback(() -> {
+			if (hasValue && this.effectsDone > effectsBefore) {
+				this.durable.warnings().valueLostAfterEffect(jobType, checkpoint);
+			}
+			// a handler that uses both calls has chosen between them
+			else if (!this.hasUsedEffects) {
+				this.durable.warnings().checkpointLost(jobType, checkpoint);
+			}
+		});
 	}
 
 	<T extends @Nullable Object> T effect(StepContext job, String name, Type type, Callable<? extends T> work) {
 		this.hasUsedEffects = true;
 		String what = "effect '%s'".formatted(name);
 		Step known = reach(job, name, what);
+		if (job.failure() instanceof StoredFailure failure) {
+			failure.compensation().beforeEffect();
+		}
 		if (known != null) {
 			return this.durable.readCheckpoint(what, this.lease.jobId(), known, type);
 		}
@@ -102,13 +105,14 @@ final class ValueSteps {
 			effect = toStep(name, what, value);
 		}
 		catch (RuntimeException ex) {
-			throw new PermanentFailureException(
-					("The value of %s cannot be stored, so a retry would repeat its work; "
-							+ "return a smaller or simpler value, such as an id. %s")
-						.formatted(what, ex.getMessage()),
-					ex);
+			throw AttemptEffects.unstorable(what, ex.getMessage(), ex);
 		}
-		this.record.addEffect(effect, job.underLease(() -> this.effects.store(effect, type)));
+		this.effectsDone++;
+		job.underLease(() -> {
+			job.effects().store(new Effect(what, COMMIT_EFFECT, effect.values(this.lease, type)));
+			return effect;
+		});
+		this.record.addEffect(effect, job.effects().areStored());
 		this.hasStoredValue = true;
 		if (check != null) {
 			check.afterEffect(job.type(), name, before);

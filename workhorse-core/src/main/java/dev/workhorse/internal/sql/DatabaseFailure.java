@@ -1,8 +1,11 @@
 package dev.workhorse.internal.sql;
 
+import java.sql.SQLException;
+
 import org.slf4j.Logger;
 
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.NonTransientDataAccessResourceException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.dao.TransientDataAccessException;
@@ -14,6 +17,8 @@ import org.springframework.transaction.TransactionSystemException;
  * line and no stack trace.
  */
 public final class DatabaseFailure {
+
+	private static final String LIMIT_EXCEEDED = "54";
 
 	private DatabaseFailure() {
 	}
@@ -41,6 +46,16 @@ public final class DatabaseFailure {
 	 */
 	public static String cause(Throwable error) {
 		return NestedExceptionUtils.getMostSpecificCause(error).toString().lines().findFirst().orElse("");
+	}
+
+	/**
+	 * Whether the database has refused a value, so that trying again cannot help.
+	 */
+	public static boolean isRefusal(Throwable error) {
+		// Spring takes a limit that a value exceeds for a lack of resources
+		return error instanceof DataIntegrityViolationException
+				|| (NestedExceptionUtils.getRootCause(error) instanceof SQLException cause
+						&& cause.getSQLState() != null && cause.getSQLState().startsWith(LIMIT_EXCEEDED));
 	}
 
 	private static boolean isOutage(Throwable error) {

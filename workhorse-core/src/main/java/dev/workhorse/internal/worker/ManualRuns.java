@@ -51,7 +51,9 @@ public final class ManualRuns {
 	 * @return its attempt, or nothing if there is none to run
 	 */
 	public Optional<Attempt> run(@Nullable UUID jobId) {
-		// events first: a job may have waited for one
+		// an outage may have left a result and its effect unstored
+		finish(this.loops.recorder());
+		// before the promoter: a job may have waited for an event
 		finish(this.loops.events());
 		finish(this.loops.promoter());
 		this.loops.recurring().runAsked();

@@ -1,6 +1,7 @@
 package dev.workhorse.internal.failure;
 
 import java.util.List;
+import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
@@ -63,16 +64,18 @@ class RolledBackStepsIntegrationTests extends AbstractFailureTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void warnsBeforeTheWorkOfTheFirstStep(boolean transactional) {
-		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database.dataSource()));
-		HandlerDefinition handler = HandlerDefinition.of("order", String.class, (text, job) -> transaction
-			.execute((status) -> job.checkpoint("charge", String.class, () -> effect(warnings().size() + " warning"))));
-		handle((transactional) ? handler.inTransaction() : handler);
-		if (transactional) {
-			recordStepsOnFailure();
-		}
+	void checkpointBeforeAnEffectIsNamedOnlyIfARollbackLosesItsValue(boolean rollsBack) {
+		handle(HandlerDefinition.of("order", String.class, (text, job) -> {
+			job.checkpoint("book", Void.class, () -> null);
+			UUID code = job.checkpoint("code", UUID.class, UUID::randomUUID);
+			job.effect("mail", String.class, () -> effect("mailed " + code));
+			return call("shipped");
+		}).inTransaction());
+		recordStepsOnFailure();
+		this.down = rollsBack;
 		enqueueAndRun("order");
-		assertThat(this.effects).containsExactly("1 warning");
+		assertThat(this.logs.containing("WARN Checkpoint")).hasSize((rollsBack) ? 1 : 0)
+			.allSatisfy((line) -> assertThat(line).contains("'code'", "a later effect stays done"));
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import dev.workhorse.internal.accept.Children;
 import dev.workhorse.internal.accept.RequestReader;
 import dev.workhorse.internal.answer.TypedAnswers;
 import dev.workhorse.internal.durable.DurableExecution;
+import dev.workhorse.internal.durable.EffectWriter;
 import dev.workhorse.internal.durable.StepSupport;
 import dev.workhorse.internal.durable.StepWarnings;
 import dev.workhorse.internal.event.PostgresEvents;
@@ -61,7 +62,8 @@ final class Attempts {
 						listeners),
 				new PostgresEvents(transaction, EnqueueSettings.DEFAULTS, Duration.ofDays(1), codec, hasher,
 						new WakeUps(), listeners, interceptors),
-				new StepSupport(new StepWarnings(transaction, (type) -> false), null));
+				new StepSupport(new StepWarnings(), new EffectWriter(jdbc(database), EffectWriter.newThread(), null),
+						true));
 	}
 
 	static SchemaJdbc jdbc(CoreDatabase database) {

@@ -1,13 +1,15 @@
 package dev.workhorse.internal.worker;
 
 import java.sql.Connection;
-import java.sql.Statement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
@@ -17,6 +19,7 @@ import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -30,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -128,17 +132,42 @@ class EffectsIntegrationTests {
 	}
 
 	@Test
-	void lateEffectIsStoredAsSoonAsTheLockIsGone() {
-		assertThat(runInTransaction((payload, job) -> {
-			try (Connection other = database.dataSource().getConnection(); Statement lock = other.createStatement()) {
-				other.setAutoCommit(false);
-				lock.execute(LOCK_RUN.formatted(job.jobId()));
+	void manualRunStoresAnEffectAtOnce() {
+		UUID id = enqueue();
+		runManually(database.dataSource(), (payload, job) -> {
+			charge(job);
+			return storedSteps(job.jobId());
+		});
+		assertThat(this.nodes.job(id).result()).isEqualTo("1");
+	}
+
+	@Test
+	void effectOnASingleConnectionNeitherCommitsItsHandlerNorRunsAgain() throws SQLException {
+		UUID id = enqueue();
+		try (Connection only = database.database().newConnection()) {
+			runManually(new SingleConnectionDataSource(only, true), (payload, job) -> {
+				job.checkpoint("book", Void.class, () -> null);
 				charge(job);
-				assertThat(storedSteps(job.jobId())).isZero();
-				other.rollback();
-			}
-			return Polling.await("the effect").until(() -> storedSteps(job.jobId()), (steps) -> steps == 1);
-		})).returns(JobState.SUCCEEDED, JobDetails::state).returns(1, JobDetails::attempt);
+				throw new PermanentFailureException("No such address");
+			});
+			this.nodes.close();
+		}
+		assertThat(outside().queryForList("select name from workhorse.checkpoint where job_id = ?", String.class, id))
+			.containsExactly("charge");
+	}
+
+	@Test
+	void valueThatTheDatabaseRefusesFailsTheJobBeforeTheEffectIsRepeated() {
+		outside().execute("alter table workhorse.checkpoint add constraint refusal check (name <> 'refused')");
+		try {
+			JobDetails job = runInTransaction(
+					(payload, context) -> context.effect("refused", Integer.class, this.charges::incrementAndGet));
+			assertThat(job).returns(JobState.FAILED, JobDetails::state).returns(1, JobDetails::attempt);
+			assertThat(job.errors().get(0).message()).contains("effect 'refused'", "refusal");
+		}
+		finally {
+			outside().execute("alter table workhorse.checkpoint drop constraint refusal");
+		}
 	}
 
 	@Test
@@ -227,6 +256,13 @@ class EffectsIntegrationTests {
 		start(handler);
 		Polling.await("the end of the job").until(() -> this.nodes.job(job).state().isFinished());
 		return this.nodes.job(job);
+	}
+
+	private void runManually(DataSource dataSource, Handler<String> handler) {
+		Nodes.runDue(this.nodes.start(dataSource,
+				(builder) -> builder.manual()
+					.workOn(this.type, 1)
+					.handler(HandlerDefinition.of(this.type, String.class, handler).inTransaction())));
 	}
 
 	private void start(HandlerDefinition handler) {

@@ -15,7 +15,6 @@ import dev.workhorse.JobField;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.handler.JobFailure;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
@@ -47,8 +46,6 @@ public final class Attempt extends StepContext {
 
 	private final AtomicReference<@Nullable String> unstoredProgress = new AtomicReference<>();
 
-	private final @Nullable JobFailure failure;
-
 	private final AttemptNotes notes = new AttemptNotes();
 
 	private final AtomicBoolean leaseLost = new AtomicBoolean();
@@ -76,14 +73,12 @@ public final class Attempt extends StepContext {
 
 	public Attempt(ClaimedJob job, HandlerDefinition definition, DurableExecution durable,
 			Consumer<AttemptResult> recorder) {
-		super(durable, job.lease(), job.origin().depth());
+		super(durable, job.lease(), job.origin().depth(), job.options().failureOf());
 		this.job = job.withoutPayload();
 		this.payload = job.payload();
 		this.definition = definition;
 		this.durable = durable;
 		this.recorder = recorder;
-		UUID letter = job.options().failureOf();
-		this.failure = (letter != null) ? durable.failure(job.lease(), letter) : null;
 	}
 
 	public Lease lease() {
@@ -160,11 +155,6 @@ public final class Attempt extends StepContext {
 	@Override
 	public @Nullable Occurrence occurrence() {
 		return this.job.origin().occurrence();
-	}
-
-	@Override
-	public @Nullable JobFailure failure() {
-		return this.failure;
 	}
 
 	@Override
@@ -400,7 +390,6 @@ public final class Attempt extends StepContext {
 	 */
 	public void handlerReturned() {
 		leaveThread();
-		finishEffects(this.stage.isCommitted());
 		this.stage.handlerReturned();
 	}
 

@@ -47,7 +47,7 @@ final class BatchCall implements HandlerCalls.Call {
 
 	private final Function<Attempt, @Nullable Object> payloads;
 
-	/** Whether the failure of an item has taken back the work of the others. */
+	/** Whether one item has taken back the work of the others. */
 	private boolean rolledBackByItem;
 
 	BatchCall(List<BatchItem> items, BatchResults results, WorkhorseInterceptor interceptor,
@@ -100,6 +100,7 @@ final class BatchCall implements HandlerCalls.Call {
 				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
 				return true;
 			}));
+			this.attempts.forEach((attempt) -> attempt.effects().leaveIfGivingWay());
 		}
 		finally {
 			this.items.forEach(BatchItem::close);
@@ -133,6 +134,10 @@ final class BatchCall implements HandlerCalls.Call {
 	}
 
 	private void failWith(Throwable error) {
+		if (this.attempts.stream().anyMatch((attempt) -> attempt.effects().hasGivenWay())) {
+			this.rolledBackByItem = true;
+			return;
+		}
 		if (hasFailedItem() && !this.definition.transactional() && Rollbacks.isConsequence(error)) {
 			this.rolledBackByItem = true;
 			logger.info("A failed item has rolled back the transaction of '{}'; the other items run again",
@@ -176,6 +181,9 @@ final class BatchCall implements HandlerCalls.Call {
 	 * Whether an item has lost its work through no fault of its own.
 	 */
 	private boolean runsAgain(BatchItem item, boolean hasCulprit) {
+		if (item.context().effects().hasGivenWay()) {
+			return true;
+		}
 		if (!this.definition.transactional() && !this.rolledBackByItem) {
 			return false;
 		}

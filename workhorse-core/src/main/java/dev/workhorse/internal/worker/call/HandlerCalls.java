@@ -74,8 +74,6 @@ final class HandlerCalls {
 			call.run();
 		}
 		finally {
-			// all leave first, so that no interrupt reaches the effects of another
-			attempts.forEach(Attempt::leaveThread);
 			attempts.forEach(Attempt::handlerReturned);
 			if (timeoutTask != null) {
 				timeoutTask.cancel(false);

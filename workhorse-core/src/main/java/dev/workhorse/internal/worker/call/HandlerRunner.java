@@ -69,6 +69,9 @@ public final class HandlerRunner {
 									: handle(attempt, start));
 		}
 		catch (Throwable ex) {
+			if (attempt.effects().hasGivenWay()) {
+				return AttemptResult.released(attempt);
+			}
 			// an ended one was interrupted because its time or the grace period is over
 			return (attempt.stage().hasEnded()) ? AttemptResult.failed(attempt, AttemptError.json(ex), since(start))
 					: RetryDecision.after(ex, attempt, since(start));
@@ -132,6 +135,7 @@ public final class HandlerRunner {
 			}
 			return WaitOutcome.of(attempt, suspension, ex, since(start));
 		}
+		attempt.effects().leaveIfGivingWay();
 		Suspension swallowed = attempt.suspension();
 		if (swallowed != null) {
 			return WaitOutcome.of(attempt, swallowed, null, since(start));

@@ -144,7 +144,6 @@ public final class TransactionalRunner {
 			throw Rollbacks.afterFailedStatement("The handler");
 		}
 		flush(status);
-		running.forEach(Attempt::commitLateEffects);
 		return result;
 	}
 

@@ -118,7 +118,7 @@ public final class PostgresAttempts {
 		}
 		return this.jdbc.inTransaction(() -> {
 			List<AttemptResult> begun = batch.stream().filter((result) -> !result.isUnbegun()).toList();
-			Map<Lease, String> endings = recordSteps(noteLingering(begun));
+			Map<Lease, String> endings = recordSteps(noteLingering(storeEffects(begun)));
 			endings.putAll(new UnbegunJobs(this.jdbc)
 				.release(leases(batch.stream().filter(AttemptResult::isUnbegun).toList())));
 			return endings;
@@ -132,7 +132,15 @@ public final class PostgresAttempts {
 		Attempt attempt = result.attempt();
 		return result.outcome() != AttemptOutcome.SUSPENDED && result.postponement() == null && !result.isUnbegun()
 				&& !attempt.stage().wasCutShort() && attempt.job().origin().parentId() == null
-				&& attempt.unstoredProgress().get() == null;
+				&& attempt.unstoredProgress().get() == null && attempt.effects().areStored();
+	}
+
+	/**
+	 * Store the effects that the attempts could not store themselves.
+	 * @return the results that can be recorded without losing an effect
+	 */
+	private List<AttemptResult> storeEffects(List<AttemptResult> batch) {
+		return batch.stream().filter((result) -> result.attempt().effects().storeWithEnd(this.jdbc)).toList();
 	}
 
 	/**
@@ -178,7 +186,7 @@ public final class PostgresAttempts {
 		Map<Lease, String> endings = (batch.size() == 1 && isPlain(batch.get(0))) ? end(batch) : new HashMap<>();
 		if (endings.isEmpty()) {
 			new RunLocks(this.jdbc).lock(leases(batch));
-			endings.putAll(recordSteps(batch));
+			endings.putAll(recordSteps(storeEffects(batch)));
 		}
 		return batch.stream()
 			.map((result) -> result.recordedAs(Objects.requireNonNull(endings.get(result.attempt().lease()))))

@@ -1,6 +1,5 @@
 package dev.workhorse.internal.worker.recording;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,13 +16,13 @@ import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.AttemptError;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.observation.AttemptOutcome;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.DataIntegrityViolationException;
 
 /**
  * Records results in batches: while one is on its way the next gathers, so that an idle
@@ -43,8 +42,6 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	private static final Duration HANGING = Duration.ofMillis(500);
 
 	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
-
-	private static final String LIMIT_EXCEEDED = "54";
 
 	private final PostgresAttempts attempts;
 
@@ -201,7 +198,7 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 			endings.forEach((lease, ending) -> this.held.recorded(take(lease, left).recordedAs(ending)));
 		}
 		catch (DataAccessException ex) {
-			if (!isRefusal(ex)) {
+			if (!DatabaseFailure.isRefusal(ex)) {
 				throw ex;
 			}
 			if (part.size() == 1) {
@@ -255,12 +252,6 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 		else {
 			record(AttemptResult.failed(refused.attempt(), error, refused.duration()));
 		}
-	}
-
-	private static boolean isRefusal(DataAccessException ex) {
-		// Spring takes a limit that a value exceeds for a lack of resources
-		return ex instanceof DataIntegrityViolationException || (ex.getRootCause() instanceof SQLException cause
-				&& cause.getSQLState() != null && cause.getSQLState().startsWith(LIMIT_EXCEEDED));
 	}
 
 	/**

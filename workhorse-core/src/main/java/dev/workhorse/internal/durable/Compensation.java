@@ -1,0 +1,104 @@
+package dev.workhorse.internal.durable;
+
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Marks a dead letter as compensated, for one attempt of its failure job. The mark
+ * commits with the handler's transaction. Once the attempt reaches an effect, the mark is
+ * stored at once instead, because no rollback takes back a refund.
+ */
+final class Compensation {
+
+	private static final SqlStatement CHECK_COMPENSATION = SqlStatement.load(Compensation.class,
+			"check-compensation.sql");
+
+	private static final SqlStatement COMMIT_COMPENSATION = SqlStatement.load(Compensation.class,
+			"commit-compensation.sql");
+
+	private static final SqlStatement MARK_COMPENSATED = SqlStatement.load(Compensation.class, "mark-compensated.sql");
+
+	private static final String WHAT = "the compensation";
+
+	private final DurableExecution durable;
+
+	private final CallerTransaction transaction;
+
+	private final Lease lease;
+
+	private final AttemptEffects effects;
+
+	private final MapSqlParameterSource values;
+
+	private boolean reachedEffect;
+
+	private boolean declared;
+
+	private boolean stored;
+
+	Compensation(DurableExecution durable, Lease lease, AttemptEffects effects, UUID letterId) {
+		this.durable = durable;
+		this.transaction = durable.transaction();
+		this.lease = lease;
+		this.effects = effects;
+		this.values = lease.values().addValue("letter_id", letterId);
+	}
+
+	void declare() {
+		this.stored |= this.durable.write(this.lease, WHAT, CHECK_COMPENSATION, this.values,
+				(row, index) -> row.getBoolean("compensated"));
+		this.declared = true;
+		if (this.reachedEffect || !this.transaction.isActive()) {
+			storeAtOnce();
+		}
+		else {
+			storeWithCommit();
+		}
+	}
+
+	void beforeEffect() {
+		this.reachedEffect = true;
+		if (this.declared) {
+			storeAtOnce();
+		}
+	}
+
+	private void storeAtOnce() {
+		if (!this.stored) {
+			this.effects.store(new Effect(WHAT, COMMIT_COMPENSATION, this.values));
+			this.stored = true;
+		}
+	}
+
+	// Not earlier, since the lock on the row would block the mark before an effect.
+	private void storeWithCommit() {
+		AtomicBoolean due = new AtomicBoolean(true);
+		Runnable mark = () -> {
+			if (due.getAndSet(false) && !this.stored) {
+				this.transaction.write("store a step",
+						(session) -> session.jdbc().update(MARK_COMPENSATED, this.values));
+			}
+		};
+		this.transaction.afterRollback(() -> due.set(false));
+		// in case Spring makes no further call before this commit
+		this.transaction.afterCommit(mark);
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					mark.run();
+				}
+
+			});
+		}
+	}
+
+}
