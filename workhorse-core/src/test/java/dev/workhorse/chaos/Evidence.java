@@ -55,19 +55,30 @@ final class Evidence {
 			left join workhorse.job_outcome on job_outcome.job_id = job.id;
 			""";
 
-	/** A job waits in vain for the signals of a child that three nodes have died with. */
+	/**
+	 * A job waits in vain for a signal that its child never sent, because three nodes
+	 * have died with that child. The child notes a run once it has sent all.
+	 */
 	private static final String LEFT_OVER = """
 			select string_agg(left_over, ', ')
 			from (
 			  select concat(job_run, ' with children ', children.outcomes) as left_over
 			  from workhorse.job_run
 			  cross join lateral (
-			    select array_agg(job_outcome) as outcomes, bool_or(error ->> 'type' = 'node-died') as given_up
+			    select
+			      array_agg(job_outcome) as outcomes,
+			      bool_or(error ->> 'type' = 'node-died' and not exists (select from effect where job_id = job.id)) as given_up
 			    from workhorse.job
 			    join workhorse.job_outcome on job_outcome.job_id = job.id
 			    where job.parent_id = job_run.job_id
 			  ) as children
 			  where (job_run.type = 'signalled' and job_run.state = 'waiting' and children.given_up) is not true
+			    or exists (
+			      select
+			      from workhorse.event as unread
+			      where unread.job_id = job_run.job_id
+			        and not exists (select from workhorse.job_wait where event_id = unread.id)
+			    )
 			  union all
 			  select event::text from workhorse.event where dispatched_at is null
 			  union all

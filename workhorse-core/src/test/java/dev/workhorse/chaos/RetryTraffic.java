@@ -36,27 +36,12 @@ final class RetryTraffic implements Traffic {
 
 	private static final DeadLetterFilter LETTERS = DeadLetterFilter.all().inQueue(KIND);
 
-	/**
-	 * A handler goes on if its effect is stored late, and an attempt that then loses its
-	 * lease has used a value that is never stored.
-	 */
 	private static final String STARTED_OVER = """
-			select format('%s %s: jobs %s, values %s, fences %s, lost %s', type, subject, array_agg(job_id),
-			  array_agg(version), array_agg(fence), array_agg(lease.lost))
+			select format('%s %s: jobs %s, values %s', type, subject, array_agg(job_id), array_agg(version))
 			from effect
-			cross join lateral (
-			  select exists (
-			    select
-			    from workhorse.job_event
-			    where job_event.job_id = effect.job_id
-			      and kind = 'lease-expired'
-			      and cast(details ->> 'fence' as bigint) = effect.fence
-			  ) as lost
-			) as lease
 			where type in (?, ?)
 			group by type, subject
-			having count(distinct job_id) > 1
-			  or count(distinct version) filter (where type <> 'retried-child' or not lease.lost) > 1
+			having count(distinct job_id) > 1 or count(distinct version) > 1
 			""";
 
 	private static final String NOT_POSTED_ONCE = """

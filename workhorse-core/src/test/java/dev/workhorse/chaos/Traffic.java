@@ -45,7 +45,8 @@ interface Traffic {
 				new DebouncedTraffic(), new ThrottledTraffic(), new DedupedTraffic(), new LatestTraffic(),
 				new SlotTraffic(), new CrowdTraffic(), new EventTraffic(), new FamilyTraffic(), new LinkedTraffic(),
 				new PostingTraffic(), new BatchTraffic(), new SignalTraffic(), new RedriveTraffic(),
-				new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(), new DirectTraffic());
+				new FailureTraffic(), new ProviderTraffic(), new ErasureTraffic(), new DirectTraffic(),
+				new EffectTraffic());
 	}
 
 }

@@ -1,0 +1,110 @@
+package dev.workhorse.chaos;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.worker.attempt.Attempt;
+
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
+
+/**
+ * Handlers with three effects: without a transaction, in their own, and in that of the
+ * job. The other system is a file for each job, so it works while the database is away.
+ */
+final class EffectTraffic implements Traffic {
+
+	private static final String PLAIN = "effects";
+
+	private static final String OWN_TRANSACTION = "effects-in-own-transaction";
+
+	private static final String TRANSACTIONAL = "effects-in-transaction";
+
+	private static final List<String> TYPES = List.of(PLAIN, OWN_TRANSACTION, TRANSACTIONAL);
+
+	private static final String NOT_STORED = """
+			select line
+			from unnest(cast(? as text[])) as line
+			cross join lateral string_to_array(line, ' ') as word
+			join stored on stored.id = cast(word[2] as uuid)
+			left join workhorse.checkpoint on checkpoint.job_id = stored.id and checkpoint.name = word[4]
+			where word[1] = ?
+			  and checkpoint.value #>> '{}' is distinct from word[5]
+			""";
+
+	private static final String FORGOTTEN_UNDER_A_LEASE = NOT_STORED + """
+			  and not exists (
+			    select
+			    from workhorse.job_event
+			    where job_event.job_id = stored.id and kind = 'lease-expired' and details ->> 'fence' = word[3]
+			  )
+			""";
+
+	private final Queue<Path> files = new ConcurrentLinkedQueue<>();
+
+	@Override
+	public List<HandlerDefinition> handlers(Node node) {
+		TransactionTemplate own = new TransactionTemplate(
+				new DataSourceTransactionManager(node.jdbc().getDataSource()));
+		return List.of(node.handler(PLAIN, (work, job) -> fulfil(node, work, job)),
+				node.handler(OWN_TRANSACTION, (work, job) -> own.execute((status) -> fulfil(node, work, job))),
+				node.handler(TRANSACTIONAL, (work, job) -> fulfil(node, work, job)).inTransaction());
+	}
+
+	private static UUID fulfil(Node node, Work work, JobContext job) {
+		for (String step : List.of("reserve", "charge", "ship")) {
+			UUID value = job.effect(step, UUID.class, () -> {
+				node.nature().work();
+				return note("called", work, job, step, UUID.randomUUID());
+			});
+			note("used", work, job, step, value);
+		}
+		return node.run(work, job);
+	}
+
+	private static UUID note(String what, Work work, JobContext job, String step, UUID value) {
+		String line = "%s %s %d %s %s%n".formatted(what, job.jobId(), ((Attempt) job).lease().fence(), step, value);
+		try {
+			Files.writeString(Path.of(work.subject()), line, StandardOpenOption.APPEND);
+			return value;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	@Override
+	public void call(Caller caller) {
+		String type = TYPES.get(caller.random().nextInt(TYPES.size()));
+		File file = org.assertj.core.util.Files.newTemporaryFile();
+		file.deleteOnExit();
+		this.files.add(file.toPath());
+		caller.ask(type, new Work(file.getPath(), 1),
+				(work) -> Answer.of(caller.queue().enqueueWithResult(type, work, EnqueueOptions.defaults())));
+	}
+
+	@Override
+	public void check(Evidence evidence) {
+		TYPES.forEach(evidence::checkRequests);
+		String[] lines = this.files.stream().flatMap((file) -> linesOf(file).stream()).toArray(String[]::new);
+		assertThat(lines).as("calls of effects").isNotEmpty();
+		evidence.check("a handler gets past an effect only once its value is stored", NOT_STORED, lines, "used");
+		evidence.check("a call is repeated only if its attempt lost the lease", FORGOTTEN_UNDER_A_LEASE, lines,
+				"called");
+	}
+
+}
