@@ -137,8 +137,19 @@ public abstract class StepContext implements JobContext {
 		return hasLostItsJob() || isCancelled();
 	}
 
-	final boolean hasLostItsJob() {
+	public final boolean hasLostItsJob() {
 		return this.refused || isOver();
+	}
+
+	/**
+	 * The last exception that the work of a checkpoint or an effect has thrown.
+	 */
+	public final @Nullable Exception failureOfWork() {
+		return this.values.failureOfWork();
+	}
+
+	public final boolean hasUsedEffects() {
+		return this.values.hasUsedEffects();
 	}
 
 	/**

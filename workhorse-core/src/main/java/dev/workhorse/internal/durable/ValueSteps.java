@@ -33,10 +33,16 @@ final class ValueSteps {
 
 	private boolean working;
 
+	private @Nullable Exception failureOfWork;
+
 	ValueSteps(DurableExecution durable, Lease lease, StepRecord record) {
 		this.durable = durable;
 		this.lease = lease;
 		this.record = record;
+	}
+
+	boolean hasUsedEffects() {
+		return this.hasUsedEffects;
 	}
 
 	boolean hasStoredValue() {
@@ -48,6 +54,10 @@ final class ValueSteps {
 	 */
 	boolean isWorking() {
 		return this.working;
+	}
+
+	@Nullable Exception failureOfWork() {
+		return this.failureOfWork;
 	}
 
 	<T extends @Nullable Object> T checkpoint(StepContext job, String name, Type type, Callable<? extends T> work) {
@@ -149,6 +159,7 @@ final class ValueSteps {
 			return work.call();
 		}
 		catch (Exception ex) {
+			this.failureOfWork = ex;
 			throw (X) ex;
 		}
 		finally {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,6 +52,8 @@ public final class Attempt extends StepContext {
 	private final AtomicBoolean leaseLost = new AtomicBoolean();
 
 	private final AtomicBoolean cancelled = new AtomicBoolean();
+
+	private final AtomicLong cancellationsSeen = new AtomicLong();
 
 	private volatile boolean superseded;
 
@@ -306,7 +309,18 @@ public final class Attempt extends StepContext {
 
 	@Override
 	public boolean isCancelled() {
-		return this.cancelled.get();
+		boolean cancelled = this.cancelled.get();
+		if (cancelled) {
+			this.cancellationsSeen.incrementAndGet();
+		}
+		return cancelled;
+	}
+
+	/**
+	 * How often {@link #isCancelled()} has returned true.
+	 */
+	public long cancellationsSeen() {
+		return this.cancellationsSeen.get();
 	}
 
 	/**

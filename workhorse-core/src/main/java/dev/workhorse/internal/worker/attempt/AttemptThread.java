@@ -34,6 +34,10 @@ public final class AttemptThread {
 		return this.thread != null;
 	}
 
+	public synchronized boolean wasInterruptedForCancellation() {
+		return this.interrupted;
+	}
+
 	synchronized int batchSize() {
 		return Math.max(1, this.batch.size());
 	}
