@@ -105,7 +105,8 @@ public final class Maintenance extends Loop {
 	 * @param patience how long to wait for its end
 	 */
 	public void stop(Duration patience) {
-		this.stopping = true;
+		// a manual node never starts this loop, and removes events again after a restart
+		this.stopping = isRunning();
 		stop(System.nanoTime() + patience.toNanos());
 	}
 
