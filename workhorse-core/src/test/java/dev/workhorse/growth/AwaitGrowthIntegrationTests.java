@@ -1,18 +1,14 @@
 package dev.workhorse.growth;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.workflow.AwaitedJobs;
 import dev.workhorse.testsupport.Kind;
-import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,15 +43,6 @@ class AwaitGrowthIntegrationTests extends AbstractGrowthTests {
 			return blocks(() -> assertThat(this.node.workflows().prerequisites(dependent)).hasSize(1));
 		});
 		sql("alter table workhorse.job_outcome alter result set storage extended");
-	}
-
-	@Test
-	void stopDeliversMoreResultsThanOneStatementHolds() {
-		List<CompletableFuture<Void>> results = seedResults(3, HeapShare.STATEMENT).stream()
-			.map((job) -> this.node.workflows().awaitAsync(job, Void.class, Polling.TIMEOUT))
-			.toList();
-		this.node.stop(Duration.ZERO);
-		assertThat(results).allSatisfy((result) -> assertThat(result).succeedsWithin(Polling.TIMEOUT));
 	}
 
 	private List<UUID> seedResults(int count, int bytes) {

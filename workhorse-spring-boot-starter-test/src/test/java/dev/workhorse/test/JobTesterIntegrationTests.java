@@ -53,8 +53,7 @@ class JobTesterIntegrationTests {
 	private JdbcTemplate jdbc;
 
 	@BeforeEach
-	void removeNotes() {
-		this.jdbc.update("delete from note");
+	void jobsOfEarlierTestsAreGone() {
 		assertThat(this.jobs).hasEnqueuedNothing();
 	}
 

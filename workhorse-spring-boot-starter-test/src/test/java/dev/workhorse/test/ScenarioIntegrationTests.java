@@ -57,7 +57,6 @@ class ScenarioIntegrationTests {
 
 		@BeforeEach
 		void signIn() {
-			this.jdbc.update("delete from trail");
 			ScenarioHandlers.USER.set("admin");
 			RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
 		}
@@ -162,6 +161,14 @@ class ScenarioIntegrationTests {
 		@EnumSource
 		void endsAsOnAWorker(Scenario scenario) {
 			assertEndingOrRefusal(scenario);
+		}
+
+		// Spring stops a cached context while another one is in use.
+		@Test
+		void eventsStillExpireAfterARestart() {
+			this.workhorse.stop(Duration.ZERO);
+			this.workhorse.start();
+			assertEndingOrRefusal(Scenario.EVENT_EXPIRES_DURING_A_SLEEP);
 		}
 
 	}

@@ -63,7 +63,6 @@ class KotlinIntegrationTests @Autowired constructor(
 	@BeforeEach
 	fun reset() {
 		carrier.booked.clear()
-		jdbc.update("delete from note")
 	}
 
 	@Test
