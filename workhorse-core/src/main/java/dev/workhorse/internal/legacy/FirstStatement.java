@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import dev.workhorse.internal.sql.DriverState;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -115,7 +116,8 @@ public final class FirstStatement implements ConnectionHandle {
 			noteScript(arguments);
 			// JPA and COPY get past the watch, but the driver has then begun the
 			// transaction
-			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch") && isIdle(connection);
+			boolean alone = this.state == State.NONE_YET && !method.getName().endsWith("Batch")
+					&& DriverState.is(connection, TransactionState.IDLE);
 			this.state = State.OTHERS;
 			try {
 				return call(statement, method, arguments);
@@ -132,11 +134,6 @@ public final class FirstStatement implements ConnectionHandle {
 		if (arguments != null && arguments[0] instanceof String sql && SEPARATOR.matcher(sql).find()) {
 			this.state = State.OTHERS;
 		}
-	}
-
-	private static boolean isIdle(Connection connection) throws SQLException {
-		return connection.isWrapperFor(BaseConnection.class)
-				&& connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
 	}
 
 	private static Object proxy(Class<?> type, InvocationHandler handler) {

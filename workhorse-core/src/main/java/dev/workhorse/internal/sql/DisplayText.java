@@ -2,13 +2,11 @@ package dev.workhorse.internal.sql;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 
 import org.springframework.jdbc.core.SqlTypeValue;
 
@@ -43,11 +41,8 @@ public final class DisplayText {
 		return new String(text.replace('•', '*').replace("…", "...").getBytes(charset), charset);
 	}
 
-	// The driver knows the encoding without a round trip.
 	private static Charset charset(PreparedStatement statement) throws SQLException {
-		Connection connection = statement.getConnection();
-		String encoding = (connection.isWrapperFor(PGConnection.class))
-				? connection.unwrap(PGConnection.class).getParameterStatus("server_encoding") : null;
+		String encoding = DriverState.serverEncoding(statement.getConnection());
 		// SQL_ASCII stores any bytes
 		if (encoding == null || encoding.equals("UTF8") || encoding.equals("SQL_ASCII")) {
 			return StandardCharsets.UTF_8;

@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-import org.postgresql.core.BaseConnection;
+import dev.workhorse.internal.sql.DriverState;
 import org.postgresql.core.TransactionState;
 
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -37,10 +37,10 @@ record BoundConnection(ConnectionHolder holder) {
 	 */
 	boolean is(TransactionState state) {
 		try {
-			return use((connection) -> connection.unwrap(BaseConnection.class).getTransactionState() == state);
+			return use((connection) -> DriverState.is(connection, state));
 		}
 		catch (RuntimeException ex) {
-			// a closed connection, or a wrapper that hides the driver, proves nothing
+			// a closed connection proves nothing
 			return false;
 		}
 	}

@@ -1,0 +1,54 @@
+package dev.workhorse.internal.sql;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+/**
+ * Reads what the driver knows of a connection, without a round trip. The pool of an
+ * application server has its own copy of the driver, which only reflection can call.
+ */
+public final class DriverState {
+
+	private DriverState() {
+	}
+
+	/**
+	 * Whether the server's last answer reported this state. False if a wrapper hides the
+	 * driver.
+	 */
+	public static boolean is(Connection connection, TransactionState state) throws SQLException {
+		if (connection.isWrapperFor(BaseConnection.class)) {
+			return connection.unwrap(BaseConnection.class).getTransactionState() == state;
+		}
+		return askOtherCopy(connection, "getTransactionState") instanceof Enum<?> other
+				&& other.name().equals(state.name());
+	}
+
+	static @Nullable String serverEncoding(Connection connection) throws SQLException {
+		if (connection.isWrapperFor(PGConnection.class)) {
+			return connection.unwrap(PGConnection.class).getParameterStatus("server_encoding");
+		}
+		return (askOtherCopy(connection, "getParameterStatuses") instanceof Map<?, ?> parameters)
+				? (String) parameters.get("server_encoding") : null;
+	}
+
+	private static @Nullable Object askOtherCopy(Connection connection, String getter) {
+		try {
+			// Spring's proxies wrap the connection, but not its metadata
+			ClassLoader loader = connection.getMetaData().unwrap(DatabaseMetaData.class).getClass().getClassLoader();
+			Class<?> driver = Class.forName(BaseConnection.class.getName(), false, loader);
+			return driver.getMethod(getter).invoke(connection.unwrap(driver));
+		}
+		catch (ReflectiveOperationException | SQLException | RuntimeException ex) {
+			return null;
+		}
+	}
+
+}
