@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-import dev.workhorse.internal.durable.StepContext;
+import dev.workhorse.internal.worker.attempt.Attempt;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -16,11 +16,11 @@ public final class HandlerCall {
 
 	private static final ThreadLocal<@Nullable HandlerCall> OF_THREAD = new ThreadLocal<>();
 
-	private final List<? extends StepContext> attempts;
+	private final List<Attempt> attempts;
 
 	private final BooleanSupplier hasFailedItem;
 
-	private HandlerCall(List<? extends StepContext> attempts, BooleanSupplier hasFailedItem) {
+	private HandlerCall(List<Attempt> attempts, BooleanSupplier hasFailedItem) {
 		this.attempts = attempts;
 		this.hasFailedItem = hasFailedItem;
 	}
@@ -28,15 +28,15 @@ public final class HandlerCall {
 	/**
 	 * Call the handler of a single job.
 	 */
-	public static <T extends @Nullable Object> T run(StepContext attempt, Callable<T> handler) throws Exception {
+	public static <T extends @Nullable Object> T run(Attempt attempt, Callable<T> handler) throws Exception {
 		return runBatch(List.of(attempt), () -> false, handler);
 	}
 
 	/**
 	 * Call a batch handler.
 	 */
-	public static <T extends @Nullable Object> T runBatch(List<? extends StepContext> attempts,
-			BooleanSupplier hasFailedItem, Callable<T> handler) throws Exception {
+	public static <T extends @Nullable Object> T runBatch(List<Attempt> attempts, BooleanSupplier hasFailedItem,
+			Callable<T> handler) throws Exception {
 		HandlerCall outer = OF_THREAD.get();
 		OF_THREAD.set(new HandlerCall(attempts, hasFailedItem));
 		try {
@@ -48,14 +48,41 @@ public final class HandlerCall {
 		}
 	}
 
+	public static @Nullable HandlerCall current() {
+		return OF_THREAD.get();
+	}
+
 	/**
-	 * Whether this thread runs a handler that Workhorse has stopped: by a timeout, a
-	 * shutdown, a cancellation or the loss of its lease. A batch is stopped once all its
-	 * jobs are.
+	 * Whether Workhorse has stopped the handler: by a timeout, a shutdown, a cancellation
+	 * or the loss of its lease. A batch is stopped once all its jobs are.
 	 */
-	public static boolean isStopped() {
-		HandlerCall call = OF_THREAD.get();
-		return call != null && call.attempts.stream().allMatch(StepContext::isStopped);
+	public boolean isStopped() {
+		return this.attempts.stream().allMatch(Attempt::isStopped);
+	}
+
+	/**
+	 * Whether a stop may have cut short the code that has run since an earlier count of
+	 * {@link #cancellationsSeen()}. A plain cancellation reaches only code that asks for
+	 * it.
+	 */
+	public boolean hasStopReachedCodeSince(long cancellationsSeen) {
+		boolean forced = this.attempts.stream()
+			.anyMatch((attempt) -> attempt.hasLostItsJob() || attempt.thread().wasInterruptedForCancellation());
+		// in this order, because isStopped() also asks for the cancellation
+		return (forced || cancellationsSeen() > cancellationsSeen) && isStopped();
+	}
+
+	public long cancellationsSeen() {
+		return this.attempts.stream().mapToLong(Attempt::cancellationsSeen).sum();
+	}
+
+	/**
+	 * Whether the work of a step has thrown an exception, and a rollback repeats no
+	 * outside call. A handler without effects may have made one in a checkpoint.
+	 */
+	public boolean mayRollBackForStep(Throwable exception) {
+		return this.attempts.stream().anyMatch((attempt) -> exception.equals(attempt.failureOfWork()))
+				&& this.attempts.stream().allMatch((attempt) -> attempt.hasUsedEffects() || !attempt.hasStoredValue());
 	}
 
 	/**

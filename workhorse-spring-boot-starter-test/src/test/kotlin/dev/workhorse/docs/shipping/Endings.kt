@@ -182,3 +182,46 @@ class Swallowing {
 	fun swallow(call: ProceedingJoinPoint): Any? = runCatching { call.proceed() }.getOrNull()
 
 }
+
+@Component
+class Uploads(private val jdbc: JdbcTemplate) {
+
+	@JobHandler("upload.closing")
+	fun closing(job: JobContext) {
+		job.sleep("scan", Duration.ofDays(1))
+		jdbc.update("insert into note values ('work')")
+	}
+
+	@JobHandler("upload.counting")
+	fun counting(job: JobContext) = closing(job)
+
+	@Transactional
+	@JobHandler("upload.send")
+	fun send(job: JobContext) {
+		jdbc.update("insert into note values ('debit')")
+		job.effect("send", String::class.java) { throw IOException("down") }
+	}
+
+	@Transactional
+	@JobHandler("upload.suspending")
+	suspend fun sendLater(job: JobContext) {
+		delay(1)
+		send(job)
+	}
+
+}
+
+@Aspect
+class Closing(private val jdbc: JdbcTemplate) {
+
+	@Around("execution(* *..Uploads.closing(..))")
+	fun close(call: ProceedingJoinPoint): Any? = "upload".reader().use { call.proceed().also { note("done") } }
+
+	@Around("execution(* *..Uploads.counting(..))")
+	fun count(call: ProceedingJoinPoint): Any? = "upload".reader().use {
+		runCatching { call.proceed() }.onFailure { note("failure") }.getOrThrow()
+	}
+
+	private fun note(text: String) = jdbc.update("insert into note values (?)", text)
+
+}

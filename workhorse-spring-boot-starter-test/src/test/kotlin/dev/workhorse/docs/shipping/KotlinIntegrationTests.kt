@@ -166,6 +166,24 @@ class KotlinIntegrationTests @Autowired constructor(
 		assertThat(notes()).containsExactly("cleaned up")
 	}
 
+	@ParameterizedTest
+	@CsvSource("closing,work done", "counting,work")
+	fun `aspect with use takes a wait neither for the end nor for a failure`(aspect: String, expected: String) {
+		queue.enqueue("upload.$aspect")
+		jobs.runDue()
+		jobs.advance(Duration.ofDays(1))
+		jobs.runDue()
+		assertThat(notes()).containsExactlyInAnyOrderElementsOf(expected.split(" "))
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = ["upload.send", "upload.suspending"])
+	fun `checked exception of an effect rolls back`(type: String) {
+		queue.enqueue(type)
+		assertThatThrownBy { jobs.runDue() }.hasCauseInstanceOf(IOException::class.java)
+		assertThat(notes()).isEmpty()
+	}
+
 	@Test
 	fun `listeners may suspend or return a Result`() {
 		context.publishEvent(ParcelLost(parcel))
@@ -204,7 +222,7 @@ class KotlinIntegrationTests @Autowired constructor(
 
 	@SpringBootConfiguration
 	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class, ProxiedWorkflow::class,
-		Swallowing::class, Claims::class, ConcurrentMapCacheManager::class)
+		Swallowing::class, Uploads::class, Closing::class, Claims::class, ConcurrentMapCacheManager::class)
 	@EnableAspectJAutoProxy
 	@EnableCaching
 	@EnableResilientMethods

@@ -2,7 +2,6 @@ package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
 
-import dev.workhorse.autoconfigure.internal.legacy.AdviceKinds;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.SuspendExecution;
@@ -25,7 +24,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * Adds advice to the proxies that handler beans already have; it creates no proxy. One
  * advice runs next to the method and reports to the {@link ProxyCall}. Others stand
  * between the application's advices and pass a suspension on, whatever the advice inside
- * has made of it, in the form that {@link AdviceKinds} chooses. Calls that are not jobs
+ * has made of it, in the form that {@link HiddenWaits} chooses. Calls that are not jobs
  * pass through unchanged.
  */
 final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
@@ -41,6 +40,16 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	};
 
 	private static final Advisor AT_METHOD = advisor(HandlerAdvice::callMethod);
+
+	private final HiddenWaits waits;
+
+	HandlerAdvice(AdviceProperties properties) {
+		this.waits = new HiddenWaits(properties);
+	}
+
+	HiddenWaits waits() {
+		return this.waits;
+	}
 
 	private static Advisor advisor(MethodInterceptor interceptor) {
 		return new DefaultPointcutAdvisor(HANDLERS, interceptor);
@@ -77,35 +86,35 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 		}
 	}
 
-	private static void advise(Advised proxy) {
+	private void advise(Advised proxy) {
 		Advisor[] own = proxy.getAdvisors();
 		proxy.addAdvisor(AT_METHOD);
-		Class<?> inner = null;
+		Advice inner = null;
 		for (int i = own.length; i > 0; i--) {
 			Advice advice = own[i - 1].getAdvice();
-			boolean rethrow = AdviceKinds.letsWaitsPass(advice);
-			proxy.addAdvisor(i, between(inner, rethrow));
-			inner = (rethrow) ? null : AdviceKinds.classOf(advice);
+			this.waits.found(advice);
+			proxy.addAdvisor(i, between(advice, inner));
+			inner = advice;
 		}
-		proxy.addAdvisor(0, between(inner, true));
+		proxy.addAdvisor(0, between(null, inner));
 	}
 
-	private static Advisor between(@Nullable Class<?> inner, boolean rethrow) {
-		return advisor((invocation) -> passSuspension(invocation, inner, rethrow));
+	private Advisor between(@Nullable Advice outer, @Nullable Advice inner) {
+		return advisor((invocation) -> passSuspension(invocation, outer, inner));
 	}
 
 	private static @Nullable Object callMethod(MethodInvocation invocation) throws Throwable {
-		ProxyCall call = ProxyCall.of(invocation);
+		ProxyCall call = ProxyCall.of(invocation.getMethod());
 		return (call == null || isAdvised(invocation.getThis())) ? invocation.proceed() : call.enter(invocation);
 	}
 
-	private static @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Class<?> inner,
-			boolean rethrow) throws Throwable {
-		ProxyCall call = ProxyCall.of(invocation);
+	private @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Advice outer, @Nullable Advice inner)
+			throws Throwable {
+		ProxyCall call = ProxyCall.of(invocation.getMethod());
 		if (call == null) {
 			return invocation.proceed();
 		}
-		call.passTo(inner);
+		call.passTo(() -> (inner != null && this.waits.areHiddenFrom(inner)) ? inner : null);
 		Object result = null;
 		try {
 			result = invocation.proceed();
@@ -117,7 +126,7 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 			}
 		}
 		SuspendExecution suspension = call.suspension();
-		if (suspension != null && rethrow) {
+		if (suspension != null && (outer == null || !this.waits.areHiddenFrom(outer))) {
 			throw suspension;
 		}
 		return result;

@@ -4,14 +4,18 @@ import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * The beans that find annotated handlers.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(Workhorse.class)
+@EnableConfigurationProperties(AdviceProperties.class)
 public final class HandlerConfiguration {
 
 	@Bean
@@ -25,14 +29,15 @@ public final class HandlerConfiguration {
 	}
 
 	@Bean
-	static HandlerAdvice workhorseHandlerAdvice() {
-		return new HandlerAdvice();
+	static HandlerAdvice workhorseHandlerAdvice(Environment environment) {
+		// a post-processor must not depend on the bean of the properties
+		return new HandlerAdvice(Binder.get(environment).bindOrCreate("workhorse.advice", AdviceProperties.class));
 	}
 
 	@Bean
 	static JobHandlerBeans workhorseJobHandlerBeans(ConfigurableListableBeanFactory beanFactory,
-			AnnotationValues values, LateHandlerDetector lateHandlers) {
-		return new JobHandlerBeans(beanFactory, values, lateHandlers);
+			AnnotationValues values, LateHandlerDetector lateHandlers, HandlerAdvice advice) {
+		return new JobHandlerBeans(beanFactory, values, lateHandlers, advice.waits());
 	}
 
 }

@@ -60,6 +60,8 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 
 	private final LateHandlerDetector lateHandlers;
 
+	private final HiddenWaits waits;
+
 	private final Map<String, HandlerDefinition> found = new LinkedHashMap<>();
 
 	/** The number of handler methods by bean name, for beans that have any. */
@@ -72,7 +74,8 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 	private volatile List<HandlerDefinition> definitions = List.of();
 
 	JobHandlerBeans(ConfigurableListableBeanFactory beanFactory, AnnotationValues values,
-			LateHandlerDetector lateHandlers) {
+			LateHandlerDetector lateHandlers, HiddenWaits waits) {
+		this.waits = waits;
 		this.values = values;
 		this.lateHandlers = lateHandlers;
 		this.beanFactory = beanFactory;
@@ -86,6 +89,12 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		}
 		discover();
 		this.lateHandlers.expect(this.counts);
+		this.waits.reportUnusedNames(this.counts.keySet().stream().allMatch(this::exists));
+	}
+
+	private boolean exists(String beanName) {
+		return this.beanFactory.containsSingleton(beanName)
+				&& !this.beanFactory.containsBean(ScopedProxyUtils.getTargetBeanName(beanName));
 	}
 
 	/**

@@ -3,11 +3,13 @@ package dev.workhorse.autoconfigure.internal.handler;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.workhorse.handler.SuspendExecution;
 import dev.workhorse.internal.handler.DeclaredTransaction;
 import dev.workhorse.internal.handler.HandlerCall;
+import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,7 @@ final class ProxyCall {
 	/**
 	 * The advice that has the call and has not passed it on, if it sees waits as returns.
 	 */
-	private @Nullable Class<?> holdingAdvice;
+	private Supplier<@Nullable Advice> holdingAdvice = () -> null;
 
 	private @Nullable DeclaredTransaction transaction;
 
@@ -51,10 +53,9 @@ final class ProxyCall {
 	 * Find the call that an invocation belongs to.
 	 * @return the call, or {@code null} if the application calls the method
 	 */
-	static @Nullable ProxyCall of(MethodInvocation invocation) {
+	static @Nullable ProxyCall of(Method invoked) {
 		ProxyCall call = OF_THREAD.get();
-		return (call != null && !call.inMethod && call.method.getName().equals(invocation.getMethod().getName())) ? call
-				: null;
+		return (call != null && !call.inMethod && call.method.getName().equals(invoked.getName())) ? call : null;
 	}
 
 	/**
@@ -81,20 +82,20 @@ final class ProxyCall {
 
 	// The advice may have taken the return at a wait for the end of the work.
 	private void requireResumption() {
-		if (this.holdingAdvice != null && HandlerCall.hasWaited()) {
+		Advice advice = this.holdingAdvice.get();
+		if (advice != null && HandlerCall.hasWaited()) {
 			throw new IllegalStateException(("%s has waited and is not finished, but the advice %s answered instead of "
-					+ "calling it. If that advice took the wait for a result, let it catch and rethrow SuspendExecution, "
-					+ "or move it to a service that the handler calls")
-				.formatted(this.handler, this.holdingAdvice.getName()));
+					+ "calling it. If that advice took the wait for a result, let it rethrow SuspendExecution, and set "
+					+ "workhorse.advice.hide-waits-from to 'none' or to other advice")
+				.formatted(this.handler, HiddenWaits.nameOf(advice)));
 		}
 	}
 
 	/**
 	 * Note that the call goes on to the next advice, or to the method.
-	 * @param advice the class of the advice if it sees waits as returns, otherwise
-	 * {@code null}
+	 * @param advice gives the advice if it sees waits as returns, otherwise {@code null}
 	 */
-	void passTo(@Nullable Class<?> advice) {
+	void passTo(Supplier<@Nullable Advice> advice) {
 		this.holdingAdvice = advice;
 	}
 

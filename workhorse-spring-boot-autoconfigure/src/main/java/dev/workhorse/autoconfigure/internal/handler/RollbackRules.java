@@ -1,17 +1,26 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
+import java.io.Serializable;
+import java.lang.reflect.Method;
+
 import dev.workhorse.handler.SuspendExecution;
+import dev.workhorse.internal.handler.HandlerCall;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
- * Adds two default rules to every {@code @Transactional} method, which match only in
- * jobs. A wait commits, although {@link SuspendExecution} is an {@code Error}, and
- * {@linkplain StopsRollBack a stop rolls back}. Runs first, since Spring caches the rules
- * of a method when it creates the proxy.
+ * Adds default rules to every {@code @Transactional} method, which match only in jobs. A
+ * wait commits, although {@link SuspendExecution} is an {@code Error}, and
+ * {@linkplain JobTransactionAttribute some checked exceptions roll back}. Runs first,
+ * since Spring caches the rules of a method when it creates the proxy.
  */
 public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 
@@ -19,7 +28,10 @@ public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof AnnotationTransactionAttributeSource annotations) {
 			annotations.addDefaultRollbackRule(new NoRollbackRuleAttribute(SuspendExecution.class));
-			annotations.addDefaultRollbackRule(new StopsRollBack());
+		}
+		if (bean instanceof TransactionInterceptor interceptor
+				&& interceptor.getTransactionAttributeSource() instanceof AnnotationTransactionAttributeSource source) {
+			interceptor.setTransactionAttributeSource(new InJobs(source));
 		}
 		return bean;
 	}
@@ -27,6 +39,25 @@ public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;
+	}
+
+	/** The interceptor asks its source at the start of each call. */
+	private record InJobs(
+			AnnotationTransactionAttributeSource source) implements TransactionAttributeSource, Serializable {
+
+		@Override
+		public boolean isCandidateClass(Class<?> targetClass) {
+			return this.source.isCandidateClass(targetClass);
+		}
+
+		@Override
+		public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> targetClass) {
+			TransactionAttribute attribute = this.source.getTransactionAttribute(method, targetClass);
+			HandlerCall call = HandlerCall.current();
+			return (call != null && attribute instanceof RuleBasedTransactionAttribute rules)
+					? new JobTransactionAttribute(rules, method, call) : attribute;
+		}
+
 	}
 
 }

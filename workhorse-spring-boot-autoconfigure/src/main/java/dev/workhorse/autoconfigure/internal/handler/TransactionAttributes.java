@@ -140,7 +140,7 @@ final class TransactionAttributes {
 
 	private boolean commitsUnasked(Class<?> exception) {
 		RuleBasedTransactionAttribute attribute = this.rules;
-		// an interrupt comes from a stop, for which StopsRollBack decides
+		// an interrupt comes from a stop, for which JobTransactionAttribute decides
 		if (attribute == null || Stream.of(RuntimeException.class, Error.class, InterruptedException.class)
 			.anyMatch((safe) -> safe.isAssignableFrom(exception))) {
 			return false;

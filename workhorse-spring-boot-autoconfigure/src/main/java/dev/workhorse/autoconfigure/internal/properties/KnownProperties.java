@@ -34,6 +34,7 @@ final class KnownProperties {
 	 */
 	KnownProperties(List<ConfigurationPropertyName> configured) {
 		add(ROOT, WorkhorseProperties.class);
+		add(ROOT.append("advice.hide-waits-from"), List.class);
 		add(ROOT.append("attempt-log.level"), LogLevel.class);
 		add(ROOT.append("enabled"), Boolean.class);
 		add(ROOT.append("metrics.interval"), Duration.class);

@@ -1,0 +1,18 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * Configures the advice on handler methods.
+ *
+ * @param hideWaitsFrom Packages, classes or methods of the advice that sees a handler's
+ * wait as a return, or none. If not set, Workhorse guesses from the advice's bytecode
+ */
+@ConfigurationProperties("workhorse.advice")
+record AdviceProperties(@Nullable List<String> hideWaitsFrom) {
+
+}

@@ -1,0 +1,79 @@
+package dev.workhorse.autoconfigure.internal.handler;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+import dev.workhorse.autoconfigure.internal.legacy.AdviceKinds;
+import dev.workhorse.handler.SuspendExecution;
+import org.aopalliance.aop.Advice;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import org.springframework.aop.aspectj.AbstractAspectJAdvice;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Decides which advice sees a handler's wait as a return. All other advice sees the
+ * {@link SuspendExecution}, which skips the code after its call.
+ */
+final class HiddenWaits {
+
+	private static final Logger logger = LoggerFactory.getLogger(HiddenWaits.class);
+
+	private final @Nullable List<String> chosen;
+
+	private final AdviceKinds guesses = new AdviceKinds();
+
+	private final Set<String> found = new ConcurrentSkipListSet<>();
+
+	HiddenWaits(AdviceProperties properties) {
+		this.chosen = List.of("none").equals(properties.hideWaitsFrom()) ? List.of() : properties.hideWaitsFrom();
+	}
+
+	boolean areHiddenFrom(Advice advice) {
+		// a wait commits, whatever the rollback rules say about errors
+		if (advice instanceof TransactionInterceptor) {
+			return true;
+		}
+		String name = nameOf(advice);
+		return (this.chosen != null) ? this.chosen.stream().anyMatch((choice) -> covers(choice, name))
+				: !this.guesses.letsWaitsPass(advice, name);
+	}
+
+	void found(Advice advice) {
+		this.found.add(nameOf(advice));
+	}
+
+	/**
+	 * Report the names that match no advice.
+	 * @param allBeansExist whether no handler bean is lazy or scoped
+	 */
+	void reportUnusedNames(boolean allBeansExist) {
+		for (String choice : Objects.requireNonNullElse(this.chosen, List.<String>of())) {
+			if (this.found.stream().noneMatch((name) -> covers(choice, name))) {
+				logger.atLevel((allBeansExist) ? Level.WARN : Level.INFO)
+					.log("'{}' in workhorse.advice.hide-waits-from matches no advice on the handler beans that exist "
+							+ "at startup. Choose from {}", choice, this.found);
+			}
+		}
+	}
+
+	private static boolean covers(String choice, String name) {
+		return (name + ".").replace('$', '.').startsWith(choice.replace('$', '.') + ".");
+	}
+
+	/**
+	 * The method of an aspect, or the class of other advice.
+	 */
+	static String nameOf(Advice advice) {
+		return (advice instanceof AbstractAspectJAdvice aspect)
+				? ClassUtils.getQualifiedMethodName(aspect.getAspectJAdviceMethod())
+				: ClassUtils.getUserClass(advice).getName().replaceFirst("\\$\\$Lambda.*", "");
+	}
+
+}

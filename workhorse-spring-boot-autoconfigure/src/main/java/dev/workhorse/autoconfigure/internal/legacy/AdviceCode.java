@@ -1,0 +1,240 @@
+package dev.workhorse.autoconfigure.internal.legacy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import dev.workhorse.handler.SuspendExecution;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.Handle;
+import org.springframework.asm.Label;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.asm.Type;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Reads the bytecode of a class, to follow a join point from an advice to its
+ * {@code proceed()}.
+ */
+final class AdviceCode extends ClassVisitor {
+
+	/** By name, because AspectJ is optional. */
+	private static final Set<String> JOIN_POINTS = Set.of("org/aspectj/lang/ProceedingJoinPoint",
+			"org/aopalliance/intercept/MethodInvocation");
+
+	private static final String INVOKE = "invoke(Lorg/aopalliance/intercept/MethodInvocation;)Ljava/lang/Object;";
+
+	private static final String WAIT = Type.getInternalName(SuspendExecution.class);
+
+	/** Compilers write try-with-resources and Kotlin's use as catches of Throwable. */
+	private static final Map<String, Integer> HANDLERS_OF_CLOSE = Map.of("addSuppressed", 2, "closeFinally", 1);
+
+	private final Class<?> advice;
+
+	private final String name;
+
+	private final Map<String, Body> methods = new HashMap<>();
+
+	private final List<Call> interceptorLambdas = new ArrayList<>();
+
+	private @Nullable String superName;
+
+	private AdviceCode(Class<?> advice, String name) {
+		super(SpringAsmInfo.ASM_VERSION);
+		this.advice = advice;
+		this.name = name;
+		try (InputStream bytes = new ClassPathResource(name + ".class", advice.getClassLoader()).getInputStream()) {
+			ClassReader reader = new ClassReader(bytes);
+			reader.accept(this, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+			this.superName = reader.getSuperName();
+		}
+		catch (IOException | IllegalArgumentException ex) {
+			this.methods.clear();
+		}
+	}
+
+	static boolean letsWaitsPass(Method aspect) {
+		return new AdviceCode(aspect.getDeclaringClass(), Type.getInternalName(aspect.getDeclaringClass()))
+			.passesIn(aspect.getName() + Type.getMethodDescriptor(aspect));
+	}
+
+	static boolean letsWaitsPass(Class<?> interceptor, String declaringClass) {
+		AdviceCode code = new AdviceCode(interceptor, declaringClass.replace('.', '/'));
+		// a lambda does not tell which of those in its class it is
+		return (ClassUtils.isLambdaClass(interceptor)) ? code.follow(code.interceptorLambdas, Set.of()) == Use.PASSES
+				: code.passesIn(INVOKE);
+	}
+
+	private boolean passesIn(String method) {
+		// as released, a try-with-resources excuses every catch in its method here
+		boolean classIsPlain = any((body) -> body.proceeds)
+				&& !any((body) -> body.handsOver() || (body.catchesErrors() && !body.triesWithResources));
+		return classIsPlain || any((body) -> body.knowsWaits)
+				|| (this.methods.containsKey(method) && useIn(method, Set.of()) == Use.PASSES);
+	}
+
+	private boolean any(Predicate<Body> condition) {
+		return this.methods.values().stream().anyMatch(condition);
+	}
+
+	private Use follow(List<Call> calls, Set<Call> callers) {
+		Use use = Use.ONLY_READS;
+		for (Call call : calls) {
+			Set<Call> path = new HashSet<>(callers);
+			if (path.add(call)) {
+				Use inCall = new AdviceCode(this.advice, call.owner()).useIn(call.method(), path);
+				use = use.or((call.isCallback()) ? inCall.caught() : inCall);
+			}
+		}
+		return use;
+	}
+
+	private Use useIn(String method, Set<Call> path) {
+		// an object that keeps the join point may be a callback
+		if (method.startsWith("<init>")) {
+			return this.methods.values()
+				.stream()
+				.map((body) -> body.use(path))
+				.reduce(Use.ONLY_READS, Use::or)
+				.caught();
+		}
+		Body body = this.methods.get(method);
+		if (body != null) {
+			return body.use(path);
+		}
+		if (this.superName != null) {
+			return new AdviceCode(this.advice, this.superName).useIn(method, path);
+		}
+		// an abstract method that proceeds returns the handler's result
+		return (method.endsWith(")Ljava/lang/Object;")) ? Use.MAY_CATCH : Use.ONLY_READS;
+	}
+
+	@Override
+	public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature,
+			String @Nullable [] exceptions) {
+		return (Modifier.isAbstract(access)) ? null
+				: this.methods.computeIfAbsent(name + descriptor, (key) -> new Body());
+	}
+
+	private static boolean takesJoinPoint(String descriptor) {
+		return Stream.of(Type.getArgumentTypes(descriptor)).map(Type::getInternalName).anyMatch(JOIN_POINTS::contains);
+	}
+
+	/** What code does with a join point. A later constant outweighs an earlier one. */
+	private enum Use {
+
+		ONLY_READS, PASSES, MAY_CATCH;
+
+		Use or(Use other) {
+			return (compareTo(other) > 0) ? this : other;
+		}
+
+		Use caught() {
+			return (this == PASSES) ? MAY_CATCH : this;
+		}
+
+	}
+
+	private record Call(String owner, String method, boolean isCallback) {
+	}
+
+	private final class Body extends MethodVisitor {
+
+		private final List<Call> calls = new ArrayList<>();
+
+		private final Set<Label> errorHandlers = new HashSet<>();
+
+		private boolean proceeds;
+
+		private boolean knowsWaits;
+
+		private boolean triesWithResources;
+
+		/** The handlers that the last call accounts for, if a rethrow follows it. */
+		private int handlersOfClose;
+
+		private int generatedHandlers;
+
+		Body() {
+			super(SpringAsmInfo.ASM_VERSION);
+		}
+
+		Use use(Set<Call> path) {
+			Use use = follow(this.calls, path).or((this.proceeds) ? Use.PASSES : Use.ONLY_READS);
+			return (catchesErrors() && !this.knowsWaits) ? use.caught() : use;
+		}
+
+		boolean catchesErrors() {
+			return this.errorHandlers.size() > this.generatedHandlers;
+		}
+
+		boolean handsOver() {
+			return this.calls.stream()
+				.anyMatch((call) -> call.isCallback() || !call.owner().equals(AdviceCode.this.name));
+		}
+
+		@Override
+		public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
+			if ("java/lang/Throwable".equals(type) || "java/lang/Error".equals(type)) {
+				this.errorHandlers.add(handler);
+			}
+			this.knowsWaits |= WAIT.equals(type);
+		}
+
+		@Override
+		public void visitTypeInsn(int opcode, String type) {
+			this.knowsWaits |= WAIT.equals(type);
+		}
+
+		@Override
+		public void visitInsn(int opcode) {
+			this.generatedHandlers += (opcode == Opcodes.ATHROW) ? this.handlersOfClose : 0;
+			this.handlersOfClose = 0;
+		}
+
+		@Override
+		public void visitJumpInsn(int opcode, Label label) {
+			this.handlersOfClose = 0;
+		}
+
+		@Override
+		public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+			this.proceeds |= JOIN_POINTS.contains(owner) && name.equals("proceed");
+			this.triesWithResources |= name.equals("addSuppressed");
+			this.handlersOfClose = HANDLERS_OF_CLOSE.getOrDefault(name, 0);
+			if (takesJoinPoint(descriptor)) {
+				this.calls.add(new Call(owner, name + descriptor, false));
+			}
+		}
+
+		@Override
+		public void visitInvokeDynamicInsn(String name, String descriptor, Handle factory, Object... arguments) {
+			if (arguments.length > 1 && arguments[1] instanceof Handle lambda) {
+				String method = lambda.getName() + lambda.getDesc();
+				if (takesJoinPoint(descriptor)) {
+					this.calls.add(new Call(lambda.getOwner(), method, true));
+				}
+				if (INVOKE.equals(name + arguments[0])) {
+					AdviceCode.this.interceptorLambdas.add(new Call(lambda.getOwner(), method, false));
+				}
+			}
+		}
+
+	}
+
+}
