@@ -304,10 +304,8 @@
 						<!--
 							Test JVMs end before the optimizing compiler pays off, and spend much of their time loading classes.
 							Tests block in supplyAsync, so the common pool needs more threads than the machine has cores.
-							So does the scheduler of virtual threads: an interrupted one spins on its carrier when it returns a
-							connection to HikariCP, until the threads that wait for a connection have run.
 						-->
-						<argLine>-Xmx1g -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 -Djdk.virtualThreadScheduler.parallelism=64 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+						<argLine>-Xmx1g -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
 						<includes>
 							<include>**/*Tests.java</include>
 						</includes>
@@ -674,7 +672,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- What a repository wants beyond the ordinary build: CONTRIBUTING.md, "Publish a release" -->
+			<!-- What a repository wants beyond the ordinary build: docs/contributing/releases.md -->
 			<id>release</id>
 			<properties>
 				<gpg.skip>true</gpg.skip>

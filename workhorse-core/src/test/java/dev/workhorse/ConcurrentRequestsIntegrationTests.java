@@ -1,23 +1,14 @@
 package dev.workhorse;
 
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.dao.DataAccessException;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,50 +63,6 @@ class ConcurrentRequestsIntegrationTests {
 		finally {
 			database.jdbc().execute("drop function refuse() cascade");
 		}
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	@EnabledForJreRange(min = JRE.JAVA_21)
-	void interruptOfAVirtualThreadReachesNobodyElse(boolean keys) throws Exception {
-		// it closes the socket of the statement that the thread waits for
-		Queue queue = database.queue();
-		VirtualThreadTaskExecutor executor = new VirtualThreadTaskExecutor();
-		Set<Thread> interrupted = ConcurrentHashMap.newKeySet();
-		AtomicInteger lost = new AtomicInteger();
-		AtomicBoolean over = new AtomicBoolean();
-		for (int thread = 0; thread < THREADS / 2; thread++) {
-			executor.execute(() -> {
-				interrupted.add(Thread.currentThread());
-				while (!over.get()) {
-					try {
-						queue.enqueue("interrupted", 0);
-					}
-					catch (DataAccessException ex) {
-						lost.incrementAndGet();
-					}
-					Thread.interrupted();
-				}
-			});
-		}
-		List<Future<List<EnqueueResult>>> others = IntStream.range(0, THREADS / 2)
-			.mapToObj((thread) -> executor.submit(() -> IntStream.range(0, 200)
-				.mapToObj((i) -> queue.enqueueWithResult("type", i,
-						(keys) ? EnqueueOptions.idempotencyKey(thread + "-" + i) : EnqueueOptions.defaults()))
-				.toList()))
-			.toList();
-		while (!others.stream().allMatch(Future::isDone)) {
-			interrupted.forEach(Thread::interrupt);
-			LockSupport.parkNanos(5_000_000);
-		}
-		over.set(true);
-		for (Future<List<EnqueueResult>> other : others) {
-			assertThat(other.get()).extracting(EnqueueResult::outcome).containsOnly(EnqueueOutcome.ACCEPTED);
-		}
-		assertThat(lost.get()).as("connections lost").isPositive();
-		assertThat(
-				database.jdbc().queryForObject("select count(*) from workhorse.job where type = 'type'", Integer.class))
-			.isEqualTo(THREADS / 2 * 200);
 	}
 
 }

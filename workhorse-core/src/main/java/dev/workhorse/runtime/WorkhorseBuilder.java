@@ -562,6 +562,9 @@ public final class WorkhorseBuilder {
 	/**
 	 * Choose the threads that handlers run on, for example virtual ones. They inherit the
 	 * context class loader of the thread that starts the node, but no thread-locals.
+	 * <p>
+	 * Without the Spring Boot starter, do not use virtual threads with HikariCP 7.1.0. An
+	 * interrupted handler can hang in that pool, and stop all virtual threads.
 	 * @param handlerThreads creates the threads; default: daemon platform threads
 	 * @return this builder
 	 */

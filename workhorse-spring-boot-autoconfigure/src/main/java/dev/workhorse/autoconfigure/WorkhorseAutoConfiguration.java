@@ -9,6 +9,7 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import dev.workhorse.autoconfigure.internal.connection.JobStoreTransactionManager;
+import dev.workhorse.autoconfigure.internal.connection.PoolWatchdog;
 import dev.workhorse.autoconfigure.internal.connection.TransactionManagerPostProcessor;
 import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.autoconfigure.internal.event.DurableEventsConfiguration;
@@ -130,6 +131,11 @@ public final class WorkhorseAutoConfiguration {
 	}
 
 	@Bean
+	static PoolWatchdog workhorsePoolWatchdog() {
+		return new PoolWatchdog();
+	}
+
+	@Bean
 	@Lazy(false)
 	PropertyWarnings workhorsePropertyWarnings(Environment environment) {
 		return new PropertyCheck(environment).run();
@@ -167,7 +173,10 @@ public final class WorkhorseAutoConfiguration {
 
 		private final PropertyBounds bounds;
 
-		JobStoreConfiguration(WorkhorseProperties properties) {
+		private final PoolWatchdog watchdog;
+
+		JobStoreConfiguration(WorkhorseProperties properties, PoolWatchdog watchdog) {
+			this.watchdog = watchdog;
 			this.properties = properties;
 			this.bounds = new PropertyBounds(properties);
 		}
@@ -186,7 +195,14 @@ public final class WorkhorseAutoConfiguration {
 
 		@Bean
 		WorkerConnections workhorseWorkerConnections(JobStoreDataSource dataSource) {
-			return WorkerConnections.of(dataSource.get(), this.properties.worker());
+			return connections(dataSource.get());
+		}
+
+		private WorkerConnections connections(DataSource store) {
+			WorkerConnections connections = WorkerConnections.of(store, this.properties.worker());
+			this.watchdog.watch(store);
+			this.watchdog.watch(connections.dataSource());
+			return connections;
 		}
 
 		@Bean
@@ -230,8 +246,7 @@ public final class WorkhorseAutoConfiguration {
 				.schema(this.properties.schema().name())
 				.schemaMode(this.properties.schema().mode());
 			if (LazyJobStores.isDeclared(beanFactory)) {
-				builder.stores(new LazyJobStores(beanFactory))
-					.workerPools((store) -> WorkerConnections.of(store, this.properties.worker()).dataSource());
+				builder.stores(new LazyJobStores(beanFactory)).workerPools((store) -> connections(store).dataSource());
 			}
 			return builder;
 		}

@@ -1,0 +1,149 @@
+package dev.workhorse.autoconfigure.internal.connection;
+
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import dev.workhorse.autoconfigure.internal.StarterThreads;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/**
+ * Frees virtual threads that are stuck in HikariCP 7.1. A thread that returns a
+ * connection parks there until a waiting thread has taken it. An interrupted thread
+ * cannot park, and spins on its carrier instead. Once that happens on all carriers, no
+ * virtual thread runs again. Evicting the connection ends the spin.
+ * <p>
+ * Platform threads would avoid this for handlers, but an interrupt does not end their
+ * reads from a socket, and a node could not afford as many of them.
+ */
+public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, DisposableBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
+
+	private static final boolean NEEDED = WorkerConnections.HIKARI && Runtime.version().feature() >= 21;
+
+	private static final long INTERVAL_MILLIS = 100;
+
+	/** Leaves a thread that is only late the time to take its connection. */
+	private static final int CHECKS = 3;
+
+	/** Weak, because job stores and refreshed beans come and go. */
+	private final Set<HikariDataSource> pools = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+	private final Thread thread = StarterThreads.factory("pool-watchdog").newThread(this::run);
+
+	@Override
+	public void afterPropertiesSet() {
+		if (NEEDED) {
+			this.thread.start();
+		}
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		// the target of a scoped proxy comes here when it is created
+		if (bean instanceof DataSource dataSource && !(bean instanceof ScopedObject)) {
+			watch(dataSource);
+		}
+		return bean;
+	}
+
+	/**
+	 * Watch the pools behind a data source.
+	 */
+	public void watch(@Nullable DataSource dataSource) {
+		if (!NEEDED || dataSource == null) {
+			return;
+		}
+		try {
+			if (dataSource instanceof DelegatingDataSource proxy) {
+				watch(proxy.getTargetDataSource());
+			}
+			else if (dataSource instanceof AbstractRoutingDataSource routing) {
+				watch(routing.getResolvedDefaultDataSource());
+				routing.getResolvedDataSources().values().forEach(this::watch);
+			}
+			else if (dataSource.isWrapperFor(HikariDataSource.class)) {
+				this.pools.add(dataSource.unwrap(HikariDataSource.class));
+			}
+		}
+		catch (SQLException | RuntimeException ex) {
+			logger.debug("Could not find the pools behind {}", dataSource.getClass(), ex);
+		}
+	}
+
+	private void run() {
+		try {
+			while (true) {
+				Thread.sleep(INTERVAL_MILLIS);
+				check();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	void check() throws InterruptedException {
+		for (HikariDataSource pool : List.copyOf(this.pools)) {
+			new Pool(pool).evictIfStuck();
+		}
+	}
+
+	@Override
+	public void destroy() {
+		this.thread.interrupt();
+	}
+
+	/**
+	 * Keeps HikariCP, which is optional, out of the signatures of the bean.
+	 */
+	private record Pool(HikariDataSource source) {
+
+		void evictIfStuck() throws InterruptedException {
+			if (!isHandingOver()) {
+				return;
+			}
+			Executor virtualThreads = new VirtualThreadTaskExecutor();
+			CountDownLatch ran = new CountDownLatch(1);
+			virtualThreads.execute(ran::countDown);
+			for (int i = 0; i < CHECKS; i++) {
+				if (ran.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS) || !isHandingOver()) {
+					return;
+				}
+			}
+			this.source.getHikariPoolMXBean().softEvictConnections();
+			// a stuck thread may hold the lock of the log
+			virtualThreads.execute(() -> logger.info(
+					"Replacing the connections of pool '{}', because virtual threads were stuck in it",
+					this.source.getPoolName()));
+		}
+
+		private boolean isHandingOver() {
+			HikariPoolMXBean pool = this.source.getHikariPoolMXBean();
+			return pool != null && pool.getThreadsAwaitingConnection() > 0 && pool.getIdleConnections() > 0;
+		}
+
+	}
+
+}
