@@ -1,5 +1,6 @@
 package dev.workhorse.internal.loop;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -56,7 +57,8 @@ public final class SharedThreads {
 	public static ThreadFactory withoutInheritance(ThreadFactory threads) {
 		ThreadFactory parents = factory("thread-factory");
 		return (task) -> CompletableFuture
-			.supplyAsync(() -> threads.newThread(task), (creation) -> parents.newThread(creation).start())
+			.supplyAsync(() -> Objects.requireNonNull(threads.newThread(task), "The factory returned no thread"),
+					(creation) -> parents.newThread(creation).start())
 			.join();
 	}
 

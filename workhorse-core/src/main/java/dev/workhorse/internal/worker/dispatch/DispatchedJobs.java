@@ -64,10 +64,10 @@ final class DispatchedJobs {
 		this.nodeSlots.take(tasks.size());
 		for (Task task : tasks) {
 			try {
-				this.executor.execute(task);
+				this.nodeSlots.execute(task);
 			}
 			catch (RejectedExecutionException | OutOfMemoryError ex) {
-				// stopped, or out of threads: the stop or the next heartbeat releases it
+				// stopped, or out of memory: the stop or the next heartbeat releases it
 				releaseSlot();
 			}
 		}

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.observation.Repeats;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The handler threads of one queue on this node. The dispatchers of several job stores
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * with all of them.
  */
 public final class QueueSlots {
+
+	private static final Logger logger = LoggerFactory.getLogger(QueueSlots.class);
 
 	/** How long the next store waits for a claim, whose database may hang. */
 	private static final Duration MAX_TURN = Duration.ofMillis(20);
@@ -39,6 +45,8 @@ public final class QueueSlots {
 	private final ThreadPoolExecutor executor;
 
 	private final ScheduledExecutorService timer;
+
+	private final Repeats failures = new Repeats();
 
 	private final AtomicInteger taken = new AtomicInteger();
 
@@ -108,6 +116,27 @@ public final class QueueSlots {
 
 	ThreadPoolExecutor executor() {
 		return this.executor;
+	}
+
+	/**
+	 * Run a task on a handler thread. If none can be created, the task waits for an
+	 * existing one, and asks for a new one each second.
+	 */
+	void execute(Runnable task) {
+		try {
+			this.executor.execute(task);
+		}
+		catch (CompletionException | OutOfMemoryError ex) {
+			if (this.failures.count("thread") == 0) {
+				logger.warn("Could not create a handler thread; retrying", ex);
+			}
+			Future<?> unused = this.timer.schedule(() -> {
+				if (this.executor.remove(task)) {
+					execute(task);
+				}
+			}, 1, TimeUnit.SECONDS);
+			this.executor.getQueue().add(task);
+		}
 	}
 
 	/**
