@@ -125,6 +125,11 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>org.apache.tomcat</groupId>
+			<artifactId>tomcat-jdbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-webflux</artifactId>
 			<optional>true</optional>
@@ -298,6 +303,11 @@
 				<dependency>
 					<groupId>org.springframework.security</groupId>
 					<artifactId>spring-security-config</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.apache.commons</groupId>
+					<artifactId>commons-dbcp2</artifactId>
 					<scope>test</scope>
 				</dependency>
 				<dependency>

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.util.ClassUtils;
 
 /**
  * Derives the worker's pool from the application's {@code DataSource}.
@@ -22,6 +23,9 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 final class WorkerPoolFactory {
 
 	private static final Logger logger = LoggerFactory.getLogger(WorkerPoolFactory.class);
+
+	private static final boolean TOMCAT = ClassUtils.isPresent("org.apache.tomcat.jdbc.pool.DataSourceProxy",
+			WorkerPoolFactory.class.getClassLoader());
 
 	private static final String POOL_NAME = "workhorse";
 
@@ -89,6 +93,9 @@ final class WorkerPoolFactory {
 		}
 		try {
 			HikariDataSource derived = DataSourceBuilder.derivedFrom(application).type(HikariDataSource.class).build();
+			if (TOMCAT) {
+				TomcatPoolSettings.copy(application, derived);
+			}
 			return (derived.getJdbcUrl() != null) ? derived : null;
 		}
 		catch (RuntimeException ex) {
