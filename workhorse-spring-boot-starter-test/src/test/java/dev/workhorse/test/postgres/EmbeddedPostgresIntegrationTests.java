@@ -69,6 +69,25 @@ class EmbeddedPostgresIntegrationTests {
 	}
 
 	@Test
+	void lettersBeyondAsciiHaveACaseAndSortByCodePoint() {
+		run(this.application, (jdbc) -> {
+			assertThat(jdbc.queryForObject("select upper('Müller')", String.class)).isEqualTo("MÜLLER");
+			assertThat(jdbc.queryForObject("select 'Ü' ilike 'ü' and to_tsvector('Übel') @@ 'übel'", Boolean.class))
+				.isTrue();
+			assertThat(jdbc.queryForList("select unnest(array['ä', 'b', 'Z']) order by 1", String.class))
+				.containsExactly("Z", "b", "ä");
+		});
+	}
+
+	@Test
+	void encryptionThatAProfileDemandsIsTurnedOff() {
+		String driver = "spring.datasource.hikari.data-source-properties.";
+		run(this.application.withPropertyValues(driver + "ssl=true", driver + "sslmode=require",
+				driver + "sslNegotiation=direct", driver + "channelBinding=require", driver + "gssEncMode=require"),
+				this::assertSeeded);
+	}
+
+	@Test
 	void scriptForH2IsExplainedAndRunsAgainOnceItIsCorrected() throws IOException {
 		String correct = Files.readString(this.script);
 		Files.writeString(this.script, correct + "drop table pet if exists;");
