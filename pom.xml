@@ -56,6 +56,8 @@
 		<spring-boot3.version>3.5.16</spring-boot3.version>
 		<!-- Liquibase 5 is no longer open source; ahead of the BOM below -->
 		<liquibase.version>4.33.0</liquibase.version>
+		<!-- The one that Spring Boot manages; .ci/run tests the schema on it, too -->
+		<liquibase5.version>5.0.5</liquibase5.version>
 
 		<archunit.version>1.5.1</archunit.version>
 		<axe-core.version>4.11.1</axe-core.version>

@@ -123,6 +123,15 @@ class ApplicationsLiquibaseIntegrationTests {
 					"md5sum", "9:bcdfe40f74b2569b04f7f648e2de5e33"));
 	}
 
+	// .ci/run sets the property to run the schema's tests on Liquibase 5
+	@Test
+	void migrationRunsOnTheVersionThatTheBuildAsksFor() {
+		migrate("workhorse", JobSchema.VERSION);
+
+		assertThat(this.jdbc.queryForObject("select liquibase from workhorse.databasechangelog", String.class))
+			.startsWith(System.getProperty("liquibase.version", "4."));
+	}
+
 	private Integer migrate(String schema, int version) {
 		new SchemaMigrator(this.database.dataSource(), schema, version).migrate();
 		return JobSchema.version(this.jdbc, schema, false);
