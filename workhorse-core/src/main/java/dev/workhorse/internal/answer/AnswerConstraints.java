@@ -6,11 +6,10 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import dev.workhorse.internal.validation.PayloadErrors;
+import dev.workhorse.internal.validation.Violations;
+import dev.workhorse.internal.validation.Violations.Violation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.validation.BindingResult;
-import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 
@@ -32,39 +31,31 @@ final class AnswerConstraints {
 	}
 
 	@Nullable DiscardReason findProblem(Object answer, Class<?> type) {
-		if (!this.validator.supports(answer.getClass())) {
+		Violations violations = new Violations(answer, this.validator::supports, this.validator::validate);
+		if (violations.count() == 0) {
 			return null;
 		}
-		BindingResult result = new PayloadErrors(answer);
-		this.validator.validate(answer, result);
-		if (!result.hasErrors()) {
-			return null;
-		}
-		List<Violation> first = result.getAllErrors()
+		List<Problem> first = violations.listed()
 			.stream()
-			.sorted(Comparator.comparing(AnswerConstraints::property).thenComparing(AnswerConstraints::message))
+			.sorted(Comparator.comparing(Violation::path).thenComparing((each) -> message(each.error())))
 			.limit(MAX_LISTED)
-			.map((error) -> new Violation(this.paths.ofProperty(type, property(error)), error))
+			.map((each) -> new Problem(this.paths.ofProperty(type, each.path()), each.error()))
 			.toList();
-		String text = listed(first, Violation::forEverybody, result.getErrorCount());
-		String full = listed(first, Violation::full, result.getErrorCount());
+		String text = listed(first, Problem::forEverybody, violations.count());
+		String full = listed(first, Problem::full, violations.count());
 		return new DiscardReason("got an invalid answer: " + text, (full.equals(text)) ? null : full);
 	}
 
-	private static String listed(List<Violation> violations, Function<Violation, String> text, int total) {
+	private static String listed(List<Problem> violations, Function<Problem, String> text, int total) {
 		String first = violations.stream().map(text).collect(Collectors.joining("; "));
 		return (total > violations.size()) ? first + "; and " + (total - violations.size()) + " more" : first;
-	}
-
-	private static String property(ObjectError error) {
-		return (error instanceof FieldError field) ? field.getField() : "";
 	}
 
 	private static String message(ObjectError error) {
 		return Objects.requireNonNullElse(error.getDefaultMessage(), "violates " + error.getCode());
 	}
 
-	private record Violation(String field, ObjectError error) {
+	private record Problem(String field, ObjectError error) {
 
 		String full() {
 			return "'%s' %s".formatted(this.field, message(this.error));

@@ -54,7 +54,7 @@ final class FieldPaths {
 				return field + ".*";
 			}
 			if (segments.group(1) != null) {
-				type = (type.isArray()) ? type.getComponentType() : type.getGeneric(0);
+				type = (type.isArray()) ? type.getComponentType() : type.as(Iterable.class).getGeneric(0);
 				if (type.equals(ResolvableType.NONE) || !INDEX.matcher(segment).matches()) {
 					break;
 				}

@@ -5,13 +5,13 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.handler.PermanentFailureException;
-import dev.workhorse.internal.validation.PayloadErrors;
+import dev.workhorse.internal.validation.Violations;
+import dev.workhorse.internal.validation.Violations.Violation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ObjectUtils;
-import org.springframework.validation.BindingResult;
-import org.springframework.validation.FieldError;
+import org.springframework.validation.Errors;
 import org.springframework.validation.ObjectError;
 import org.springframework.validation.SmartValidator;
 import org.springframework.validation.Validator;
@@ -48,24 +48,29 @@ record PayloadValidation(Validator validator, Object[] hints) {
 		if (payload == null) {
 			return;
 		}
-		BindingResult result = new PayloadErrors(payload);
-		Validator bounded = BoundedValidation.of(this.validator);
-		if (bounded instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
-			smart.validate(payload, result, this.hints);
-		}
-		else {
-			bounded.validate(payload, result);
-		}
-		if (result.hasErrors()) {
-			int more = result.getErrorCount() - result.getAllErrors().size();
+		Violations violations = new Violations(payload,
+				(type) -> type == payload.getClass() || this.validator.supports(type), this::validate);
+		if (violations.count() > 0) {
+			int more = violations.count() - violations.listed().size();
 			throw new PermanentFailureException("The payload is not valid: "
-					+ result.getAllErrors().stream().map(PayloadValidation::text).collect(Collectors.joining("; "))
+					+ violations.listed().stream().map(PayloadValidation::text).collect(Collectors.joining("; "))
 					+ ((more > 0) ? "; and " + more + " more" : ""));
 		}
 	}
 
-	private static String text(ObjectError error) {
-		String subject = (error instanceof FieldError field) ? field.getField() : "it";
+	private void validate(Object value, Errors errors) {
+		Validator bounded = BoundedValidation.of(this.validator);
+		if (bounded instanceof SmartValidator smart && !ObjectUtils.isEmpty(this.hints)) {
+			smart.validate(value, errors, this.hints);
+		}
+		else {
+			bounded.validate(value, errors);
+		}
+	}
+
+	private static String text(Violation violation) {
+		ObjectError error = violation.error();
+		String subject = (violation.path().isEmpty()) ? "it" : violation.path();
 		return subject + " " + ((error.getDefaultMessage() != null) ? error.getDefaultMessage() : error.getCode());
 	}
 

@@ -5,8 +5,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.core.JsonParser;
@@ -32,12 +37,15 @@ import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.validation.BindingResult;
 import org.springframework.validation.FieldError;
+import org.springframework.validation.ValidationUtils;
 import org.springframework.validation.Validator;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
@@ -165,6 +173,42 @@ class AnswerChecksTests {
 		assertThat(List.of("other", "oth*")).extracting(errors::getFieldError).containsOnly(earlier);
 	}
 
+	static List<Arguments> containers() {
+		return List.of(Arguments.of(Line[].class, "[{\"count\":1},%s]", "payload[1].count"),
+				Arguments.of(Line[][].class, "[[],[%s]]", "payload[1][0].count"),
+				Arguments.of(Lines.class, "[null,%s]", "payload[1].count"),
+				Arguments.of(LinesByName.class, "{\"secret\":[%s]}", "payload.*"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("containers")
+	void elementsOfAnAnswerAreValidated(Class<?> type, String json, String field) {
+		assertThat(answers.findProblem(json.formatted("{\"count\":1}"), type)).isNull();
+		assertThat(answers.findProblem(json.formatted("{\"count\":0}"), type))
+			.isEqualTo(new DiscardReason("got an invalid answer: '" + field + "' must be greater than 0", null));
+	}
+
+	@Test
+	void validatorOfTheElementClassSeesEachElementAsItsTarget() {
+		TypedAnswers own = new TypedAnswers(codec, Validator.forInstanceOf(Amounts.class,
+				(answer, errors) -> ValidationUtils.rejectIfEmpty(errors, "card", "required")));
+		assertThat(own.findProblem("[{\"card\":\"1\"},{\"plain\":1}]", Amounts[].class).text())
+			.isEqualTo("got an invalid answer: 'payload[1].card' violates required");
+		assertThat(own.findProblem("[{\"count\":0}]", Line[].class)).isNull();
+	}
+
+	@Test
+	void elementsOfAPayloadAreValidated() {
+		PayloadValidation validation = new PayloadValidation(validator, new Object[0]);
+		validation.check(List.of(new Line(1)));
+		assertThatExceptionOfType(PermanentFailureException.class)
+			.isThrownBy(() -> validation.check(Optional.of(Map.of("tea", Set.of(new Line(0))))))
+			.withMessage("The payload is not valid: [tea][0].count must be greater than 0");
+		assertThatExceptionOfType(PermanentFailureException.class)
+			.isThrownBy(() -> validation.check(Collections.nCopies(1_000, new Line(0))))
+			.withMessageEndingWith("[99].count must be greater than 0; and 900 more");
+	}
+
 	private static Validator beanValidation() {
 		GenericApplicationContext context = new GenericApplicationContext();
 		context.refresh();
@@ -177,6 +221,17 @@ class AnswerChecksTests {
 		boolean isInOrder() {
 			return this.to.isAfter(this.from);
 		}
+
+	}
+
+	record Line(@Positive int count) {
+	}
+
+	static class Lines extends ArrayList<Line> {
+
+	}
+
+	static class LinesByName extends HashMap<String, List<Line>> {
 
 	}
 

@@ -1,0 +1,92 @@
+package dev.workhorse.internal.validation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.validation.Errors;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
+
+/**
+ * The violations of a payload or answer. If it is an array, collection, map or optional,
+ * they include those of its elements, because it has no member to put {@code @Valid} on.
+ */
+public final class Violations {
+
+	private static final int MAX_LISTED = 100;
+
+	private final List<Violation> listed = new ArrayList<>();
+
+	private final Predicate<Class<?>> supported;
+
+	private final BiConsumer<Object, Errors> validator;
+
+	private int count;
+
+	public Violations(Object value, Predicate<Class<?>> supported, BiConsumer<Object, Errors> validator) {
+		this.supported = supported;
+		this.validator = validator;
+		visit(value, "", true);
+	}
+
+	public List<Violation> listed() {
+		return this.listed;
+	}
+
+	public int count() {
+		return this.count;
+	}
+
+	private void visit(@Nullable Object value, String path, boolean root) {
+		// The classes of the JDK have no constraints.
+		if (value != null && (root || !value.getClass().getName().startsWith("java."))
+				&& this.supported.test(value.getClass())) {
+			validate(value, path);
+		}
+		Object container = (value instanceof Object[] array) ? Arrays.asList(array) : value;
+		if (container instanceof Collection<?> elements) {
+			int index = 0;
+			for (Object element : elements) {
+				visit(element, path + "[" + index++ + "]", false);
+			}
+		}
+		else if (container instanceof Map<?, ?> map) {
+			map.forEach((key, element) -> visit(element, path + "[" + key + "]", false));
+		}
+		else if (container instanceof Optional<?> optional) {
+			visit(optional.orElse(null), path, false);
+		}
+	}
+
+	private void validate(Object value, String path) {
+		Errors errors = new PayloadErrors(value);
+		this.validator.accept(value, errors);
+		this.count += errors.getErrorCount();
+		if (this.listed.size() < MAX_LISTED) {
+			String prefix = (path.isEmpty()) ? "" : path + ".";
+			for (ObjectError error : errors.getAllErrors()) {
+				this.listed
+					.add(new Violation((error instanceof FieldError field) ? prefix + field.getField() : path, error));
+			}
+		}
+	}
+
+	/**
+	 * A broken constraint.
+	 *
+	 * @param path the Java property, such as {@code [0].amount}, or empty for the whole
+	 * value
+	 * @param error the validator's report
+	 */
+	public record Violation(String path, ObjectError error) {
+	}
+
+}
