@@ -1,6 +1,8 @@
 package dev.workhorse;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -9,6 +11,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.testsupport.Kind;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,15 +31,24 @@ class ArchitectureTests {
 			"dev.workhorse.operations..", "dev.workhorse.payload..", "dev.workhorse.observation..",
 			"dev.workhorse.workflow.." };
 
+	/**
+	 * It assembles its parts as {@code runtime} does, but was released in an API package.
+	 */
+	private static final DescribedPredicate<JavaClass> DEFAULT_CODEC = Predicates
+		.belongToAnyOf(Jackson2PayloadCodec.class);
+
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.(**)")
 		.should()
 		.beFreeOfCycles()
+		.ignoreDependency(DEFAULT_CODEC,
+				Predicates.resideInAnyPackage("dev.workhorse.payload.internal", "dev.workhorse.internal.legacy"))
 		.allowEmptyShould(true);
 
 	@ArchTest
 	static final ArchRule apiDoesNotSeeInternals = noClasses().that()
 		.resideInAnyPackage(API)
+		.and(DescribedPredicate.not(DEFAULT_CODEC))
 		.should()
 		.dependOnClassesThat()
 		.resideInAPackage("dev.workhorse.internal..")
@@ -47,8 +59,8 @@ class ArchitectureTests {
 	static final ArchRule onlyInternalsAndTheAssemblerSeeInternals = classes().that()
 		.resideInAPackage("dev.workhorse.internal..")
 		.should()
-		.onlyHaveDependentClassesThat()
-		.resideInAnyPackage("dev.workhorse.internal..", "dev.workhorse.runtime..")
+		.onlyHaveDependentClassesThat(
+				Predicates.resideInAnyPackage("dev.workhorse.internal..", "dev.workhorse.runtime..").or(DEFAULT_CODEC))
 		.allowEmptyShould(true);
 
 	@ArchTest

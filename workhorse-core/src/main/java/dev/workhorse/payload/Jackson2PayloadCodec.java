@@ -25,6 +25,16 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.workhorse.internal.legacy.Jackson2Compatibility;
+import dev.workhorse.internal.legacy.Jackson2Spellings;
+import dev.workhorse.internal.legacy.Spellings;
+import dev.workhorse.internal.legacy.ValueSpellings;
+import dev.workhorse.payload.internal.CodecFailures;
+import dev.workhorse.payload.internal.ErasedTypes;
+import dev.workhorse.payload.internal.Jackson2Decimals;
+import dev.workhorse.payload.internal.Jackson2ErasedTypes;
+import dev.workhorse.payload.internal.Jackson2Members;
+import dev.workhorse.payload.internal.Jackson2TypedDates;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
@@ -38,7 +48,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Jackson2PayloadCodec implements PayloadCodec {
 
-	private final Jackson2Spellings spellings = new Jackson2Spellings();
+	private final Spellings spellings = new Spellings();
 
 	private final ObjectMapper mapper;
 
@@ -87,16 +97,16 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			.setStreamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build());
 		copy.registerModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson2ErasedTypes())
 			.setDeserializerModifier(new Jackson2Decimals()));
-		copy.registerModule(new SimpleModule("workhorse-enums").setDeserializerModifier(new Jackson2Enums()));
-		copy.addHandler(this.spellings).registerModule(Jackson2Spellings.unknownProperties());
-		Jackson2Compatibility compatibility = new Jackson2Compatibility(copy);
-		copy.registerModule(compatibility.readers());
+		ValueSpellings values = new ValueSpellings();
+		Jackson2Spellings names = new Jackson2Spellings(this.spellings, values);
+		copy.addHandler(names).registerModule(Jackson2Spellings.unknownProperties());
+		Jackson2Compatibility compatibility = new Jackson2Compatibility(copy, values);
+		copy.registerModule(new SimpleModule("workhorse-values").setDeserializerModifier(compatibility));
 		this.likeJackson3 = SingletonSupplier.of(() -> compatibility.writingLikeJackson3(copy));
 		this.mapper = copy;
 		this.orderKeeping = copy.copy()
 			.registerModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
-		this.respelling = SingletonSupplier
-			.of(() -> this.orderKeeping.copy().registerModule(this.spellings.respeller()));
+		this.respelling = SingletonSupplier.of(() -> this.orderKeeping.copy().registerModule(names.respeller()));
 		this.strict = SingletonSupplier.of(() -> strictCopy(copy));
 	}
 
@@ -148,7 +158,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 	public List<String> writeEquivalents(Object value) {
 		ObjectWriter writer = this.mapper.writer();
 		return List.of(writeMarkingSets(writer, value),
-				writeMarkingSets(writer.withAttribute(Jackson2ErasedTypes.OMIT, true), value),
+				writeMarkingSets(writer.withAttribute(ErasedTypes.OMIT, true), value),
 				writeMarkingSets(this.likeJackson3.get().writer(), value));
 	}
 
@@ -158,8 +168,7 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			writer.writeValue(generator, value);
 		}
 		catch (IOException ex) {
-			throw new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
-				.formatted(value.getClass().getName()), ex);
+			throw CodecFailures.unrepeatable(value, ex);
 		}
 		return json.toString();
 	}
@@ -193,20 +202,11 @@ public final class Jackson2PayloadCodec implements PayloadCodec {
 			return mapper.readValue(json, mapper.constructType(type));
 		}
 		catch (JsonProcessingException ex) {
-			throw new PayloadException(
-					"Cannot read the payload as %s: %s; change the type to accept the stored JSON"
-						.formatted(type.getTypeName(), ex.getOriginalMessage()),
-					(ex instanceof JsonMappingException mapping) ? path(mapping) : "", ex);
+			List<JsonMappingException.Reference> path = (ex instanceof JsonMappingException mapping) ? mapping.getPath()
+					: List.of();
+			throw CodecFailures.unreadable(type, ex.getOriginalMessage(),
+					path.stream().map((part) -> CodecFailures.segment(part.getFieldName(), part.getIndex())), ex);
 		}
-	}
-
-	private static String path(JsonMappingException ex) {
-		StringBuilder path = new StringBuilder();
-		for (JsonMappingException.Reference part : ex.getPath()) {
-			String name = part.getFieldName();
-			path.append((name != null) ? "." + name : "[" + part.getIndex() + "]");
-		}
-		return path.toString().replaceFirst("^\\.", "");
 	}
 
 }

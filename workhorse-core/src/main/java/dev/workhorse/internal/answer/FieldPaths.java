@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadMember;
+import dev.workhorse.payload.internal.JacksonMembers;
 
 import org.springframework.core.ResolvableType;
 
@@ -75,7 +76,8 @@ final class FieldPaths {
 
 	private List<PayloadMember> members(ResolvableType type) {
 		try {
-			List<PayloadMember> members = (type.toClass() != Object.class) ? this.codec.members(type.getType()) : null;
+			List<PayloadMember> members = (type.toClass() != Object.class)
+					? this.codec.members(JacksonMembers.resolve(type)) : null;
 			return (members != null) ? members : List.of();
 		}
 		catch (RuntimeException ex) {

@@ -6,11 +6,13 @@ import java.text.SimpleDateFormat;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.Locale;
 import java.util.TimeZone;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,12 @@ public final class TypedDates {
 	/** A parser loses nothing if it ignores a rest such as {@code T00:00:00Z}. */
 	private static final Pattern EMPTY_REST = Pattern.compile("[TZ0\\s:.+]*");
 
+	private static final Pattern ISO_TIME = Pattern
+		.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?(Z|[+-][\\d:]+)?");
+
+	/** A pattern may cut off the time of day or its seconds, but not just its offset. */
+	private static final Pattern FINER_REST = Pattern.compile("T.*|[:.][\\d:.]+(Z|\\+[0:]+)?");
+
 	/** Every month has this day and the next. */
 	private static final int COMMON_DAY = 27;
 
@@ -38,12 +46,19 @@ public final class TypedDates {
 
 	/**
 	 * Return whether values of a class need the check.
-	 * @param type the declared class
-	 * @return {@code true} for dates, times and time zones
 	 */
 	public static boolean isChecked(Class<?> type) {
 		return Temporal.class.isAssignableFrom(type) || Date.class.isAssignableFrom(type)
 				|| Calendar.class.isAssignableFrom(type) || type == TimeZone.class;
+	}
+
+	/**
+	 * Return the format with which Jackson reads a {@link Date} that has these settings.
+	 */
+	public static DateFormat dateFormat(JsonFormat.Value declared, Locale locale, DateFormat standard) {
+		return (declared.hasPattern())
+				? new SimpleDateFormat(declared.getPattern(), (declared.hasLocale()) ? declared.getLocale() : locale)
+				: standard;
 	}
 
 	/**
@@ -105,7 +120,9 @@ public final class TypedDates {
 		if (date == null || (pattern.contains("yyyy") && !FULL_YEAR.matcher(text).find())) {
 			return false;
 		}
-		return pattern.isEmpty() || EMPTY_REST.matcher(text.substring(position.getIndex())).matches();
+		String rest = text.substring(position.getIndex());
+		return pattern.isEmpty() || EMPTY_REST.matcher(rest).matches()
+				|| (ISO_TIME.matcher(text).matches() && FINER_REST.matcher(rest).matches());
 	}
 
 }

@@ -1,5 +1,6 @@
 /**
- * Code shared by the codecs for Jackson 2 and 3. Not part of the API.
+ * The rules that the codecs for Jackson 2 and 3 share, and their adapters for Jackson 2.
+ * Not part of the API.
  */
 @NullMarked
 package dev.workhorse.payload.internal;

@@ -1,16 +1,12 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.TypeIds;
+import dev.workhorse.payload.internal.ErasedTypes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
@@ -25,43 +21,21 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 import tools.jackson.databind.util.NameTransformer;
 
 /**
- * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
- * declared type from Jackson, as in a payload {@code List<Shape>} or
- * {@code Envelope<Shape>}, under the name that {@link TypeIds} gives it. Wrappers are not
- * added: they would move the members that a handler of untyped JSON reads. They cause a
- * warning instead.
+ * Makes Jackson 3 write the ids of {@link ErasedTypes}.
  */
 final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
-	/** Set this attribute to write the form that earlier releases stored. */
-	static final Object OMIT = new Object();
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
-
-	private static final Set<JsonTypeInfo.As> ERASABLE = EnumSet.of(JsonTypeInfo.As.PROPERTY,
-			JsonTypeInfo.As.WRAPPER_OBJECT, JsonTypeInfo.As.WRAPPER_ARRAY);
-
-	private final Set<JavaType> reported = ConcurrentHashMap.newKeySet();
+	private final ErasedTypes erased = new ErasedTypes();
 
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
 			ValueSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (typeInfo != null && ERASABLE.contains(typeInfo.getInclusionType())
-				&& serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.isErasable(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypedSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
-	}
-
-	private void reportMissingWrapper(JavaType type) {
-		if (this.reported.add(type)) {
-			logger.warn(
-					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
-							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
-					type.getRawClass().getName());
-		}
 	}
 
 	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
@@ -119,12 +93,9 @@ final class Jackson3ErasedTypes extends ValueSerializerModifier {
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			if (this.typeId == null || context.getAttribute(OMIT) != null) {
-				this.plain.serialize(value, generator, context);
-			}
-			else if (this.typeId.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT
-					|| this.typeId.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_ARRAY) {
-				reportMissingWrapper(this.type);
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT) != null
+					|| !Jackson3ErasedTypes.this.erased.admitsId(this.type.getRawClass(),
+							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}
 			else {

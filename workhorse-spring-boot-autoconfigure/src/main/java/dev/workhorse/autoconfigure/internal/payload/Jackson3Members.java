@@ -1,16 +1,12 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.workhorse.payload.PayloadMember;
+import dev.workhorse.payload.internal.JacksonMembers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
@@ -28,21 +24,10 @@ import tools.jackson.databind.deser.bean.BuilderBasedDeserializer;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
-import org.springframework.core.ResolvableType;
-
 /**
  * Asks Jackson 3's deserializer of a class which members it reads.
  */
 final class Jackson3Members {
-
-	/**
-	 * These annotations let an object have members that its deserializer does not list.
-	 */
-	private static final List<Class<? extends Annotation>> OPENING = List.of(JsonUnwrapped.class, JsonAnySetter.class,
-			JsonTypeInfo.class);
-
-	/** The bound of a type variable can refer to itself. */
-	private static final int MAX_GENERICS_DEPTH = 5;
 
 	private Jackson3Members() {
 	}
@@ -50,35 +35,35 @@ final class Jackson3Members {
 	static @Nullable List<PayloadMember> of(ObjectMapper mapper, Type type) {
 		JavaType javaType = mapper.constructType(type);
 		DeserializationContext context = mapper._deserializationContext();
-		if (!(context.findRootValueDeserializer(javaType) instanceof BeanDeserializerBase bean) || !readsObjects(bean)
+		if (!(context.findRootValueDeserializer(javaType) instanceof BeanDeserializerBase bean)
 				|| bean.getObjectIdReader(context) != null) {
 			return null;
 		}
 		BeanDescription description = context.introspectBeanDescription(javaType);
-		if (description.findJsonValueAccessor() != null || isOpen(description)) {
+		if (description.findJsonValueAccessor() != null || !hasFixedMembers(bean, description)) {
 			return null;
 		}
 		List<PayloadMember> members = new ArrayList<>();
 		bean.properties().forEachRemaining((property) -> {
 			if (!property.isIgnorable() && !property.isInjectionOnly()) {
-				members.add(new Member(property, fieldName(description, property.getName()), bean.isCaseInsensitive(),
+				members.add(member(property, fieldName(description, property.getName()), bean.isCaseInsensitive(),
 						context.getConfig()));
 			}
 		});
 		return members;
 	}
 
-	static boolean readsObjects(BeanDeserializerBase bean) {
+	static boolean hasFixedMembers(BeanDeserializerBase bean, BeanDescription description) {
 		ValueInstantiator creators = bean.getValueInstantiator();
 		return (bean instanceof BeanDeserializer || bean instanceof BuilderBasedDeserializer)
 				&& !creators.canCreateUsingDelegate()
-				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith());
+				&& (creators.canCreateUsingDefault() || creators.canCreateFromObjectWith()) && !isOpen(description);
 	}
 
-	static boolean isOpen(BeanDescription description) {
+	private static boolean isOpen(BeanDescription description) {
 		return description.findAnySetterAccessor() != null || description.findProperties().stream().anyMatch((each) -> {
 			AnnotatedMember member = each.getPrimaryMember();
-			return member != null && OPENING.stream().anyMatch(member::hasAnnotation);
+			return member != null && JacksonMembers.OPENING.stream().anyMatch(member::hasAnnotation);
 		});
 	}
 
@@ -91,56 +76,16 @@ final class Jackson3Members {
 			.orElse(name);
 	}
 
-	private static ResolvableType resolve(JavaType type, int depth) {
-		Class<?> raw = type.getRawClass();
-		List<JavaType> arguments = type.getBindings().getTypeParameters();
-		if (depth == MAX_GENERICS_DEPTH || arguments.isEmpty() || arguments.size() != raw.getTypeParameters().length) {
-			return ResolvableType.forClass(raw);
-		}
-		return ResolvableType.forClassWithGenerics(raw,
-				arguments.stream().map((each) -> resolve(each, depth + 1)).toArray(ResolvableType[]::new));
-	}
-
-	private record Member(SettableBeanProperty property, String fieldName, boolean isCaseInsensitive,
-			DeserializationConfig config) implements PayloadMember {
-
-		@Override
-		public String name() {
-			return this.property.getName();
-		}
-
-		@Override
-		public Type type() {
-			if (pattern() != null) {
-				return String.class;
-			}
-			boolean custom = Stream.of(JsonFormat.class, JsonDeserialize.class, JsonSerialize.class)
-				.anyMatch((annotation) -> this.property.getAnnotation(annotation) != null);
-			return (custom) ? Object.class : resolve(this.property.getType(), 0).getType();
-		}
-
-		@Override
-		public boolean isRequired() {
-			return this.property.isRequired();
-		}
-
-		@Override
-		public List<String> aliases() {
-			return this.property.findAliases(this.config).stream().map(PropertyName::getSimpleName).toList();
-		}
-
-		@Override
-		public @Nullable String description() {
-			String declared = this.property.getMetadata().getDescription();
-			return (declared != null) ? declared : pattern();
-		}
-
-		private @Nullable String pattern() {
-			JsonFormat format = this.property.getAnnotation(JsonFormat.class);
-			return (format != null && !format.pattern().isEmpty() && !this.property.getType().isContainerType())
-					? format.pattern() : null;
-		}
-
+	private static PayloadMember member(SettableBeanProperty property, String fieldName, boolean anyCase,
+			DeserializationConfig config) {
+		boolean custom = property.getAnnotation(JsonDeserialize.class) != null
+				|| property.getAnnotation(JsonSerialize.class) != null;
+		Type type = (custom) ? Object.class : JacksonMembers.resolve(property.getType(), JavaType::getRawClass,
+				(each) -> each.getBindings().getTypeParameters());
+		List<String> aliases = property.findAliases(config).stream().map(PropertyName::getSimpleName).toList();
+		return new JacksonMembers.Member(property.getName(), fieldName, aliases, anyCase, property.isRequired(), type,
+				property.getMetadata().getDescription())
+			.with(property.getAnnotation(JsonFormat.class), property.getType().isContainerType());
 	}
 
 }

@@ -8,20 +8,27 @@ import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.PrintableText;
+import dev.workhorse.autoconfigure.internal.legacy.Jackson3Ambiguities;
+import dev.workhorse.autoconfigure.internal.legacy.Jackson3Compatibility;
+import dev.workhorse.autoconfigure.internal.legacy.Jackson3FinalFields;
+import dev.workhorse.autoconfigure.internal.legacy.Jackson3Spellings;
+import dev.workhorse.internal.legacy.Spellings;
+import dev.workhorse.internal.legacy.ValueSpellings;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.PayloadTooDeepException;
 import dev.workhorse.payload.TypeIds;
+import dev.workhorse.payload.internal.CodecFailures;
+import dev.workhorse.payload.internal.CodecLog;
+import dev.workhorse.payload.internal.ErasedTypes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -55,17 +62,15 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class Jackson3PayloadCodec implements PayloadCodec {
 
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
-
 	/** Parses all JSON that Workhorse accepts. */
 	private static final JsonFactory STORED = JsonFactory.builder()
 		.streamReadConstraints(
 				StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNestingDepth(1_000).build())
 		.build();
 
-	private final Jackson3Spellings spellings = new Jackson3Spellings();
+	private final Spellings spellings = new Spellings();
 
-	private final Set<Type> withUnreadableFinalFields = ConcurrentHashMap.newKeySet();
+	private final CodecLog log = new CodecLog();
 
 	private final JsonMapper mapper;
 
@@ -88,7 +93,9 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	 */
 	Jackson3PayloadCodec(JsonMapper mapper) {
 		boolean setsFinalFields = mapper.isEnabled(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
-		this.mapper = mapper.rebuild()
+		ValueSpellings values = new ValueSpellings();
+		Jackson3Spellings names = new Jackson3Spellings(this.spellings, values);
+		JsonMapper tolerant = mapper.rebuild()
 			.deactivateDefaultTyping()
 			// a NaN written as the text "NaN" would slip through the check of the payload
 			.disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
@@ -98,36 +105,33 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-			// Jackson 3 writes a final field, but by default only Jackson 2 reads it
-			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			// the ResolvableType of a generic application event is not payload
 			.withConfigOverride(ResolvableType.class, (override) -> override.setIsIgnoredType(true))
 			.configure(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
 					adjustsToOwnZone(mapper.deserializationConfig()))
 			.addModule(new SimpleModule("workhorse").setSerializerModifier(new Jackson3ErasedTypes())
 				.setDeserializerModifier(new Jackson3Decimals()))
-			.addModule(Jackson3Compatibility.readers())
-			.addModule(new SimpleModule("workhorse-enums").setDeserializerModifier(new Jackson3Enums()))
+			.addModule(new SimpleModule("workhorse-values").setDeserializerModifier(new Jackson3Compatibility(values)))
 			.addModule(new Jackson3Ambiguities().module())
 			.addModule(Jackson3Spellings.unknownProperties())
-			.addHandler(this.spellings)
+			.addHandler(names)
 			.build();
+		this.mapper = (setsFinalFields) ? tolerant : Jackson3FinalFields.readingThem(tolerant);
 		this.orderKeeping = this.mapper.rebuild()
 			.addModule(new SimpleModule("workhorse-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
 			.build();
 		Supplier<JsonMapper> respelling = SingletonSupplier
-			.of(() -> this.orderKeeping.rebuild().addModule(this.spellings.respeller()).build());
+			.of(() -> this.orderKeeping.rebuild().addModule(names.respeller(Jackson3Members::hasFixedMembers)).build());
 		this.respelling = respelling;
 		this.withoutFinalFields = (setsFinalFields) ? null : SingletonSupplier
 			.of(() -> respelling.get().rebuild().disable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS).build());
 		this.likeJackson2 = SingletonSupplier.of(() -> Jackson3Compatibility.writingLikeJackson2(this.mapper));
-		this.strict = SingletonSupplier.of(() -> strictCopy(this.mapper, setsFinalFields));
+		this.strict = SingletonSupplier.of(() -> strictCopy(tolerant));
 	}
 
-	private static JsonMapper strictCopy(JsonMapper lenient, boolean setsFinalFields) {
+	private static JsonMapper strictCopy(JsonMapper lenient) {
 		return lenient.rebuild()
 			.addModule(new Jackson3TypedDates())
-			.configure(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS, setsFinalFields)
 			.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
@@ -188,7 +192,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		}
 		ObjectWriter writer = this.mapper.writer();
 		return List.of(writeMarkingSets(writer, value),
-				writeMarkingSets(writer.withAttribute(Jackson3ErasedTypes.OMIT, true), value),
+				writeMarkingSets(writer.withAttribute(ErasedTypes.OMIT, true), value),
 				writeMarkingSets(this.likeJackson2.get().writer(), value));
 	}
 
@@ -198,8 +202,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			writer.writeValue(generator, value);
 		}
 		catch (JacksonException ex) {
-			throw new PayloadException("Cannot write %s as JSON a second time; replace its streams with lists"
-				.formatted(value.getClass().getName()), ex);
+			throw CodecFailures.unrepeatable(value, ex);
 		}
 		return json.toString();
 	}
@@ -245,12 +248,10 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		catch (PayloadException ex) {
 			throw failure;
 		}
-		if (this.withUnreadableFinalFields.add(type)) {
-			logger.warn(
-					"Ignored the final fields in {}, because Jackson cannot read '{}'. "
-							+ "Mark final fields that the handler does not need @JsonIgnore",
-					type.getTypeName(), PrintableText.of(failure.path()));
-		}
+		this.log.once(Level.WARN,
+				"Ignored the final fields in {}, because Jackson cannot read '{}'. "
+						+ "Mark final fields that the handler does not need @JsonIgnore",
+				type.getTypeName(), PrintableText.of(failure.path()));
 		return value;
 	}
 
@@ -262,18 +263,10 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 			return readWithinOwnLimits(mapper, json, mapper.constructType(type));
 		}
 		catch (JacksonException ex) {
-			throw new PayloadException("Cannot read the payload as %s: %s; change the type to accept the stored JSON"
-				.formatted(type.getTypeName(), ex.getOriginalMessage()), path(ex), ex);
+			throw CodecFailures.unreadable(type, ex.getOriginalMessage(),
+					ex.getPath().stream().map((part) -> CodecFailures.segment(part.getPropertyName(), part.getIndex())),
+					ex);
 		}
-	}
-
-	private static String path(JacksonException ex) {
-		StringBuilder path = new StringBuilder();
-		for (JacksonException.Reference part : ex.getPath()) {
-			String name = part.getPropertyName();
-			path.append((name != null) ? "." + name : "[" + part.getIndex() + "]");
-		}
-		return path.toString().replaceFirst("^\\.", "");
 	}
 
 	private static @Nullable Object readWithinOwnLimits(JsonMapper mapper, String json, JavaType type) {

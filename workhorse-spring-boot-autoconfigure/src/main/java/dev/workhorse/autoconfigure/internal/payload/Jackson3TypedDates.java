@@ -1,7 +1,6 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
 import java.text.DateFormat;
-import java.text.SimpleDateFormat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.workhorse.payload.internal.TypedDates;
@@ -103,10 +102,7 @@ final class Jackson3TypedDates extends SimpleModule {
 		}
 
 		private DateFormat dateFormat(DeserializationContext context) {
-			return (this.format.hasPattern())
-					? new SimpleDateFormat(this.format.getPattern(),
-							(this.format.hasLocale()) ? this.format.getLocale() : context.getLocale())
-					: context.getConfig().getDateFormat();
+			return TypedDates.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat());
 		}
 
 		private @Nullable Object read(String text, DeserializationContext context) {

@@ -1,11 +1,16 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.lang.reflect.Type;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
+import dev.workhorse.autoconfigure.internal.legacy.StoredJsonWriter;
+import dev.workhorse.autoconfigure.internal.legacy.TwoMappersCodec;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.operations.Jobs;
@@ -84,14 +89,21 @@ public final class PayloadCodecConfigurations {
 			if (chosen == null && !prefersJackson2(environment)) {
 				return jackson3;
 			}
-			return new TwoMappersCodec(jackson2Codec(jackson2), jackson3, (chosen != null) ? chosen : Mapper.JACKSON3);
+			return new TwoMappersCodec(jackson2Codec(jackson2), jackson3, chosen);
 		}
 
 		@Bean
 		StoredJsonWriter workhorseStoredJsonWriter(@Qualifier("workhorsePayloadCodec") PayloadCodec codec,
 				ObjectProvider<Jobs> jobs, ObjectProvider<JobHandlerBeans> handlers, Environment environment) {
 			boolean open = chosenMapper(environment) == null;
-			return new StoredJsonWriter((open && codec instanceof TwoMappersCodec both) ? both : null, jobs, handlers);
+			return new StoredJsonWriter((open && codec instanceof TwoMappersCodec both) ? both : null, jobs,
+					() -> payloadTypes(handlers));
+		}
+
+		private static Map<String, Type> payloadTypes(ObjectProvider<JobHandlerBeans> handlers) {
+			Map<String, Type> types = new HashMap<>();
+			handlers.ifAvailable((beans) -> beans.get().forEach((each) -> types.put(each.type(), each.payloadType())));
+			return types;
 		}
 
 	}

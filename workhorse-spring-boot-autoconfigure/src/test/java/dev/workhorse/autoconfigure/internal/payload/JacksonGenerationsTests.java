@@ -17,10 +17,14 @@ import dev.workhorse.internal.json.JsonEquivalence;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,6 +67,19 @@ class JacksonGenerationsTests {
 			assertThat(repeats(two, value, stored)).isFalse();
 			assertThat(repeats(three, value, stored)).isFalse();
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void readingTheOthersFormIsLoggedOnceForEachType(CapturedOutput output) {
+		PayloadCodec reader = new Jackson2PayloadCodec();
+		List<Object> values = List.of(Month.MARCH, Month.APRIL, ChronoUnit.DAYS, ChronoUnit.HOURS,
+				Locale.forLanguageTag("zh-Hant-TW"));
+		values.forEach((value) -> reader.read(two.write(value), value.getClass()));
+		assertThat(output).doesNotContain("other Jackson");
+		values.forEach((value) -> reader.read(three.write(value), value.getClass()));
+		assertThat(values)
+			.allSatisfy((value) -> assertThat(output).containsOnlyOnce("Read a stored " + value.getClass().getName()));
 	}
 
 	@Test

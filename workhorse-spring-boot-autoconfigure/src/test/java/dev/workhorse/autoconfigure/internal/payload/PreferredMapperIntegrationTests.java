@@ -1,8 +1,10 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
 import java.time.Instant;
+import java.time.Month;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -73,6 +75,36 @@ class PreferredMapperIntegrationTests {
 	}
 
 	@Test
+	void valueThatLooksLikeJackson2DoesNotChangeTheWriter() {
+		only(3).run((context) -> context.getBean(Queue.class).enqueue("report", Map.of("month", "MARCH")));
+		upgraded().withBean(Reporting.class)
+			.run((context) -> assertThat(context.getBean(PayloadCodec.class).write(ORDER)).contains("orderId"));
+	}
+
+	@Test
+	void valueThatLooksLikeJackson2CausesAWarning(CapturedOutput output) {
+		only(2).run((context) -> context.getBean(Queue.class).enqueue("report", new Report(Month.MARCH)));
+		withoutShipping().run((context) -> assertThat(context).hasNotFailed());
+		assertThat(warnings(output)).singleElement().asString().contains("workhorse.payload.mapper=jackson2");
+	}
+
+	@Test
+	void nodeWithoutTheHandlerOfTheLatestJobWarns(CapturedOutput output) {
+		only(2).run((context) -> context.getBean(Queue.class).enqueue(ORDER));
+		withoutShipping()
+			.run((context) -> assertThat(context.getBean(PayloadCodec.class).write(ORDER)).contains("orderId"));
+		assertThat(warnings(output)).singleElement().asString().contains("workhorse.payload.mapper=jackson2");
+	}
+
+	@Test
+	void nodeWithoutAnyHandlerWarns(CapturedOutput output) {
+		application(BootMappers.JACKSON2, BootMappers.JACKSON3)
+			.withPropertyValues("spring.http.converters.preferred-json-mapper=jackson2")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(warnings(output)).singleElement().asString().contains("workhorse.payload.mapper=jackson2");
+	}
+
+	@Test
 	void propertyOverridesTheStoredJobsWithoutAWarning(CapturedOutput output) {
 		only(3).run((context) -> context.getBean(Queue.class).enqueue(ORDER));
 		upgraded().withPropertyValues("workhorse.payload.mapper=jackson2")
@@ -108,6 +140,11 @@ class PreferredMapperIntegrationTests {
 			.withPropertyValues("spring.http.converters.preferred-json-mapper=jackson2");
 	}
 
+	private ApplicationContextRunner withoutShipping() {
+		return application(BootMappers.JACKSON2, BootMappers.JACKSON3).withBean(Reporting.class)
+			.withPropertyValues("spring.http.converters.preferred-json-mapper=jackson2");
+	}
+
 	private ApplicationContextRunner application(Class<?>... mappers) {
 		return TestJobStore.application(this.database)
 			.withConfiguration(AutoConfigurations.of(mappers))
@@ -117,6 +154,17 @@ class PreferredMapperIntegrationTests {
 
 	@JobType("order.ship")
 	record Ship(@JobKey long orderId, String streetAddress, Date orderedAt) {
+	}
+
+	record Report(Month month) {
+	}
+
+	static class Reporting {
+
+		@JobHandler("report")
+		void report(Report report) {
+		}
+
 	}
 
 	static class Shipping {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -59,6 +61,26 @@ class PropertySpellingTests {
 	void classThatIgnoresUnknownPropertiesOrRequiresItsOwnGetsThem() {
 		assertThat(this.codec.read("{\"user_name\":\"ada\"}", Tolerant.class)).isEqualTo(new Tolerant("ada"));
 		assertThat(this.codec.read("{\"user_name\":\"ada\"}", Demanding.class)).isEqualTo(new Demanding("ada"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "_id", "__id", "id_", "-id", ".id", "_ID" })
+	void nameWithAPrefixOrSuffixIsAnotherName(String name, CapturedOutput output) {
+		assertThat(
+				this.codec.read("{\"%s\":\"5f\",\"userName\":\"ada\",\"rev\":\"1\"}".formatted(name), Document.class))
+			.isEqualTo(new Document(null, "ada", null));
+		assertThat(output).doesNotContain("WARN");
+	}
+
+	@Test
+	void prefixedNameIsNotRespelledAlongWithAnother() {
+		assertThat(this.codec.read("{\"_id\":\"5f\",\"user_name\":\"ada\"}", Document.class))
+			.isEqualTo(new Document(null, "ada", null));
+	}
+
+	@Test
+	void classThatFailsWithoutAPrefixedNameGetsIt() {
+		assertThat(this.codec.read("{\"_userName\":\"ada\"}", Demanding.class)).isEqualTo(new Demanding("ada"));
 	}
 
 	@Test
@@ -145,6 +167,14 @@ class PropertySpellingTests {
 
 	@JsonIgnoreProperties("USERNAME")
 	record Account(long orderId, @JsonAlias("user_name") String login, @Nullable String userName) {
+	}
+
+	record Document(@Nullable String id, String userName, @JsonProperty("_rev") @Nullable String revision) {
+
+		Document {
+			Objects.requireNonNull(userName);
+		}
+
 	}
 
 	record Marker() {

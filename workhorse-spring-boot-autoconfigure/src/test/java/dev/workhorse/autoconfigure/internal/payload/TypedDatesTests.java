@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.TimeZone;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -54,6 +55,9 @@ class TypedDatesTests {
 			legacy   | "31.01.30"
 			legacy   | "31.01.2030 14:30"
 			clock    | "2030-01-31 25:30"
+			isoDay   | "2030-02-31T14:30:00Z"
+			isoDay   | "2030-01-31Tomorrow"
+			isoTime  | "2030-01-31T14:30:00+02:00"
 			zone     | "Europe/Pariss"
 			""")
 	void dateThatWouldBeMisreadIsRefused(String member, String value) {
@@ -99,6 +103,21 @@ class TypedDatesTests {
 				(codec) -> assertThat(codec.readStrictly(json, Dates.class)).isEqualTo(codec.read(json, Dates.class)));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			isoDay      | 2030-01-31T14:30:15.123Z  | 2030-01-31
+			isoDay      | 2030-01-31T23:30:00-05:00 | 2030-01-31
+			isoDay      | 2030-01-31T14:30:15+0100  | 2030-01-31
+			isoDay      | 2030-01-31T14:30          | 2030-01-31
+			isoCalendar | 2030-01-31T14:30:15Z      | 2030-01-31
+			isoTime     | 2030-01-31T14:30:15.123Z  | 2030-01-31T14:30
+			""")
+	void wholeIsoTimeIsCutToThePattern(String member, String whole, String cut) {
+		assertThat(codecs)
+			.allSatisfy((codec) -> assertThat(codec.readStrictly(codec.write(Map.of(member, whole)), Dates.class))
+				.isEqualTo(codec.read(codec.write(Map.of(member, cut)), Dates.class)));
+	}
+
 	@Test
 	void formatterOfTheApplicationIsCheckedToo() {
 		PayloadCodec codec = new Jackson3PayloadCodec(JsonMapper.builder()
@@ -121,7 +140,9 @@ class TypedDatesTests {
 			@JsonFormat(pattern = "dd.MM.yyyy HH:mm") LocalDate dayOf,
 			@JsonFormat(pattern = "dd.MM.yyyy HH:mm XXX") OffsetDateTime offset, Date date, Calendar calendar,
 			java.sql.Date sql, @JsonFormat(pattern = "dd.MM.yyyy") Date legacy,
-			@JsonFormat(pattern = "yyyy-MM-dd hh:mm") Date clock,
+			@JsonFormat(pattern = "yyyy-MM-dd hh:mm") Date clock, @JsonFormat(pattern = "yyyy-MM-dd") Date isoDay,
+			@JsonFormat(pattern = "yyyy-MM-dd") Calendar isoCalendar,
+			@JsonFormat(pattern = "yyyy-MM-dd'T'HH:mm") Date isoTime,
 			@JsonFormat(pattern = "dd.MM.yyyy", lenient = OptBoolean.TRUE) Date lenient, TimeZone zone) {
 	}
 

@@ -1,8 +1,7 @@
-package dev.workhorse.payload;
+package dev.workhorse.payload.internal;
 
 import java.io.IOException;
 import java.text.DateFormat;
-import java.text.SimpleDateFormat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonParser;
@@ -21,16 +20,15 @@ import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
-import dev.workhorse.payload.internal.TypedDates;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the check of {@link TypedDates} to Jackson 2's own deserializers, and leaves those
  * of the application alone.
  */
-final class Jackson2TypedDates extends SimpleModule {
+public final class Jackson2TypedDates extends SimpleModule {
 
-	Jackson2TypedDates() {
+	public Jackson2TypedDates() {
 		super("workhorse-typed-dates");
 	}
 
@@ -104,10 +102,7 @@ final class Jackson2TypedDates extends SimpleModule {
 		}
 
 		private DateFormat dateFormat(DeserializationContext context) {
-			return (this.format.hasPattern())
-					? new SimpleDateFormat(this.format.getPattern(),
-							(this.format.hasLocale()) ? this.format.getLocale() : context.getLocale())
-					: context.getConfig().getDateFormat();
+			return TypedDates.dateFormat(this.format, context.getLocale(), context.getConfig().getDateFormat());
 		}
 
 		private @Nullable Object read(String text, DeserializationContext context) {

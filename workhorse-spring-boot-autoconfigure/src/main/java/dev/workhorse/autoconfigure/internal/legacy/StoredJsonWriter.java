@@ -1,11 +1,13 @@
-package dev.workhorse.autoconfigure.internal.payload;
+package dev.workhorse.autoconfigure.internal.legacy;
 
 import java.lang.reflect.Type;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 
-import dev.workhorse.autoconfigure.internal.handler.JobHandlerBeans;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
+import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSummary;
 import dev.workhorse.operations.Jobs;
@@ -22,9 +24,9 @@ import org.springframework.context.SmartLifecycle;
  * Chooses the mapper that writes if an application prefers Jackson 2 and has not set
  * {@code workhorse.payload.mapper}. Earlier releases wrote with Jackson 3 there, and with
  * Jackson 2 on Spring Boot 3.5. Their nodes, event filters and handlers of maps
- * understand only one form, so the stored jobs decide.
+ * understand only one form, so the property names in the stored jobs decide.
  */
-final class StoredJsonWriter implements SmartLifecycle {
+public final class StoredJsonWriter implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
@@ -35,15 +37,15 @@ final class StoredJsonWriter implements SmartLifecycle {
 
 	private final ObjectProvider<Jobs> jobs;
 
-	private final ObjectProvider<JobHandlerBeans> handlers;
+	private final Supplier<Map<String, Type>> payloadTypes;
 
 	private volatile boolean running;
 
-	StoredJsonWriter(@Nullable TwoMappersCodec codec, ObjectProvider<Jobs> jobs,
-			ObjectProvider<JobHandlerBeans> handlers) {
+	public StoredJsonWriter(@Nullable TwoMappersCodec codec, ObjectProvider<Jobs> jobs,
+			Supplier<Map<String, Type>> payloadTypes) {
 		this.codec = codec;
 		this.jobs = jobs;
-		this.handlers = handlers;
+		this.payloadTypes = payloadTypes;
 	}
 
 	@Override
@@ -55,17 +57,16 @@ final class StoredJsonWriter implements SmartLifecycle {
 	}
 
 	private void choose(TwoMappersCodec codec) {
-		Map<String, Type> payloads = new HashMap<>();
-		this.handlers
-			.ifAvailable((beans) -> beans.get().forEach((each) -> payloads.put(each.type(), each.payloadType())));
-		Mapper stored = findWriter(codec, payloads);
-		if (stored == Mapper.JACKSON2) {
-			codec.writeWith(stored);
+		Map<String, Type> payloads = this.payloadTypes.get();
+		Evidence stored = examineLatestJobs(codec, payloads);
+		if (stored.writer() == Mapper.JACKSON2) {
+			codec.writeWith(Mapper.JACKSON2);
 			logger.warn("Writing JSON with Jackson 2, because it wrote the latest jobs. Set "
 					+ "workhorse.payload.mapper=jackson2, or a node that starts without such jobs will use Jackson 3");
 		}
 		else {
-			boolean matters = stored == null && payloads.values().stream().anyMatch(codec::disagreeOn);
+			boolean matters = stored.doubtful() || payloads.isEmpty()
+					|| (stored.writer() == null && payloads.values().stream().anyMatch(codec::disagreeOn));
 			logger.atLevel((matters) ? Level.WARN : Level.INFO)
 				.log("Writing JSON with Jackson 3, although your application prefers Jackson 2. In a new application, "
 						+ "or beside nodes on Spring Boot 3.5, set workhorse.payload.mapper=jackson2. "
@@ -76,17 +77,23 @@ final class StoredJsonWriter implements SmartLifecycle {
 	/**
 	 * Examine the latest job of each type, until one shows its mapper.
 	 */
-	private @Nullable Mapper findWriter(TwoMappersCodec codec, Map<String, Type> payloads) {
-		Map<String, Type> unexamined = new HashMap<>(payloads);
+	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads) {
+		Set<String> examined = new HashSet<>();
+		boolean doubtful = false;
 		try {
 			Jobs store = this.jobs.getObject();
 			for (JobSummary job : store.list(JobFilter.all(), null, MAX_JOBS).items()) {
-				Type type = unexamined.remove(job.type());
-				Mapper writer = (type != null)
-						? store.find(job.id()).map((found) -> codec.writerOf(found.payload(), type)).orElse(null)
-						: null;
-				if (writer != null) {
-					return writer;
+				Type type = payloads.get(job.type());
+				if (type == null) {
+					doubtful = true;
+				}
+				else if (examined.add(job.type())) {
+					String json = store.find(job.id()).map(JobDetails::payload).orElse("null");
+					Mapper writer = codec.writerOf(json, type);
+					if (writer != null) {
+						return new Evidence(writer, doubtful);
+					}
+					doubtful |= codec.needsJackson2(json, type);
 				}
 			}
 		}
@@ -94,7 +101,7 @@ final class StoredJsonWriter implements SmartLifecycle {
 			// the schema may not exist yet, or the store may depend on a tenant
 			logger.debug("Could not read the latest jobs", ex);
 		}
-		return null;
+		return new Evidence(null, doubtful);
 	}
 
 	@Override
@@ -111,6 +118,16 @@ final class StoredJsonWriter implements SmartLifecycle {
 	@Override
 	public int getPhase() {
 		return Integer.MIN_VALUE;
+	}
+
+	/**
+	 * What the latest jobs show.
+	 *
+	 * @param writer the mapper whose names they have
+	 * @param doubtful whether other nodes may write with Jackson 2, because a job has its
+	 * values, or a type that this node does not handle
+	 */
+	private record Evidence(@Nullable Mapper writer, boolean doubtful) {
 	}
 
 }

@@ -1,4 +1,4 @@
-package dev.workhorse.payload;
+package dev.workhorse.internal.legacy;
 
 import java.io.IOException;
 import java.text.DateFormat;
@@ -7,7 +7,6 @@ import java.time.Month;
 import java.time.Year;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -21,7 +20,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.Module;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -30,6 +29,8 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.EnumDeserializer;
 import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
+import com.fasterxml.jackson.databind.deser.std.StdKeyDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.std.DateSerializer;
@@ -38,28 +39,55 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Jackson 2 share a job store with Jackson 3, whose defaults write enums, months,
- * years, locales and {@link java.util.Date} differently.
+ * years, locales and {@link java.util.Date} differently. Extends Jackson's own
+ * deserializers, and leaves those of the application alone.
  */
-final class Jackson2Compatibility {
+public final class Jackson2Compatibility extends BeanDeserializerModifier {
+
+	private final ValueSpellings values;
 
 	/** If the application writes months as numbers, they count from zero. */
 	private final boolean monthsAreNames;
 
-	Jackson2Compatibility(ObjectMapper mapper) {
+	public Jackson2Compatibility(ObjectMapper mapper, ValueSpellings values) {
+		this.values = values;
 		this.monthsAreNames = mapper.copy().valueToTree(Month.MARCH).isTextual();
 	}
 
-	/**
-	 * Return a module for the values that Jackson 2 would misread without an error.
-	 */
-	Module readers() {
-		return new SimpleModule("workhorse-jackson3-readers").setDeserializerModifier(new Readers());
+	@Override
+	public JsonDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type, BeanDescription bean,
+			JsonDeserializer<?> deserializer) {
+		if (!(deserializer instanceof EnumDeserializer)) {
+			return deserializer;
+		}
+		return (type.hasRawClass(Month.class) && this.monthsAreNames) ? new MonthReader(deserializer)
+				: new ValueReader(deserializer, constants(config, type));
+	}
+
+	@Override
+	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
+			JsonDeserializer<?> deserializer) {
+		return (bean.getBeanClass() == Locale.class && deserializer instanceof FromStringDeserializer.Std)
+				? new ValueReader(deserializer, this.values::localeOfJackson3) : deserializer;
+	}
+
+	@Override
+	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
+		boolean standard = keys instanceof StdKeyDeserializer;
+		return (standard && type.isEnumType()) ? new KeyReader(keys, constants(config, type)) : keys;
+	}
+
+	private ValueSpellings.Rule constants(DeserializationConfig config, JavaType type) {
+		AnnotatedClass annotated = config.introspectClassAnnotations(type).getClassInfo();
+		Enum<?>[] constants = (Enum<?>[]) type.getRawClass().getEnumConstants();
+		return this.values.constants(type.getRawClass(),
+				config.getAnnotationIntrospector().findDefaultEnumValue(annotated, constants));
 	}
 
 	/**
 	 * Return a copy of a mapper that writes values as Jackson 3 does by default.
 	 */
-	ObjectMapper writingLikeJackson3(ObjectMapper mapper) {
+	public ObjectMapper writingLikeJackson3(ObjectMapper mapper) {
 		SimpleModule writers = new SimpleModule("workhorse-jackson3-writers")
 			.addSerializer(Year.class, writer(Year::getValue))
 			.addSerializer(Locale.class, writer((locale) -> locale.equals(Locale.ROOT) ? "" : locale.toLanguageTag()))
@@ -108,30 +136,9 @@ final class Jackson2Compatibility {
 	}
 
 	/**
-	 * Extends Jackson's own deserializers, and leaves those of the application alone.
-	 */
-	private final class Readers extends BeanDeserializerModifier {
-
-		@Override
-		public JsonDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
-				BeanDescription bean, JsonDeserializer<?> deserializer) {
-			return (type.hasRawClass(Month.class) && Jackson2Compatibility.this.monthsAreNames
-					&& deserializer instanceof EnumDeserializer) ? new MonthReader(deserializer) : deserializer;
-		}
-
-		@Override
-		public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
-				JsonDeserializer<?> deserializer) {
-			return (bean.getBeanClass() == Locale.class && deserializer instanceof FromStringDeserializer.Std)
-					? new LocaleReader(deserializer) : deserializer;
-		}
-
-	}
-
-	/**
 	 * Jackson 3 writes March as 3, which Jackson 2 would read as April.
 	 */
-	private static final class MonthReader extends DelegatingDeserializer {
+	private final class MonthReader extends DelegatingDeserializer {
 
 		MonthReader(JsonDeserializer<?> names) {
 			super(names);
@@ -152,38 +159,49 @@ final class Jackson2Compatibility {
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
 			int number = (parser.hasToken(JsonToken.VALUE_NUMBER_INT)) ? parser.getIntValue() : 0;
-			return (number >= 1 && number <= 12) ? Month.of(number) : super.deserialize(parser, context);
+			return (number >= 1 && number <= 12) ? Jackson2Compatibility.this.values.replace(number, Month.of(number))
+					: super.deserialize(parser, context);
 		}
 
 	}
 
-	/**
-	 * Jackson 3 writes language tags such as {@code zh-Hant-TW}, whose second part
-	 * Jackson 2 would always read as a country.
-	 */
-	private static final class LocaleReader extends DelegatingDeserializer {
+	private static final class ValueReader extends DelegatingDeserializer {
 
-		private static final Pattern WITH_SCRIPT = Pattern.compile("[a-z]{2,3}-[A-Z][a-z]{3}(-.*)?");
+		private final ValueSpellings.Rule rule;
 
-		LocaleReader(JsonDeserializer<?> plain) {
+		ValueReader(JsonDeserializer<?> plain, ValueSpellings.Rule rule) {
 			super(plain);
+			this.rule = rule;
 		}
 
 		@Override
 		protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-			return new LocaleReader(plain);
+			return new ValueReader(plain, this.rule);
 		}
 
 		@Override
-		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			String text = (parser.hasToken(JsonToken.VALUE_STRING)) ? parser.getText() : "";
-			if (text.contains("-")) {
-				Locale tagged = Locale.forLanguageTag(text);
-				if (tagged.toLanguageTag().equals(text) || WITH_SCRIPT.matcher(text).matches()) {
-					return tagged;
-				}
-			}
-			return super.deserialize(parser, context);
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+			String text = (parser.hasToken(JsonToken.VALUE_STRING)) ? parser.getText() : null;
+			Object read = super.deserialize(parser, context);
+			return (text != null) ? this.rule.apply(text, read) : read;
+		}
+
+	}
+
+	private static final class KeyReader extends KeyDeserializer {
+
+		private final KeyDeserializer plain;
+
+		private final ValueSpellings.Rule rule;
+
+		KeyReader(KeyDeserializer plain, ValueSpellings.Rule rule) {
+			this.plain = plain;
+			this.rule = rule;
+		}
+
+		@Override
+		public @Nullable Object deserializeKey(String key, DeserializationContext context) throws IOException {
+			return this.rule.apply(key, this.plain.deserializeKey(key, context));
 		}
 
 	}

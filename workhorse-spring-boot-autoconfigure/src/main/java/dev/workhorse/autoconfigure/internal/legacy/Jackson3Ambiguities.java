@@ -1,4 +1,4 @@
-package dev.workhorse.autoconfigure.internal.payload;
+package dev.workhorse.autoconfigure.internal.legacy;
 
 import java.time.Month;
 import java.util.Collection;
@@ -6,15 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.workhorse.payload.PayloadCodec;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.workhorse.payload.internal.CodecLog;
+import org.slf4j.event.Level;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JacksonModule;
@@ -35,22 +33,18 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
  * does not say who wrote it, so no reader can correct it. The checks run when Jackson
  * first meets a class.
  */
-final class Jackson3Ambiguities {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+public final class Jackson3Ambiguities {
 
 	/** Each copy of a mapper meets a class again. */
-	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+	private final CodecLog log = new CodecLog();
 
-	JacksonModule module() {
+	public JacksonModule module() {
 		return new SimpleModule("workhorse-ambiguities").setSerializerModifier(new Written())
 			.setDeserializerModifier(new Read());
 	}
 
 	private void warnOnce(String message) {
-		if (this.reported.add(message)) {
-			logger.warn(message);
-		}
+		this.log.once(Level.WARN, "{}", message);
 	}
 
 	private static boolean isNumberedMonth(BeanPropertyDefinition property) {

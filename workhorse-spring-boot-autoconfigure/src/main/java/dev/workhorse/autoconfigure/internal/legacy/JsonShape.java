@@ -1,10 +1,12 @@
-package dev.workhorse.autoconfigure.internal.payload;
+package dev.workhorse.autoconfigure.internal.legacy;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -18,12 +20,16 @@ import dev.workhorse.payload.PayloadException;
  */
 final class JsonShape {
 
-	private static final JsonFactory PARSERS = JsonFactory.builder()
+	static final JsonFactory PARSERS = JsonFactory.builder()
 		.streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
 		.build();
 
 	/** Paths are hashed, because together they can be far longer than the JSON. */
 	private final Map<Long, Integer> counts = new HashMap<>();
+
+	private final Set<String> names = new HashSet<>();
+
+	private int blanks;
 
 	JsonShape(String json) {
 		Deque<Long> objects = new ArrayDeque<>();
@@ -33,8 +39,11 @@ final class JsonShape {
 				switch (token) {
 					case START_OBJECT -> objects.push(path);
 					case END_OBJECT -> path = objects.pop();
-					case FIELD_NAME -> path = extend(objects.element(), parser.currentName());
-					case VALUE_STRING -> count(path, "text");
+					case FIELD_NAME -> {
+						this.names.add(parser.currentName());
+						path = extend(objects.element(), parser.currentName());
+					}
+					case VALUE_STRING -> countText(path, parser.getText());
 					case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> count(path, "number");
 					case VALUE_TRUE, VALUE_FALSE -> count(path, "boolean");
 					default -> {
@@ -48,6 +57,16 @@ final class JsonShape {
 		}
 	}
 
+	// Many applications read blank text as null, which is no loss.
+	private void countText(long path, String text) {
+		if (text.isBlank()) {
+			this.blanks++;
+		}
+		else {
+			count(path, "text");
+		}
+	}
+
 	private void count(long path, String kind) {
 		this.counts.merge(extend(path, kind), 1, Integer::sum);
 	}
@@ -56,8 +75,12 @@ final class JsonShape {
 		return (path + name.hashCode() + 1) * 0x9E3779B97F4A7C15L;
 	}
 
+	Set<String> names() {
+		return this.names;
+	}
+
 	int size() {
-		return this.counts.values().stream().mapToInt(Integer::intValue).sum();
+		return this.blanks + this.counts.values().stream().mapToInt(Integer::intValue).sum();
 	}
 
 	/**

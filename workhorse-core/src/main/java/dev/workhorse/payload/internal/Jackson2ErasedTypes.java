@@ -1,10 +1,8 @@
-package dev.workhorse.payload;
+package dev.workhorse.payload.internal;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -22,48 +20,25 @@ import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
 import com.fasterxml.jackson.databind.ser.std.BeanSerializerBase;
 import com.fasterxml.jackson.databind.util.NameTransformer;
+import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Writes the type property of a {@link JsonTypeInfo} class where erasure hides the
- * declared type from Jackson, as in a payload {@code List<Shape>} or
- * {@code Envelope<Shape>}, under the name that {@link TypeIds} gives it. Wrappers are not
- * added: they would move the members that a handler of untyped JSON reads. They cause a
- * warning instead.
+ * Makes Jackson 2 write the ids of {@link ErasedTypes}.
  */
-final class Jackson2ErasedTypes extends BeanSerializerModifier {
+public final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
-	/** Set this attribute to write the form that earlier releases stored. */
-	static final Object OMIT = new Object();
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
-
-	private static final Set<JsonTypeInfo.As> ERASABLE = EnumSet.of(JsonTypeInfo.As.PROPERTY,
-			JsonTypeInfo.As.WRAPPER_OBJECT, JsonTypeInfo.As.WRAPPER_ARRAY);
-
-	private final Set<JavaType> reported = ConcurrentHashMap.newKeySet();
+	private final ErasedTypes erased = new ErasedTypes();
 
 	@Override
 	public JsonSerializer<?> modifySerializer(SerializationConfig config, BeanDescription bean,
 			JsonSerializer<?> serializer) {
 		JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector()
 			.findPolymorphicTypeInfo(config, bean.getClassInfo());
-		if (typeInfo != null && ERASABLE.contains(typeInfo.getInclusionType())
-				&& serializer instanceof BeanSerializerBase plain) {
+		if (ErasedTypes.isErasable(typeInfo) && serializer instanceof BeanSerializerBase plain) {
 			return new TypedSerializer(plain, bean.getType(), null);
 		}
 		return serializer;
-	}
-
-	private void reportMissingWrapper(JavaType type) {
-		if (this.reported.add(type)) {
-			logger.warn(
-					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
-							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
-					type.getRawClass().getName());
-		}
 	}
 
 	private static @Nullable TypeSerializer prefixed(BeanSerializerBase bean, @Nullable TypeSerializer typeId) {
@@ -123,12 +98,9 @@ final class Jackson2ErasedTypes extends BeanSerializerModifier {
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializerProvider context) throws IOException {
-			if (this.typeId == null || context.getAttribute(OMIT) != null) {
-				this.plain.serialize(value, generator, context);
-			}
-			else if (this.typeId.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_OBJECT
-					|| this.typeId.getTypeInclusion() == JsonTypeInfo.As.WRAPPER_ARRAY) {
-				reportMissingWrapper(this.type);
+			if (this.typeId == null || context.getAttribute(ErasedTypes.OMIT) != null
+					|| !Jackson2ErasedTypes.this.erased.admitsId(this.type.getRawClass(),
+							this.typeId.getTypeInclusion())) {
 				this.plain.serialize(value, generator, context);
 			}
 			else {

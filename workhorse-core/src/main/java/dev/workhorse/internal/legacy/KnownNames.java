@@ -1,0 +1,34 @@
+package dev.workhorse.internal.legacy;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The property names of a class.
+ *
+ * @param type the class
+ * @param all the names that it reads or deliberately ignores
+ * @param readByFold the names that it reads, by their form without case and separators
+ */
+public record KnownNames(Class<?> type, Set<String> all, Map<String, List<String>> readByFold) {
+
+	public static KnownNames of(Class<?> type, Collection<?> read, Collection<String> others) {
+		List<String> names = read.stream().map(Object::toString).distinct().toList();
+		return new KnownNames(type, Stream.concat(names.stream(), others.stream()).collect(Collectors.toSet()),
+				names.stream().collect(Collectors.groupingBy(KnownNames::fold)));
+	}
+
+	List<String> resembling(String stored) {
+		return this.readByFold.getOrDefault(fold(stored), List.of());
+	}
+
+	private static String fold(String name) {
+		return name.replace("_", "").replace("-", "").replace(".", "").toLowerCase(Locale.ROOT);
+	}
+
+}

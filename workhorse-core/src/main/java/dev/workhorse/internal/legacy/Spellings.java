@@ -1,0 +1,187 @@
+package dev.workhorse.internal.legacy;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.internal.CodecLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Gives a property that is absent from an object the value of an unknown one whose name
+ * differs only in case and separators. Jackson reports an unknown property only after it
+ * has created the object, so JSON with a suspicious one is read again, by a mapper that
+ * calls {@link #respell}.
+ */
+public final class Spellings {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private static final Pattern WORDS = Pattern.compile("[^_.-](.*[^_.-])?");
+
+	/** Stored JSON can have any number of names. */
+	private static final int MAX_NAMES = 100;
+
+	private static final int MAX_LISTED = 10;
+
+	private final CodecLog log = new CodecLog();
+
+	private final Map<Class<?>, UnknownNames> unknown = new ConcurrentHashMap<>();
+
+	@SuppressWarnings("ThreadLocalUsage")
+	private final ThreadLocal<@Nullable Reading> current = new ThreadLocal<>();
+
+	/**
+	 * Read JSON as it is stored, unless a property of it has another spelling.
+	 */
+	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
+		Reading reading = read(Mode.AS_STORED, asStored);
+		if (reading.suspicious || reading.failure != null) {
+			reading = read(Mode.RESPELLING, respelled).ifRenamedElse(reading);
+		}
+		if (reading.failure != null) {
+			reading = read(Mode.IGNORING_AFFIXES, respelled).ifRenamedElse(reading);
+		}
+		if (reading.failure != null) {
+			throw reading.failure;
+		}
+		return reading.value;
+	}
+
+	private Reading read(Mode mode, Supplier<@Nullable Object> reader) {
+		Reading reading = new Reading(mode);
+		Reading outer = this.current.get();
+		this.current.set(reading);
+		try {
+			reading.value = reader.get();
+		}
+		catch (PayloadException ex) {
+			reading.failure = ex;
+		}
+		finally {
+			this.current.set(outer);
+		}
+		return reading;
+	}
+
+	/**
+	 * Record a property that the mapper is about to ignore.
+	 * @return whether it has just turned out to resemble no property of the class
+	 */
+	public boolean recordUnknown(Class<?> type, String name, Supplier<@Nullable Collection<Object>> known) {
+		Reading reading = this.current.get();
+		if (reading == null) {
+			return false;
+		}
+		UnknownNames names = this.unknown.computeIfAbsent(type,
+				(key) -> new UnknownNames(
+						KnownNames.of(type, Objects.requireNonNullElse(known.get(), List.of()), List.of()),
+						ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet()));
+		List<String> expected = names.known()
+			.resembling(name)
+			.stream()
+			.filter((each) -> haveSameAffixes(each, name))
+			.toList();
+		if (reading.mode == Mode.AS_STORED) {
+			reading.suspicious |= !expected.isEmpty() || isNew(names.met(), name);
+			return false;
+		}
+		boolean first = isNew(names.reported(), name);
+		if (first && !expected.isEmpty() && !expected.contains(name)) {
+			logger.warn(
+					"Ignored the stored property '{}', because {} expects '{}'. "
+							+ "Use the same naming strategy on all nodes, or add @JsonAlias with the stored name",
+					PrintableText.of(name), type.getName(), expected.get(0));
+		}
+		return first && expected.isEmpty();
+	}
+
+	private static boolean isNew(Set<String> names, String name) {
+		return names.size() < MAX_NAMES && !names.contains(name) && names.add(name);
+	}
+
+	/**
+	 * Rename the members of a stored object. Warn if it gives its class nothing. That is
+	 * no error, since all properties of a class may be optional.
+	 */
+	public <T> void respell(KnownNames known, Map<String, T> members) {
+		Reading reading = Objects.requireNonNullElseGet(this.current.get(), () -> new Reading(Mode.RESPELLING));
+		List<String> strange = members.keySet().stream().filter((name) -> !known.all().contains(name)).toList();
+		boolean takesNothing = !strange.isEmpty() && strange.size() == members.size();
+		for (String name : strange) {
+			List<String> candidates = known.resembling(name);
+			if (candidates.size() != 1 || members.containsKey(candidates.get(0))) {
+				continue;
+			}
+			takesNothing = false;
+			String expected = candidates.get(0);
+			if (reading.mode == Mode.IGNORING_AFFIXES || haveSameAffixes(expected, name)) {
+				members.put(expected, Objects.requireNonNull(members.remove(name)));
+				reading.renamed = true;
+				this.log.onceFor(known.type(), Level.INFO, "Renamed the stored property '{}', because {} expects '{}'",
+						PrintableText.of(name), known.type().getName(), expected);
+			}
+		}
+		if (takesNothing) {
+			this.log.onceFor(known.type(), Level.WARN,
+					"{} takes none of the stored properties {}, so all of its own are empty. Add @JsonAlias with "
+							+ "the stored names, or list them in @JsonIgnoreProperties if you do not need them",
+					known.type().getName(), PrintableText.of(strange.stream().limit(MAX_LISTED).toList().toString()));
+		}
+	}
+
+	// A naming strategy puts separators only between words, so _id is not id.
+	private static boolean haveSameAffixes(String one, String other) {
+		return WORDS.matcher(one).replaceFirst("*").equals(WORDS.matcher(other).replaceFirst("*"));
+	}
+
+	private enum Mode {
+
+		AS_STORED, RESPELLING, IGNORING_AFFIXES
+
+	}
+
+	private static final class Reading {
+
+		private final Mode mode;
+
+		private boolean suspicious;
+
+		private boolean renamed;
+
+		private @Nullable Object value;
+
+		private @Nullable PayloadException failure;
+
+		Reading(Mode mode) {
+			this.mode = mode;
+		}
+
+		Reading ifRenamedElse(Reading earlier) {
+			return (this.renamed) ? this : earlier;
+		}
+
+	}
+
+	/**
+	 * The stored names that a class does not read.
+	 *
+	 * @param known its own names
+	 * @param met the unknown names that have caused a second reading
+	 * @param reported the names that were still unknown then
+	 */
+	private record UnknownNames(KnownNames known, Set<String> met, Set<String> reported) {
+	}
+
+}

@@ -1,0 +1,104 @@
+package dev.workhorse.internal.legacy;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.workhorse.payload.internal.CodecLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * Reads the enums and locales that the other Jackson spells differently. Each rule takes
+ * the stored text and the value that the mapper has made of it.
+ */
+public final class ValueSpellings {
+
+	private static final Pattern WITH_SCRIPT = Pattern.compile("[a-z]{2,3}-[A-Z][a-z]{3}(-.*)?");
+
+	private static final Pattern EXTENDED_LOCALE = Pattern.compile("(?<language>[a-z]*)_(?<region>[A-Z0-9]*)"
+			+ "_(?:(?<variant>\\w+)_)?#(?<script>[A-Z][a-z]{3})?[_-]?(?<rest>.*)");
+
+	private final CodecLog log = new CodecLog();
+
+	/**
+	 * Return the rule for an enum whose unknown spellings the mapper may read as
+	 * {@code null}, as the default constant or as an index.
+	 */
+	public Rule constants(Class<?> type, @Nullable Object fallback) {
+		return (text, read) -> (read == null || read.equals(fallback) || isIndex(text, read))
+				? constant(type, text, read) : read;
+	}
+
+	@SuppressWarnings("EnumOrdinal")
+	private static boolean isIndex(String text, Object read) {
+		return !text.isEmpty() && Character.isDigit(text.charAt(0)) && read instanceof Enum<?> constant
+				&& text.equals(Integer.toString(constant.ordinal()));
+	}
+
+	/**
+	 * Find the only constant with this name or {@code toString()}.
+	 */
+	public @Nullable Object constant(Class<?> type, String text, @Nullable Object read) {
+		List<?> matches = Arrays.stream(type.getEnumConstants())
+			.filter((constant) -> text.equals(((Enum<?>) constant).name()) || text.equals(constant.toString()))
+			.toList();
+		return (matches.size() == 1) ? replace(read, matches.get(0)) : read;
+	}
+
+	/**
+	 * Parse a tag such as {@code zh-Hant-TW}, whose second part Jackson 2 reads as a
+	 * country.
+	 */
+	@Nullable Object localeOfJackson3(String text, @Nullable Object read) {
+		if (!text.contains("-")) {
+			return read;
+		}
+		Locale locale = Locale.forLanguageTag(text);
+		return (locale.toLanguageTag().equals(text) || WITH_SCRIPT.matcher(text).matches()) ? replace(read, locale)
+				: read;
+	}
+
+	/**
+	 * Parse a form such as {@code zh_TW_#Hant}, whose script Jackson 3 reads as a
+	 * variant.
+	 */
+	public @Nullable Object localeOfJackson2(String text, @Nullable Object read) {
+		Matcher parts = EXTENDED_LOCALE.matcher(text);
+		if (!parts.matches()) {
+			return read;
+		}
+		String language = (!parts.group("language").isEmpty()) ? parts.group("language") : "und";
+		Locale locale = Locale.forLanguageTag(Stream
+			.of(language, parts.group("script"), parts.group("region"), parts.group("variant"), parts.group("rest"))
+			.filter(StringUtils::hasLength)
+			.collect(Collectors.joining("-"))
+			.replace('_', '-'));
+		return (locale.toString().equals(text)) ? replace(read, locale) : read;
+	}
+
+	Object replace(@Nullable Object read, Object meant) {
+		if (!meant.equals(read)) {
+			this.log.once(Level.INFO, "Read a stored {} in the form that the other Jackson version writes",
+					meant.getClass().getName());
+		}
+		return meant;
+	}
+
+	/**
+	 * Corrects a value that was read from text.
+	 */
+	@FunctionalInterface
+	public interface Rule {
+
+		@Nullable Object apply(String text, @Nullable Object read);
+
+	}
+
+}

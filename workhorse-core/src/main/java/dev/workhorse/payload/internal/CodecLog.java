@@ -1,0 +1,38 @@
+package dev.workhorse.payload.internal;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.payload.PayloadCodec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs once what a codec would otherwise report for every job.
+ */
+public final class CodecLog {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private final Set<List<Object>> logged = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Log a message, unless it has been logged with the same first argument.
+	 */
+	public void once(Level level, String format, Object... arguments) {
+		onceFor(arguments[0], level, format, arguments);
+	}
+
+	public void onceFor(Object subject, Level level, String format, Object... arguments) {
+		if (this.logged.add(List.of(format, subject))) {
+			logger.atLevel(level).log(format, arguments);
+		}
+	}
+
+	int size() {
+		return this.logged.size();
+	}
+
+}

@@ -1,0 +1,43 @@
+package dev.workhorse.payload.internal;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.workhorse.payload.TypeIds;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Decides which type ids are written where erasure hides the declared type from Jackson,
+ * as in a payload {@code List<Shape>} or {@code Envelope<Shape>}. A type property gets
+ * the name that {@link TypeIds} gives it. Wrappers are not added: they would move the
+ * members that a handler of untyped JSON reads. They cause a warning instead.
+ */
+public final class ErasedTypes {
+
+	/** Set this attribute to write the form that earlier releases stored. */
+	public static final Object OMIT = new Object();
+
+	private static final Set<JsonTypeInfo.As> WRAPPERS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
+			JsonTypeInfo.As.WRAPPER_ARRAY);
+
+	private final CodecLog log = new CodecLog();
+
+	public static boolean isErasable(JsonTypeInfo.@Nullable Value typeInfo) {
+		return typeInfo != null && (typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
+				|| WRAPPERS.contains(typeInfo.getInclusionType()));
+	}
+
+	public boolean admitsId(Class<?> type, JsonTypeInfo.As inclusion) {
+		if (WRAPPERS.contains(inclusion)) {
+			this.log.once(Level.WARN,
+					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
+							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
+					type.getName());
+			return false;
+		}
+		return true;
+	}
+
+}

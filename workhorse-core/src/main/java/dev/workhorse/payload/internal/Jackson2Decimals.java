@@ -1,0 +1,41 @@
+package dev.workhorse.payload.internal;
+
+import java.io.IOException;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.NumberDeserializers.NumberDeserializer;
+
+/**
+ * Shows {@link LostDigits} the numbers that Jackson 2 reads without a declared type.
+ */
+public final class Jackson2Decimals extends BeanDeserializerModifier {
+
+	private final LostDigits digits = new LostDigits();
+
+	@Override
+	public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean,
+			JsonDeserializer<?> deserializer) {
+		return (deserializer.getClass() == NumberDeserializer.class) ? new CheckedNumbers() : deserializer;
+	}
+
+	private final class CheckedNumbers extends NumberDeserializer {
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+			Object number = super.deserialize(parser, context);
+			if (number instanceof Double read && parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+					&& parser.getTextLength() > LostDigits.SAFE_DIGITS) {
+				Jackson2Decimals.this.digits.check(parser.currentName(), parser.getText(), read);
+			}
+			return number;
+		}
+
+	}
+
+}

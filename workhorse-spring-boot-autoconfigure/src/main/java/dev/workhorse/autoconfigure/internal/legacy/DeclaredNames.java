@@ -1,0 +1,92 @@
+package dev.workhorse.autoconfigure.internal.legacy;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadMember;
+import dev.workhorse.payload.internal.JacksonMembers;
+
+import org.springframework.core.ResolvableType;
+
+/**
+ * The property names that one mapper finds in the declarations of classes.
+ */
+final class DeclaredNames {
+
+	private final PayloadCodec codec;
+
+	private final Map<Type, Map<String, ResolvableType>> members = new ConcurrentHashMap<>();
+
+	DeclaredNames(PayloadCodec codec) {
+		this.codec = codec;
+	}
+
+	/**
+	 * Return the members of a type, or none if they are not fixed.
+	 */
+	Map<String, ResolvableType> of(Type type) {
+		return this.members.computeIfAbsent(type, (key) -> {
+			try {
+				List<PayloadMember> found = Objects.requireNonNullElse(this.codec.members(type), List.of());
+				return found.stream()
+					.collect(Collectors.toMap(PayloadMember::name, (each) -> ResolvableType.forType(each.type())));
+			}
+			catch (RuntimeException ex) {
+				return Map.of();
+			}
+		});
+	}
+
+	/**
+	 * Return the names in JSON that are neither declared nor keys of a map.
+	 */
+	Set<String> othersIn(String json, Type type) {
+		Set<String> others = new HashSet<>();
+		try (JsonParser parser = JsonShape.PARSERS.createParser(json)) {
+			parser.nextToken();
+			collect(parser, ResolvableType.forType(type), others);
+		}
+		catch (IOException ex) {
+			// reading the JSON reports this
+		}
+		return others;
+	}
+
+	private void collect(JsonParser parser, ResolvableType type, Set<String> others) throws IOException {
+		if (type.toClass() == Optional.class) {
+			collect(parser, type.getGeneric(), others);
+		}
+		else if (parser.hasToken(JsonToken.START_ARRAY)) {
+			ResolvableType element = (type.isArray()) ? type.getComponentType() : type.asCollection().getGeneric();
+			while (parser.nextToken() != JsonToken.END_ARRAY) {
+				collect(parser, element, others);
+			}
+		}
+		else if (parser.hasToken(JsonToken.START_OBJECT)) {
+			boolean map = Map.class.isAssignableFrom(type.toClass());
+			Map<String, ResolvableType> declared = of(JacksonMembers.resolve(type));
+			for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+				// A mapper may know such a name, and yet omit it when it writes back.
+				boolean empty = parser.nextToken() == JsonToken.VALUE_NULL
+						|| (declared.isEmpty() && parser.getText().isBlank());
+				if (!map && !empty && !declared.containsKey(name)) {
+					others.add(name);
+				}
+				collect(parser, (map) ? type.asMap().getGeneric(1) : declared.getOrDefault(name, ResolvableType.NONE),
+						others);
+			}
+		}
+	}
+
+}

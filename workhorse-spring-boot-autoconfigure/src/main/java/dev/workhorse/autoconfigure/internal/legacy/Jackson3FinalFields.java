@@ -1,0 +1,128 @@
+package dev.workhorse.autoconfigure.internal.legacy;
+
+import java.lang.reflect.Modifier;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.workhorse.payload.internal.CodecLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.deser.BeanDeserializerBuilder;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Sets the final fields that Jackson 3 writes, but by default only Jackson 2 reads. A
+ * field whose value already has the stored JSON keeps it, since reading would turn a
+ * {@code BigDecimal} in a map into a {@code Double}, and lose the map's order.
+ */
+public final class Jackson3FinalFields extends ValueDeserializerModifier {
+
+	private final CodecLog log = new CodecLog();
+
+	private final JsonMapper overwriting;
+
+	private Jackson3FinalFields(JsonMapper overwriting) {
+		this.overwriting = overwriting;
+	}
+
+	/**
+	 * Return a copy of a mapper that reads final fields.
+	 */
+	public static JsonMapper readingThem(JsonMapper mapper) {
+		JsonMapper overwriting = mapper.rebuild().enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS).build();
+		return overwriting.rebuild()
+			.addModule(new SimpleModule("workhorse-final-fields")
+				.setDeserializerModifier(new Jackson3FinalFields(overwriting)))
+			.build();
+	}
+
+	@Override
+	public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier bean,
+			BeanDeserializerBuilder builder) {
+		for (BeanPropertyDefinition definition : bean.get().findProperties()) {
+			SettableBeanProperty property = builder.findProperty(definition.getFullName());
+			// Jackson sets an annotated field in any case.
+			if (property != null && property.getMember() instanceof AnnotatedField field
+					&& Modifier.isFinal(field.getModifiers()) && !field.hasAnnotation(JsonProperty.class)) {
+				builder.addOrReplaceProperty(new FinalField(property), true);
+			}
+		}
+		return builder;
+	}
+
+	private @Nullable Object choose(SettableBeanProperty property, @Nullable Object initial, @Nullable Object stored) {
+		if (ObjectUtils.isEmpty(initial) == ObjectUtils.isEmpty(stored)
+				&& isStoredAs(initial, stored, property.getType())) {
+			return initial;
+		}
+		this.log.once(Level.INFO,
+				"Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
+				property.getMember().getFullName());
+		return stored;
+	}
+
+	private boolean isStoredAs(@Nullable Object initial, @Nullable Object stored, JavaType type) {
+		// Other classes may read state that they do not write.
+		if (!type.isContainerType() && !type.isRecordType() && !type.isEnumType()
+				&& !type.getRawClass().getPackageName().startsWith("java.")) {
+			return false;
+		}
+		try {
+			Object reread = this.overwriting.readValue(this.overwriting.writeValueAsString(initial), type);
+			return tree(reread).equals(Jackson3FinalFields::compare, tree(stored));
+		}
+		catch (RuntimeException ex) {
+			return false;
+		}
+	}
+
+	private JsonNode tree(@Nullable Object value) {
+		return this.overwriting.valueToTree(value);
+	}
+
+	// PostgreSQL returns 2.0E7 as 20000000.
+	private static int compare(JsonNode initial, JsonNode stored) {
+		boolean same = initial.equals(stored) || (initial.isDouble() && stored.isNumber()
+				&& initial.decimalValue().compareTo(stored.decimalValue()) == 0);
+		return (same) ? 0 : 1;
+	}
+
+	private final class FinalField extends SettableBeanProperty.Delegating {
+
+		FinalField(SettableBeanProperty plain) {
+			super(plain);
+		}
+
+		@Override
+		protected SettableBeanProperty withDelegate(SettableBeanProperty plain) {
+			return new FinalField(plain);
+		}
+
+		@Override
+		public void deserializeAndSet(JsonParser parser, DeserializationContext context, Object bean) {
+			Object initial = getMember().getValue(bean);
+			super.deserializeAndSet(parser, context, bean);
+			super.set(context, bean, choose(this, initial, getMember().getValue(bean)));
+		}
+
+		@Override
+		public void set(DeserializationContext context, Object bean, @Nullable Object stored) {
+			super.set(context, bean, choose(this, getMember().getValue(bean), stored));
+		}
+
+	}
+
+}

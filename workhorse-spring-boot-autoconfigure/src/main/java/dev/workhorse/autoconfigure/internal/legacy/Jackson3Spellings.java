@@ -1,0 +1,192 @@
+package dev.workhorse.autoconfigure.internal.legacy;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.workhorse.internal.legacy.KnownNames;
+import dev.workhorse.internal.legacy.Spellings;
+import dev.workhorse.internal.legacy.ValueSpellings;
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.BeanDeserializerBuilder;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.NameTransformer;
+import tools.jackson.databind.util.TokenBuffer;
+
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Connects Jackson 3 to {@link Spellings}, and its unknown enum constants to
+ * {@link ValueSpellings}.
+ */
+public final class Jackson3Spellings extends DeserializationProblemHandler {
+
+	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private final Spellings spellings;
+
+	private final ValueSpellings values;
+
+	public Jackson3Spellings(Spellings spellings, ValueSpellings values) {
+		this.spellings = spellings;
+		this.values = values;
+	}
+
+	/**
+	 * Return a module that shows this handler the unknown properties of classes that are
+	 * annotated to ignore them.
+	 */
+	public static JacksonModule unknownProperties() {
+		return new SimpleModule("workhorse-unknown-properties")
+			.setDeserializerModifier(new ValueDeserializerModifier() {
+
+				@Override
+				public BeanDeserializerBuilder updateBuilder(DeserializationConfig config,
+						BeanDescription.Supplier bean, BeanDeserializerBuilder builder) {
+					// a handler of the application could reject them
+					if (!config.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+							&& config.getProblemHandlers().next() == null) {
+						builder.setIgnoreUnknownProperties(false);
+					}
+					return builder;
+				}
+
+			});
+	}
+
+	/**
+	 * Return the module for the mapper of the second reading.
+	 */
+	public JacksonModule respeller(BiPredicate<BeanDeserializerBase, BeanDescription> hasFixedMembers) {
+		return new SimpleModule("workhorse-respeller").setDeserializerModifier(new ValueDeserializerModifier() {
+
+			@Override
+			public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier bean,
+					ValueDeserializer<?> deserializer) {
+				return (deserializer instanceof BeanDeserializerBase plain && hasFixedMembers.test(plain, bean.get())
+						&& plain.properties().hasNext()) ? new Reader(plain, names(config, bean.get(), plain))
+								: deserializer;
+			}
+
+		});
+	}
+
+	private static KnownNames names(DeserializationConfig config, BeanDescription bean, BeanDeserializerBase plain) {
+		Set<String> others = new HashSet<>();
+		bean.findProperties().forEach((property) -> others.add(property.getName()));
+		others.addAll(bean.getIgnoredPropertyNames());
+		JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(bean.getBeanClass(),
+				bean.getClassInfo());
+		if (ignored != null) {
+			others.addAll(ignored.getIgnored());
+		}
+		plain.properties()
+			.forEachRemaining((each) -> each.findAliases(config).forEach((alias) -> others.add(alias.getSimpleName())));
+		return KnownNames.of(plain.handledType(), plain.getKnownPropertyNames(), others);
+	}
+
+	@Override
+	public @Nullable Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text,
+			String failure) {
+		return handleWeirdKey(context, type, text, failure);
+	}
+
+	@Override
+	public @Nullable Object handleWeirdKey(DeserializationContext context, Class<?> type, String text, String failure) {
+		return (type.isEnum()) ? this.values.constant(type, text, NOT_HANDLED) : NOT_HANDLED;
+	}
+
+	@Override
+	public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
+			@Nullable ValueDeserializer<?> deserializer, Object bean, String name) {
+		if (deserializer == null || context.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)) {
+			return false;
+		}
+		Class<?> type = (bean instanceof Class<?> declared) ? declared : bean.getClass();
+		if (this.spellings.recordUnknown(type, name, deserializer::getKnownPropertyNames)) {
+			reportOverlookedField(type, name);
+		}
+		return false;
+	}
+
+	// Jackson 2 finds accessors that Jackson 3 overlooks, such as getxPosition().
+	private static void reportOverlookedField(Class<?> type, String name) {
+		Field field = ReflectionUtils.findField(type, name);
+		if (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
+			logger.warn(
+					"Ignored the stored property '{}', because Jackson does not read that field of {}. "
+							+ "Add @JsonProperty or @JsonAlias with the stored name, or @JsonIgnore",
+					name, type.getName());
+		}
+	}
+
+	private final class Reader extends DelegatingDeserializer {
+
+		private final KnownNames names;
+
+		Reader(ValueDeserializer<?> plain, KnownNames names) {
+			super(plain);
+			this.names = names;
+		}
+
+		@Override
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
+			return new Reader(plain, this.names);
+		}
+
+		// An unwrapped object is also given the properties of its owner.
+		@Override
+		@SuppressWarnings("unchecked")
+		public ValueDeserializer<Object> unwrappingDeserializer(DeserializationContext context, NameTransformer names) {
+			return (ValueDeserializer<Object>) getDelegatee().unwrappingDeserializer(context, names);
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			// after a type id, the parser is already within the object
+			boolean within = parser.hasToken(JsonToken.PROPERTY_NAME);
+			if (!within && !parser.hasToken(JsonToken.START_OBJECT)) {
+				return super.deserialize(parser, context);
+			}
+			Map<String, TokenBuffer> members = new LinkedHashMap<>();
+			String name = (within) ? parser.currentName() : parser.nextName();
+			while (name != null) {
+				parser.nextToken();
+				members.put(name, context.bufferAsCopyOfValue(parser));
+				name = parser.nextName();
+			}
+			Jackson3Spellings.this.spellings.respell(this.names, members);
+			try (TokenBuffer object = context.bufferForInputBuffering(parser)) {
+				object.writeStartObject();
+				for (Map.Entry<String, TokenBuffer> member : members.entrySet()) {
+					object.writeName(member.getKey());
+					object.append(member.getValue());
+				}
+				object.writeEndObject();
+				return super.deserialize(object.asParserOnFirstToken(context), context);
+			}
+		}
+
+	}
+
+}

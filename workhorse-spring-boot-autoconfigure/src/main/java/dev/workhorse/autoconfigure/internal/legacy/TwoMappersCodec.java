@@ -1,0 +1,213 @@
+package dev.workhorse.autoconfigure.internal.legacy;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
+import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.payload.PayloadException;
+import dev.workhorse.payload.PayloadMember;
+import dev.workhorse.payload.internal.CodecLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * The codec of an application that has both Jacksons. One of them writes. It also reads,
+ * unless it fails or the other knows more of the stored names. If the application has not
+ * chosen one, the mapper that writes back more of the stored values wins a tie.
+ */
+public final class TwoMappersCodec implements PayloadCodec {
+
+	private final CodecLog log = new CodecLog();
+
+	private final Side jackson2;
+
+	private final Side jackson3;
+
+	private final boolean chosen;
+
+	private volatile Mapper writer;
+
+	public TwoMappersCodec(PayloadCodec jackson2, PayloadCodec jackson3, @Nullable Mapper chosen) {
+		this.jackson2 = new Side(2, jackson2, new DeclaredNames(jackson2));
+		this.jackson3 = new Side(3, jackson3, new DeclaredNames(jackson3));
+		this.chosen = chosen != null;
+		this.writer = (chosen != null) ? chosen : Mapper.JACKSON3;
+	}
+
+	void writeWith(Mapper writer) {
+		this.writer = writer;
+	}
+
+	private Side own() {
+		return (this.writer == Mapper.JACKSON2) ? this.jackson2 : this.jackson3;
+	}
+
+	private Side other() {
+		return (this.writer == Mapper.JACKSON2) ? this.jackson3 : this.jackson2;
+	}
+
+	@Override
+	public String write(@Nullable Object value) {
+		return own().codec().write(value);
+	}
+
+	@Override
+	public void writeTo(@Nullable Object value, Writer target) throws IOException {
+		own().codec().writeTo(value, target);
+	}
+
+	@Override
+	public List<String> writeEquivalents(Object value) {
+		List<String> forms = new ArrayList<>(own().codec().writeEquivalents(value));
+		try {
+			// a mapper that overlooks a property would make different requests equal
+			if (new JsonShape(other().codec().write(value)).size() >= new JsonShape(own().codec().write(value))
+				.size()) {
+				forms.addAll(other().codec().writeEquivalents(value));
+			}
+		}
+		catch (PayloadException ex) {
+			// the other mapper cannot have stored a value that it cannot write
+		}
+		return forms;
+	}
+
+	@Override
+	public @Nullable Object read(String json, Type type) {
+		return read(json, type, (codec) -> codec.read(json, type));
+	}
+
+	@Override
+	public @Nullable Object readInOrder(String json, Type type) {
+		return read(json, type, (codec) -> codec.readInOrder(json, type));
+	}
+
+	@Override
+	public @Nullable Object readStrictly(String json, Type type) {
+		return own().codec().readStrictly(json, type);
+	}
+
+	@Override
+	public @Nullable List<PayloadMember> members(Type type) {
+		return own().codec().members(type);
+	}
+
+	/**
+	 * Return the mapper that knows more of the stored names, or else {@code null}. Values
+	 * prove nothing, since a caller can put any into a map.
+	 */
+	@Nullable Mapper writerOf(String json, Type type) {
+		int two = this.jackson2.read(json, type).unknownNames();
+		int three = this.jackson3.read(json, type).unknownNames();
+		if (isFewer(two, three)) {
+			return Mapper.JACKSON2;
+		}
+		return (isFewer(three, two)) ? Mapper.JACKSON3 : null;
+	}
+
+	boolean needsJackson2(String json, Type type) {
+		return isBetter(this.jackson2.read(json, type), this.jackson3.read(json, type));
+	}
+
+	/**
+	 * Return whether the mappers expect other names for the properties of a type.
+	 */
+	boolean disagreeOn(Type type) {
+		return !this.jackson2.names().of(type).keySet().equals(this.jackson3.names().of(type).keySet());
+	}
+
+	private @Nullable Object read(String json, Type type, Function<PayloadCodec, @Nullable Object> reader) {
+		Reading own = own().read(json, type, reader);
+		if (own.unknownNames() == 0 && own.missingValues() == 0) {
+			return own.get();
+		}
+		Reading other = other().read(json, type, reader);
+		if (!isBetter(other, own)) {
+			return own.get();
+		}
+		this.log
+			.once(Level.INFO,
+					"Read {} with Jackson {}, because the stored JSON does not fit the mapper that writes. "
+							+ "Give all nodes the same workhorse.payload.mapper",
+					type.getTypeName(), other().version());
+		return other.get();
+	}
+
+	private boolean isBetter(Reading other, Reading own) {
+		// A failed attempt is retried, so only a complete reading beats a failure.
+		if (own.failure() != null || other.failure() != null) {
+			return other.missingValues() == 0;
+		}
+		if (this.chosen || other.unknownNames() != own.unknownNames()) {
+			return isFewer(other.unknownNames(), own.unknownNames());
+		}
+		return isFewer(other.missingValues(), own.missingValues());
+	}
+
+	private static boolean isFewer(int one, int other) {
+		return one != Reading.UNCOUNTED && one < other;
+	}
+
+	private record Side(int version, PayloadCodec codec, DeclaredNames names) {
+
+		Reading read(String json, Type type) {
+			return read(json, type, (each) -> each.read(json, type));
+		}
+
+		Reading read(String json, Type type, Function<PayloadCodec, @Nullable Object> reader) {
+			Object value;
+			try {
+				value = reader.apply(this.codec);
+			}
+			catch (RuntimeException ex) {
+				return new Reading(null, ex, this.names.othersIn(json, type).size(), Reading.UNCOUNTED);
+			}
+			try {
+				JsonShape written = new JsonShape(this.codec.write(value));
+				JsonShape stored = new JsonShape(json);
+				Set<String> unknown = new HashSet<>(stored.names());
+				unknown.removeAll(written.names());
+				if (!unknown.isEmpty()) {
+					// a mapper may omit a name that it knows, as with NON_NULL
+					unknown.retainAll(this.names.othersIn(json, type));
+				}
+				return new Reading(value, null, unknown.size(), stored.missingFrom(written));
+			}
+			catch (RuntimeException ex) {
+				// a handler's type need not be writable
+				return new Reading(value, null, Reading.UNCOUNTED, Reading.UNCOUNTED);
+			}
+		}
+
+	}
+
+	/**
+	 * The result of reading stored JSON with one mapper.
+	 *
+	 * @param value what it has read
+	 * @param failure why it has read nothing
+	 * @param unknownNames how many stored names it neither declares nor writes back
+	 * @param missingValues how many stored values it does not write back
+	 */
+	private record Reading(@Nullable Object value, @Nullable RuntimeException failure, int unknownNames,
+			int missingValues) {
+
+		static final int UNCOUNTED = -1;
+
+		@Nullable Object get() {
+			if (this.failure != null) {
+				throw this.failure;
+			}
+			return this.value;
+		}
+
+	}
+
+}

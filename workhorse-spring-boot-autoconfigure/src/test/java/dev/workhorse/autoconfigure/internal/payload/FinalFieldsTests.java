@@ -1,0 +1,126 @@
+package dev.workhorse.autoconfigure.internal.payload;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.workhorse.payload.PayloadCodec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the final fields that Jackson 3 writes, but by default does not read.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class FinalFieldsTests {
+
+	private static final BigDecimal TOTAL = new BigDecimal("12500000.50");
+
+	private final PayloadCodec codec = new Jackson3PayloadCodec(new JsonMapper());
+
+	// PostgreSQL reorders members, and writes numbers without an exponent.
+	@ParameterizedTest
+	@ValueSource(strings = { "{\"total\":12500000.50,%s}", "{%s,\"total\":12500000.50}" })
+	void derivedValuesAreThoseOfTheConstructor(String json, CapturedOutput output) {
+		Invoice read = read(json.formatted("""
+				"model":{"due":"2030-01-02","limit":20000000,"pages":1,"total":12500000.50},
+				"copies":["c","b","a"],"shown":12500000.50"""));
+		assertThat(read.model).containsExactlyEntriesOf(new Invoice(TOTAL).model);
+		assertThat(read.copies).containsExactly("c", "b", "a");
+		assertThat(read.shown).isEqualTo(TOTAL);
+		assertThat(output).doesNotContain("final field");
+	}
+
+	@Test
+	void valuesThatTheConstructorCannotRepeatAreTheStoredOnes() {
+		Invoice sent = new Invoice(TOTAL);
+		sent.model.put("note", "urgent");
+		sent.lines.add("tea");
+		Invoice read = read(this.codec.write(sent));
+		assertThat(read.id).isEqualTo(sent.id);
+		assertThat(read.lines).containsExactly("tea");
+		assertThat(read.model).containsEntry("note", "urgent");
+	}
+
+	@Test
+	void eachFieldIsJudgedAloneAndLoggedOnce(CapturedOutput output) {
+		for (Invoice sent : List.of(new Invoice(TOTAL), new Invoice(TOTAL))) {
+			assertThat(read(this.codec.write(sent))).usingRecursiveComparison().isEqualTo(sent);
+		}
+		assertThat(output).containsOnlyOnce("final field").contains("Invoice#id");
+	}
+
+	@Test
+	void fieldThatAsksForTheStoredValueGetsIt() {
+		assertThat(this.codec.read("{\"rate\":1.5}", Declared.class)).extracting("rate").isEqualTo(1.5);
+	}
+
+	@Test
+	void objectWithoutGettersGetsItsStoredState() {
+		assertThat(this.codec.read("{\"login\":{\"token\":\"t\"}}", Declared.class)).extracting("login.token")
+			.isEqualTo("t");
+	}
+
+	private Invoice read(String json) {
+		return (Invoice) this.codec.read(json, Invoice.class);
+	}
+
+	static class Invoice {
+
+		public final UUID id = UUID.randomUUID();
+
+		public final List<String> lines = new ArrayList<>();
+
+		public final Map<String, Object> model = new LinkedHashMap<>();
+
+		public final Set<String> copies = new TreeSet<>(Comparator.reverseOrder());
+
+		public final BigDecimal total;
+
+		public final Object shown;
+
+		@JsonCreator
+		Invoice(@JsonProperty("total") BigDecimal total) {
+			this.total = total;
+			this.shown = total;
+			this.model.put("total", total);
+			this.model.putAll(Map.of("due", LocalDate.of(2030, 1, 2), "pages", 1L, "limit", 2e7));
+			this.copies.addAll(List.of("a", "b", "c"));
+		}
+
+	}
+
+	static class Login {
+
+		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		String token = "";
+
+	}
+
+	static class Declared {
+
+		public final Login login = new Login();
+
+		@JsonProperty
+		final Object rate = new BigDecimal("1.5");
+
+	}
+
+}
