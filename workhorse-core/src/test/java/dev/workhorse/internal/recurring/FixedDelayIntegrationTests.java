@@ -304,6 +304,24 @@ class FixedDelayIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "true, 59,", "true, 60, 60", "true, 499, 60", "true, 500, 500", "false, 499," })
+	void runThatWasMissedIsNeverPlannedAfterTheEnd(boolean catchUp, int end, Integer planned) {
+		start(HOUR.catchUp(catchUp).until(at(end)));
+		this.dispatchers.end(last(), "succeeded");
+		clock.freezeAt(at(500));
+		this.node.round();
+		List<Occurrence> expected = new ArrayList<>(List.of(new Occurrence(NAME, at(0), null, false)));
+		if (planned != null) {
+			expected.add(new Occurrence(NAME, at(planned), at(0), true));
+			this.dispatchers.end(last(), "succeeded");
+		}
+		clock.freezeAt(at(600));
+		this.node.round();
+		assertThat(this.dispatchers.occurrences(NAME)).isEqualTo(expected);
+		assertThat(database.count("recurring_job where next_at is null and paused is null")).isOne();
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "5, , fixed:PT5S", "3600, , exponential:PT15S:PT1H", "5, polynomial, polynomial" })
 	void retryWaitsNoLongerThanTheDelayUnlessAPolicyWasChosen(int seconds, String chosen, String policy) {
 		Recurrence recurrence = Recurrence.fixedDelay(Duration.ofSeconds(seconds));
