@@ -17,7 +17,7 @@ final class PlannedTimes {
 	}
 
 	/**
-	 * Refuse a recurrence that has no planned time between its start and its end.
+	 * Refuse a declaration that has no planned time between its start and its end.
 	 */
 	static void requireOne(Recurrence recurrence) {
 		Instant from = recurrence.from();

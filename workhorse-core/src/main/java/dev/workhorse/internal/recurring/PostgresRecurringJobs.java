@@ -100,7 +100,6 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		Bounds.name("name", name);
 		JobDefinition job = this.reader.read(type, payload, recurrence.given(), null);
 		ZoneId zone = Objects.requireNonNullElse(recurrence.zone(), Objects.requireNonNullElse(this.defaultZone, UTC));
-		PlannedTimes.requireOne(recurrence.zone(zone));
 		Duration delay = recurrence.fixedDelay();
 		return new RecurringDefinition(name, (delay != null) ? retryingWithin(delay, job) : job, recurrence.zone(zone));
 	}
@@ -130,6 +129,7 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 					return;
 				}
 				RecurringDefinition definition = read(name, handler.type(), null, recurrence);
+				PlannedTimes.requireOne(definition.recurrence());
 				if (declared.putIfAbsent(name, definition) != null) {
 					throw new IllegalStateException(
 							"Two handlers declare recurring job '%s'; give one of them another name".formatted(name));

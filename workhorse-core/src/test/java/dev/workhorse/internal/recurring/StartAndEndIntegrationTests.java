@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.operations.Audit;
@@ -172,10 +171,20 @@ class StartAndEndIntegrationTests {
 	}
 
 	@Test
-	void scheduleWithNoTimeBetweenItsStartAndItsEndIsRefused() {
-		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> put(Recurrence.cron("@monthly").from(day(1)).until(day(9))))
-			.withMessageContainingAll("until", "never runs");
+	void scheduleThatIsCutShortBeforeItsFirstRunHasEnded() {
+		Recurrence monthly = Recurrence.cron("@monthly").from(day(4));
+		put(monthly);
+		put(monthly.until(day(18)));
+		assertThat(schedule().hasEnded()).isTrue();
+		runAndEndOn(40, "succeeded");
+		assertThat(planned()).isEmpty();
+		assertThat(isKeptOn(40)).isFalse();
+	}
+
+	@Test
+	void scheduleWithNoTimeBetweenItsStartAndItsEndHasEnded() {
+		put(Recurrence.cron("@monthly").from(day(1)).until(day(9)));
+		assertThat(schedule().hasEnded()).isTrue();
 	}
 
 	static Stream<Recurrence> beyondOldNodes() {
