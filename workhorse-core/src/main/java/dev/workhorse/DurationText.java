@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /**
- * Reads the durations in annotations and retry policies.
+ * Reads the durations in annotations, retry policies and requests to the endpoint.
  */
 final class DurationText {
 

@@ -52,22 +52,24 @@ public @interface Recurring {
 	String fixedDelay() default "";
 
 	/**
-	 * The earliest planned time, with an offset, for example
-	 * {@code 2030-01-01T06:00:00+01:00}. An interval counts from it, and a fixed delay
-	 * first runs then. Times that are more than a minute old when the recurring job is
-	 * stored are not made up for.
+	 * The earliest planned time, for example {@code 2030-01-01}, {@code 2030-01-01 06:00}
+	 * or {@code 2030-01-01T06:00:00+01:00}. A date means the start of that day. An
+	 * interval counts from it, and a fixed delay first runs then. Times that are more
+	 * than a minute old when the recurring job is stored are not made up for.
 	 * @return the start; empty means none
 	 */
 	String from() default "";
 
 	/**
-	 * The latest planned time, with an offset. It may have passed.
+	 * The latest planned time, written like {@link #from()}. A date means the start of
+	 * that day, so add {@code 23:59:59} to include it all. The time may have passed.
 	 * @return the end; empty means none
 	 */
 	String until() default "";
 
 	/**
-	 * The time zone of the cron expression, for example {@code Europe/Berlin}.
+	 * The time zone of the cron expression, and of a start or end without an offset, for
+	 * example {@code Europe/Berlin}.
 	 * @return the zone; empty means {@code workhorse.recurring.zone}, UTC by default
 	 */
 	String zone() default "";

@@ -8,6 +8,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +24,7 @@ import javax.management.MBeanParameterInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
@@ -113,6 +116,7 @@ class EndpointInputIntegrationTests {
 			/bulk-actions | {"action":"cancel","typ":"a"} | 'typ' is not supported by this action
 			/bulk-actions | {"action":"cancel","type":""} | 'type' is empty
 			/bulk-actions | {"action":"reschedule","runAt":"2001-01-01"} | 'runAt' must be in the future
+			/bulk-actions | {"action":"erase","from":"209901010000"} | 'from' must be a date
 			/limits/default | {"action":"override","concurrency":0} | 'concurrency' must be 1 to
 			/limits/default | {"action":"override","rateLimit":5} | 'ratePeriod' is required
 			/limits/default | {"action":"override","rateLimit":5,"ratePeriod":60} | needs a unit
@@ -297,10 +301,23 @@ class EndpointInputIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2020-12-17", "2020-12-17T12:00:00Z", "2020-12-17T12:00:00+01:00", "1608206400000",
+			"946684800000", "0", "2020-12-17T12:00", "2020-12-17%2012:00:00",
 			"Thu,%2017%20Dec%202020%2012:00:00%20GMT" })
 	void timesAreUnderstood(String past) throws Exception {
 		assertThat(send("/jobs?_=1&from=" + past, null).body()).contains(job.toString());
 		assertThat(send("/jobs?until=" + past, null).body()).contains("\"items\":[]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "90m", "90M", "5400000ms", "PT1H30M", "pt90m", "1h30m", "1h%2030m" })
+	void durationsAreUnderstood(String period) throws Exception {
+		HttpResponse<String> response = send("/history?last=" + period, null);
+		assertThat(response.statusCode()).isEqualTo(200);
+		JsonNode report = new ObjectMapper().readTree(response.body());
+		assertThat(Duration.between(Instant.parse(report.path("from").asText()),
+				Instant.parse(report.path("until").asText())))
+			.as("rounded up to whole steps")
+			.hasHours(2);
 	}
 
 	@Test

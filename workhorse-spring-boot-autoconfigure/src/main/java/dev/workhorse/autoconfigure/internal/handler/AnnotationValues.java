@@ -1,6 +1,8 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.annotation.Annotation;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,8 +17,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
 
 /**
  * Resolves placeholders and expressions in the texts of Workhorse's annotations.
@@ -30,10 +34,19 @@ public final class AnnotationValues {
 
 	private final EmbeddedValueResolver resolver;
 
+	private final Environment environment;
+
 	private final Map<String, String> resolved = new ConcurrentHashMap<>();
 
 	AnnotationValues(ConfigurableBeanFactory beanFactory) {
 		this.resolver = new EmbeddedValueResolver(beanFactory);
+		this.environment = beanFactory.getBean("environment", Environment.class);
+	}
+
+	ZoneId defaultZone() {
+		return Binder.get(this.environment)
+			.bind("workhorse.recurring.zone", ZoneId.class)
+			.orElseGet(() -> ZoneOffset.UTC);
 	}
 
 	/**

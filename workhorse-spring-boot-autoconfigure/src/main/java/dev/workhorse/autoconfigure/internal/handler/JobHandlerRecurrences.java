@@ -1,15 +1,14 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
 import java.lang.reflect.Method;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.InvalidRequestException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.autoconfigure.internal.time.TimeText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.Recurring;
@@ -57,15 +56,15 @@ final class JobHandlerRecurrences {
 
 	private Recurrence recurrence(Recurring annotation) {
 		Recurrence recurrence = timetable(annotation).overlap(annotation.overlap()).catchUp(annotation.catchUp());
+		if (StringUtils.hasText(annotation.zone())) {
+			recurrence = recurrence.zone(annotation.zone().strip());
+		}
+		ZoneId zone = Objects.requireNonNullElseGet(recurrence.zone(), this.values::defaultZone);
 		if (StringUtils.hasText(annotation.from())) {
-			recurrence = recurrence.from(time("from", annotation.from()));
+			recurrence = recurrence.from(TimeText.parse("from", annotation.from(), zone));
 		}
 		if (StringUtils.hasText(annotation.until())) {
-			recurrence = recurrence.until(time("until", annotation.until()));
-		}
-		String zone = annotation.zone().strip();
-		if (StringUtils.hasLength(zone)) {
-			recurrence = recurrence.zone(zone);
+			recurrence = recurrence.until(TimeText.parse("until", annotation.until(), zone));
 		}
 		if (StringUtils.hasText(annotation.store())) {
 			recurrence = recurrence.store(annotation.store().strip());
@@ -81,17 +80,6 @@ final class JobHandlerRecurrences {
 		return (StringUtils.hasText(annotation.every()))
 				? Recurrence.every(Bounds.duration("every", annotation.every().strip()))
 				: Recurrence.fixedDelay(Bounds.duration("fixedDelay", annotation.fixedDelay().strip()));
-	}
-
-	private static Instant time(String attribute, String text) {
-		try {
-			return OffsetDateTime.parse(text.strip()).toInstant();
-		}
-		catch (DateTimeParseException ex) {
-			throw new InvalidRequestException(attribute,
-					"a time with an offset, such as 2030-01-01T06:00:00Z or 2030-01-01T06:00:00+01:00",
-					"'" + text + "'");
-		}
 	}
 
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -51,6 +52,24 @@ class RecurringHandlerIntegrationTests {
 			assertThat(seen.get(1).previous()).isEqualTo(seen.get(0).planned());
 			assertThat(seen).extracting(Occurrence::name).containsOnly("tick");
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', , Z", "'', Europe/Berlin, +01:00", "Asia/Tokyo, Europe/Berlin, +09:00" })
+	void localTimesAreReadInTheZoneOfTheSchedule(String zone, String defaultZone, String offset) {
+		application().withUserConfiguration(Sale.class)
+			.withPropertyValues("sale.zone=" + zone)
+			.with((runner) -> (defaultZone != null)
+					? runner.withPropertyValues("workhorse.recurring.zone=" + defaultZone) : runner)
+			.run((context) -> assertThat(context.getBean(RecurringJobs.class).find("sale").orElseThrow().recurrence())
+				.returns(Instant.parse("2130-01-02T00:00:00" + offset), Recurrence::from)
+				.returns(Instant.parse("2130-01-09T18:30:00" + offset), Recurrence::until));
+	}
+
+	@Test
+	void declaredScheduleThatNeverRunsFailsTheStart() {
+		application().withUserConfiguration(NeverRuns.class)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("never runs"));
 	}
 
 	@Test
@@ -112,8 +131,8 @@ class RecurringHandlerIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { BadCron.class, Never.class, BadZone.class, BadInterval.class, Neither.class, Both.class,
-			DelayWithCron.class, DelayWithOverlap.class, EndBeforeStart.class, StartWithoutOffset.class,
-			WithPayload.class, Twice.class, InTwoHandlers.class })
+			DelayWithCron.class, DelayWithOverlap.class, EndBeforeStart.class, UnreadableStart.class, WithPayload.class,
+			Twice.class, InTwoHandlers.class })
 	void badInputEndsTheStart(Class<?> configuration) {
 		application().withUserConfiguration(configuration)
 			.run((context) -> assertThat(context).getFailure()
@@ -144,6 +163,24 @@ class RecurringHandlerIntegrationTests {
 		@Recurring(name = "off", cron = "${shop.off:-}")
 		@Recurring(name = "without a zone", cron = "0 0 4 * * *")
 		void report(@Nullable String title) {
+		}
+
+	}
+
+	static class Sale {
+
+		@JobHandler("sale")
+		@Recurring(every = "1h30m", zone = "${sale.zone}", from = "2130-01-02", until = "2130-01-09 18:30")
+		void announce() {
+		}
+
+	}
+
+	static class NeverRuns {
+
+		@JobHandler("bad")
+		@Recurring(cron = "@monthly", from = "2130-03-05T00:00Z", until = "2130-03-19T00:00Z")
+		void handle() {
 		}
 
 	}
@@ -259,11 +296,11 @@ class RecurringHandlerIntegrationTests {
 
 	}
 
-	@Says("'from' must be a time with an offset")
-	static class StartWithoutOffset {
+	@Says("'from' must be a date such as")
+	static class UnreadableStart {
 
 		@JobHandler("bad")
-		@Recurring(every = "1h", from = "2030-01-01")
+		@Recurring(every = "1h", from = "01.02.2030")
 		void handle() {
 		}
 

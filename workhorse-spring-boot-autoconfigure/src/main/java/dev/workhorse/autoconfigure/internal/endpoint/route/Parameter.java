@@ -2,8 +2,12 @@ package dev.workhorse.autoconfigure.internal.endpoint.route;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.function.Function;
+
+import dev.workhorse.Bounds;
+import dev.workhorse.autoconfigure.internal.time.TimeText;
 
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionException;
@@ -12,7 +16,7 @@ import org.springframework.core.convert.ConversionException;
  * A query parameter, body member or JMX argument that a {@link Route} reads.
  *
  * @param name its name
- * @param parser converts its text, and throws a {@link Refusal} if it cannot
+ * @param parser converts its text, and throws if it cannot
  * @param shape the JSON values that a body may give it
  * @param isFilter whether an action reaches further without it
  * @param mayBeEmpty whether blank text means that it was left out
@@ -25,18 +29,15 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	}
 
 	public static Parameter<Instant> time(String name) {
-		return parsed(name, (text) -> Times.parse(name, text.strip()));
+		return parsed(name, (text) -> TimeText.parse(name, text, ZoneOffset.UTC));
 	}
 
-	/**
-	 * Refuses a number without a unit, which Spring Boot would read as milliseconds.
-	 */
 	public static Parameter<Duration> duration(String name) {
 		return parsed(name, (text) -> {
 			if (text.matches("[+-]?\\d+")) {
 				throw Refusal.of(name, "needs a unit, as in 30s or 1m");
 			}
-			return convert(name, text, Duration.class, "must be a duration such as 30s, 1h or 7d");
+			return Bounds.duration(name, text);
 		});
 	}
 
@@ -52,15 +53,11 @@ public record Parameter<T>(String name, Function<String, T> parser, Shape shape,
 	 * Convert text as Spring Boot converts properties.
 	 */
 	public static <T> T convert(String name, String text, Class<T> type) {
-		return convert(name, text, type, "must be of type " + type.getSimpleName());
-	}
-
-	private static <T> T convert(String name, String text, Class<T> type, String problem) {
 		try {
 			return Objects.requireNonNull(ApplicationConversionService.getSharedInstance().convert(text, type));
 		}
 		catch (ConversionException ex) {
-			throw Refusal.of(name, problem);
+			throw Refusal.of(name, "must be of type " + type.getSimpleName());
 		}
 	}
 

@@ -1,0 +1,64 @@
+package dev.workhorse.autoconfigure.internal.time;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
+import java.util.regex.Pattern;
+
+import dev.workhorse.InvalidRequestException;
+
+/**
+ * Reads the times in annotations and in requests to the endpoint.
+ */
+public final class TimeText {
+
+	/** Numbers of other lengths are dates, seconds or offsets. */
+	private static final Pattern EPOCH_MILLIS = Pattern.compile("\\+?0*(0|[1-9](\\d{11,12}|\\d{14}))");
+
+	/** Twelve digits that begin as yyyyMMdd, yyMMdd, ddMMyyyy or MMddyyyy. */
+	private static final Pattern COMPACT_TIME = Pattern
+		.compile("(?=\\d{12}$)((19|2\\d|99)?\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])|([0-3]\\d){2}20)\\d+");
+
+	private TimeText() {
+	}
+
+	/**
+	 * Read a time. A date means the start of that day.
+	 * @param zone applies to a text without an offset
+	 */
+	public static Instant parse(String field, String text, ZoneId zone) {
+		try {
+			return read(text.strip(), zone);
+		}
+		catch (DateTimeException ex) {
+			throw new InvalidRequestException(field,
+					"a date such as 2026-12-17, or a time such as 2026-12-17T12:00:00Z", "'" + text + "'");
+		}
+	}
+
+	private static Instant read(String text, ZoneId zone) {
+		if (EPOCH_MILLIS.matcher(text).matches() && !COMPACT_TIME.matcher(text).matches()) {
+			return Instant.ofEpochMilli(Long.parseLong(text));
+		}
+		if (text.matches("\\p{Alpha}.*")) {
+			return DateTimeFormatter.RFC_1123_DATE_TIME.withResolverStyle(ResolverStyle.STRICT)
+				.parse(text, Instant::from);
+		}
+		// In a URL, the plus sign of an offset arrives as a space unless it was encoded.
+		String iso = text.replaceFirst("^([\\d-]+)[ t]", "$1T").replaceFirst(" (\\d\\d:\\d\\d)$", "+$1");
+		if (!iso.contains("T")) {
+			return LocalDate.parse(iso).atStartOfDay(zone).toInstant();
+		}
+		if (iso.matches(".*T[\\d:.]+")) {
+			return LocalDateTime.parse(iso).atZone(zone).toInstant();
+		}
+		// Only Instant reads 24:00:00 and leap seconds, but it refuses shortened forms.
+		return (iso.matches(".*T(24|23:59:60).*")) ? Instant.parse(iso) : OffsetDateTime.parse(iso).toInstant();
+	}
+
+}
