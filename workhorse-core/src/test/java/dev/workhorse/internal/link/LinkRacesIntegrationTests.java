@@ -1,5 +1,7 @@
 package dev.workhorse.internal.link;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +16,11 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueOutcome;
 import dev.workhorse.EnqueueResult;
+import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.observation.Listeners;
+import dev.workhorse.internal.recurring.Dispatchers;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -25,7 +31,11 @@ import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -82,6 +92,72 @@ class LinkRacesIntegrationTests extends AbstractLinkTests {
 		});
 		runDue();
 		assertThat(this.ran).containsExactly("first", "second");
+	}
+
+	/** The check reads the links backwards. Locks on the outer two stop it twice. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void dependentFollowsAPrerequisiteThatFailsAndIsRetriedDuringItsCheck(boolean takenOver) throws SQLException {
+		UUID first = enqueueBroken("first");
+		this.broken.add("flaky");
+		UUID flaky = invokeFlaky();
+		UUID third = enqueueBroken("third");
+		runDue();
+		UUID watched = enqueue("watched", LATER);
+		UUID dependent = enqueue("dependent", NOW.after(first, flaky, third, watched));
+		runDue();
+		this.broken.retainAll(List.of("flaky"));
+		for (UUID mended : List.of(first, third)) {
+			this.jobs.retry(mended, "once", AUDIT);
+		}
+		runDue();
+		if (!takenOver) {
+			this.jobs.retry(flaky, "once", AUDIT);
+		}
+		end(watched, "succeeded");
+		LinkChecker checker = new LinkChecker(new SchemaJdbc(database.dataSource(), "workhorse"), (queue, types) -> {
+		}, new Listeners(List.of()));
+		CompletableFuture<?> check;
+		try (Connection early = lockLinkTo(third); Connection late = lockLinkTo(first)) {
+			check = CompletableFuture.supplyAsync(() -> checker.checkIfDue(Duration.ZERO, "-infinity"));
+			Polling.await("the check").until(() -> blocksAnother(early));
+			UUID failing = (takenOver) ? invokeFlaky() : flaky;
+			end(failing, "failed");
+			early.rollback();
+			Polling.await("the check to pass the failed job").until(() -> check.isDone() || blocksAnother(late));
+			elsewhere(() -> this.jobs.retry(failing, "twice", AUDIT));
+		}
+		check.join();
+		this.broken.clear();
+		runDue();
+		assertThat(state(dependent)).isEqualTo(JobState.SUCCEEDED);
+		assertThat(this.ran).endsWith("flaky", "dependent");
+	}
+
+	private UUID invokeFlaky() {
+		return this.node.conductor().invoke("work", "flaky", InvokeOptions.latest("k"));
+	}
+
+	// Not through the node, which would check the links itself.
+	private static void end(UUID job, String state) {
+		new Dispatchers(database).end(job, state);
+	}
+
+	private static Connection lockLinkTo(UUID job) throws SQLException {
+		Connection connection = database.dataSource().getConnection();
+		connection.setAutoCommit(false);
+		on(connection).queryForList("select from workhorse.job_link where job_id = ? for update", job);
+		return connection;
+	}
+
+	private static boolean blocksAnother(Connection connection) {
+		return !on(connection)
+			.queryForList("select from pg_locks where not granted and pg_backend_pid() = any (pg_blocking_pids(pid))")
+			.isEmpty();
+	}
+
+	private static JdbcTemplate on(Connection connection) {
+		return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
 	}
 
 	@Test

@@ -13,6 +13,7 @@ import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.NotADeadLetterException;
 import dev.workhorse.operations.Retry;
+import dev.workhorse.workflow.LinkedJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,24 @@ class LinkRecoveryIntegrationTests extends AbstractLinkTests {
 		runDue();
 		assertThat(this.ran).containsExactly("newest", "join[newest]");
 		assertThat(this.workflows.await(old, String.class, Duration.ofSeconds(30))).isEqualTo("newest");
+	}
+
+	@Test
+	void failedDependentNeedsItsOwnRetryAfterANewerRequestHasSucceeded() {
+		InvokeOptions latest = InvokeOptions.latest("k");
+		this.broken.add("old");
+		UUID join = this.queue.enqueue("join", "join", NOW.after(this.node.conductor().invoke("work", "old", latest)));
+		runDue();
+		UUID newer = this.node.conductor().invoke("work", "newer", latest);
+		runDue();
+		assertThat(state(join)).isEqualTo(JobState.FAILED);
+		assertThat(this.workflows.prerequisites(join)).singleElement()
+			.returns(newer, LinkedJob::jobId)
+			.returns(JobState.SUCCEEDED, LinkedJob::state);
+		assertThat(this.jobs.find(newer).orElseThrow().redriveOf()).isNull();
+		this.jobs.retry(join, "again", AUDIT);
+		runDue();
+		assertThat(this.ran).containsExactly("newer", "join[newer]");
 	}
 
 	@Test

@@ -1,5 +1,5 @@
--- Prepares for the given jobs to lose their keys, and returns them. An erasure still finds those that have relatives by
--- that key, and after their removal it finds the relatives.
+-- Saves a hash of each job's key before the key is released, so that an erasure by key still finds the job and its
+-- relatives. Saves nothing for a job without relatives. Returns the given jobs.
 -- The caller has locked the jobs. Locks no existing row. Indexes: job_pk and those of with_relatives.
 -- A function because it must run before the caller's changes, and ordinary jobs skip its insert.
 create function workhorse.remember_keys(jobs uuid[]) returns uuid[]

@@ -1,6 +1,7 @@
 -- Creates the failure job of a job that is becoming a dead letter, if its type has a failure handler. Returns its id,
 -- or null. It has the payload, queue, priority, concurrency key, tags and trace context of the dead letter.
--- Locks: the caller has locked the run of the failing job. Indexes: failure_handler_pk, job_pk, job_failure_pk.
+-- Locks: the caller has locked the run of the failing job.
+-- Indexes: failure_handler_pk, job_pk, job_failure_pk, job_origin_pk.
 -- A function so that statements which end jobs prepare these inserts only when a job fails.
 create function workhorse.start_failure_job(of_job uuid, of_type text, moment timestamptz) returns uuid
 language plpgsql
@@ -30,6 +31,10 @@ begin
   )
   \ir ../../../internal/state/insert-run.part.sql
   ;
+  -- An erasure must still find the failure job that this one replaces.
+  insert into workhorse.job_origin (origin_id, marks, heir_id)
+  select job_id, '{}', failure_job_id from workhorse.job_failure where job_id = of_job
+  on conflict do nothing;
   insert into workhorse.job_failure (job_id, failure_job_id)
   values (of_job, new_id)
   on conflict (job_id) do update set failure_job_id = excluded.failure_job_id;

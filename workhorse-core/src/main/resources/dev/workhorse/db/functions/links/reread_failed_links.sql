@@ -30,6 +30,10 @@ begin
     if target.state in ('scheduled', 'ready', 'running', 'waiting') then
       return target.id;
     end if;
+    -- It has failed since the loop began, so it is not locked, and its retry would miss this waiter. Check again.
+    if link.kind = 'after' and target.state = 'failed' and (link.id, link.state) <> (target.id, 'failed') then
+      return target.id;
+    end if;
     update workhorse.job_link
     set ended = nullif(target.state, 'succeeded')
     where waiter_id = of_waiter and place = link.place and ended <> target.state;

@@ -1,7 +1,7 @@
 -- Makes dead letters live again under their own ids, with no attempts used, and sets aside a deadline that has passed.
 -- A job keeps a due time that lies ahead. Returns the queue of each.
 -- Locks: the caller has locked the jobs and their ancestors.
--- Indexes: job_outcome_pk, job_pk, job_wait_pk, job_failure_pk, job_origin_pk.
+-- Indexes: job_outcome_pk, job_pk, job_wait_pk.
 with moment as materialized (
   select workhorse.clock() as at
 ),
@@ -48,14 +48,6 @@ event as (
     cast(:details as jsonb) || jsonb_build_object('request', cast(:request as text), 'startedAt', revived.started_at)
   from revived
   cross join moment
-),
--- The next failure overwrites job_failure, and an erasure must still find this failure job.
-origin as (
-  insert into workhorse.job_origin (origin_id, marks, heir_id)
-  select revived.id, '{}', failure.failure_job_id
-  from revived
-  cross join lateral (select failure_job_id from workhorse.job_failure where job_id = revived.id limit 1) as failure
-  on conflict do nothing
 ),
 -- Each job reads the clock when its run is inserted, so the jobs join their queues in the given order.
 new_run as (

@@ -131,13 +131,13 @@ class ErasedRelativesIntegrationTests extends AbstractStoreTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void reachesTheFailureJobOfAnEarlierFailure(boolean retriedByOldNode) {
+	void reachesTheFailureJobOfAnEarlierFailure(boolean beforeTheUpgrade) {
 		addFailureHandler();
 		UUID letter = enqueueAndRun("call");
 		UUID earlier = Objects.requireNonNull(job(letter).failureJob());
 		Recovery.RETRY.one(this.jobs, letter);
 		runDue();
-		database.jdbc().update("delete from workhorse.job_origin where ?", retriedByOldNode);
+		database.jdbc().update("delete from workhorse.job_origin where ?", beforeTheUpgrade);
 		erase(letter);
 		assertErased(earlier);
 	}
