@@ -478,6 +478,17 @@ public final class WorkhorseBuilder {
 		return queue(queue, (known) -> known.pausingAfter(failures));
 	}
 
+	/**
+	 * Let the {@link #pauseAfterFailures breaker} of a queue count a success only if a
+	 * job of the same type has failed after as many waits. Other jobs then run one at a
+	 * time during an outage, and do not resume the queue. Set it on every node.
+	 * @param queue the queue
+	 * @return this builder
+	 */
+	public WorkhorseBuilder strictBreaker(String queue) {
+		return queue(queue, QueueSettings::withStrictBreaker);
+	}
+
 	private WorkhorseBuilder queue(String queue, UnaryOperator<QueueSettings> change) {
 		this.queues.put(queue, change.apply(this.queues.getOrDefault(queue, QueueSettings.DEFAULTS)));
 		return this;

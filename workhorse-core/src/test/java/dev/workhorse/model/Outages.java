@@ -89,8 +89,9 @@ final class Outages {
 		String queue = claim.options.queue();
 		if (this.open.contains(queue) && !claim.handler.isRunning()) {
 			boolean closed = this.world.store.nextProbe(queue) == null;
-			boolean didWork = claim.result == Claim.Result.SUCCEEDED
-					|| (claim.result == Claim.Result.SUSPENDED && claim.storedValue);
+			// No program stores a value after a wait, so such a call is its job's first.
+			boolean didWork = claim.result == Claim.Result.SUCCEEDED || (claim.result == Claim.Result.SUSPENDED
+					&& claim.storedValue && !this.world.store.failedOnlyAfterWaits(queue, claim.job.id));
 			boolean succeeded = claim.probe && didWork && claim.job.failureOf == null;
 			// a transactional handler that has lost its lease cannot succeed
 			boolean certain = claim.hasLease() || claim.job.program != Program.TRANSACTIONAL;
@@ -186,7 +187,7 @@ final class Outages {
 				Violation.require(mayProbe, "A probe waits for its time, and for any other pause", claim);
 				Claim last = world.outages.lastProbes.put(this.queue, claim);
 				Violation.require(
-						last == null || !last.hasLease() || last.claimedAt + Time.minutes(HANGING_MINUTES) <= world.now,
+						last == null || hasEnded(last) || last.claimedAt + Time.minutes(HANGING_MINUTES) <= world.now,
 						"One job probes at a time", claim, last);
 				if (claim.job.program == Program.BATCH) {
 					Batches.run(world, node, List.of(claim));
@@ -196,6 +197,11 @@ final class Outages {
 				}
 				world.outages.onReturn(claim);
 			}
+		}
+
+		// A probe that has not failed tells the breaker before its result is recorded.
+		private static boolean hasEnded(Claim probe) {
+			return !probe.hasLease() || (!probe.handler.isRunning() && !probe.postpones);
 		}
 
 	}

@@ -280,6 +280,9 @@ public final class WorkhorseAutoConfiguration {
 
 		private static void apply(String name, WorkhorseProperties.Queue queue, WorkhorseBuilder builder) {
 			builder.workOn(name, queue.concurrency()).pauseAfterFailures(name, queue.pauseAfterFailures());
+			if (queue.strictBreaker()) {
+				builder.strictBreaker(name);
+			}
 			if (queue.totalConcurrency() != null) {
 				builder.limitTotal(name, queue.totalConcurrency());
 			}

@@ -153,6 +153,14 @@ public abstract class StepContext implements JobContext {
 	}
 
 	/**
+	 * How many sleeps and waits earlier calls have stored, with all children as one. It
+	 * is 0 until this call reaches a step.
+	 */
+	public final int earlierWaits() {
+		return this.record.earlierWaits();
+	}
+
+	/**
 	 * Whether the job has reached a wait or started a child, in any attempt.
 	 */
 	public final boolean hasWaited() {

@@ -35,6 +35,9 @@ final class StepRecord {
 
 	private int highestSeq;
 
+	/** The thread of a timeout reads it, too. */
+	private volatile int earlierWaits;
+
 	/** How many attempts share the memory for step values. */
 	private int sharers = 1;
 
@@ -63,7 +66,16 @@ final class StepRecord {
 			this.durable.findSteps(this.lease.jobId(), maxValueBytes()).forEach(this::put);
 			this.effects.forEach(this::put);
 			this.loaded = true;
+			this.earlierWaits = count(StepKind.SLEEP) + count(StepKind.EVENT) + Math.min(1, count(StepKind.CHILD));
 		}
+	}
+
+	private int count(StepKind kind) {
+		return (int) this.steps.values().stream().filter((step) -> step.kind() == kind).count();
+	}
+
+	int earlierWaits() {
+		return this.earlierWaits;
 	}
 
 	/**

@@ -135,7 +135,7 @@ public final class WorkerPool {
 		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
 		QueuePauses pauses = new QueuePauses(jdbc, wakeUps,
-				(queue) -> settings.queues().getOrDefault(queue, QueueSettings.DEFAULTS).pauseAfterFailures());
+				(queue) -> settings.queues().getOrDefault(queue, QueueSettings.DEFAULTS).newBreaker());
 		AttemptRunner runner = new AttemptRunner(handlers, support.durable(), this.handlerRunner, this.held,
 				this.recorder, listeners, node.timer(), settings.name(), pauses);
 

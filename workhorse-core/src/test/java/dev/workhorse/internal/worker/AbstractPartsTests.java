@@ -24,6 +24,8 @@ import dev.workhorse.internal.worker.call.HandlerTransactions;
 import dev.workhorse.internal.worker.call.TransactionalRunner;
 import dev.workhorse.internal.worker.claim.ClaimRequest;
 import dev.workhorse.internal.worker.claim.PostgresClaims;
+import dev.workhorse.internal.worker.pause.Breaker;
+import dev.workhorse.internal.worker.pause.Phase;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.internal.worker.recording.HeldAttempts;
 import dev.workhorse.internal.worker.recording.PostgresAttempts;
@@ -98,7 +100,7 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 		this.progress = new ProgressWriter(this.jdbc, this.held);
 		this.attempts = new PostgresAttempts(this.jdbc, this.progress, PostgresAttempts.DEFAULT_MAX_POSTPONEMENT);
 		this.recorder = new ResultRecorder(this.attempts, this.held, this.listeners, this.awaited::contains);
-		this.pauses = new QueuePauses(this.jdbc, this.wakeUps, (queue) -> THRESHOLD);
+		this.pauses = new QueuePauses(this.jdbc, this.wakeUps, (queue) -> new Breaker(THRESHOLD, false));
 		// as its dispatcher does: a breaker ignores attempts that are older than itself
 		this.pauses.breaker("q");
 		this.claims = new PostgresClaims(this.jdbc, NODE, LEASE, 1_000);
@@ -165,6 +167,10 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	protected Attempt probe() {
 		job();
 		return this.runner.acceptProbe(claimAll().get(0));
+	}
+
+	protected final void countFailure() {
+		this.pauses.breaker("q").onFailure(new Phase("work", 0), newId(), "Timeout", Duration.ZERO);
 	}
 
 	/** Run the next task of the timer, however far off it is. */

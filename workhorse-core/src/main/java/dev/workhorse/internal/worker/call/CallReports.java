@@ -9,6 +9,8 @@ import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.attempt.Setback;
+import dev.workhorse.internal.worker.pause.Breaker;
+import dev.workhorse.internal.worker.pause.Phase;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import dev.workhorse.observation.AttemptOutcome;
 import org.slf4j.Logger;
@@ -38,11 +40,14 @@ final class CallReports {
 	 */
 	void returned(List<Attempt> attempts, List<AttemptResult> results) {
 		Attempt first = attempts.get(0);
+		Breaker breaker = this.pauses.breaker(first.queue());
 		// A failure handler runs in the queue of its dead letter, and succeeds while the
-		// provider is down.
-		boolean succeeded = anySucceeded(attempts, results) && first.definition().failedType() == null;
+		// provider is down. A strict breaker tells the two apart by their types.
+		boolean succeeded = anySucceeded(attempts, results)
+				&& (first.definition().failedType() == null || breaker.isStrict());
+		boolean finished = first.suspension() == null;
 		if (succeeded) {
-			this.pauses.onSuccess(first.queue());
+			breaker.onSuccess(phase(first), finished);
 		}
 		else if (attempts.stream().noneMatch((attempt) -> attempt.stage().hasTimedOut())) {
 			// a timeout has counted already
@@ -50,14 +55,21 @@ final class CallReports {
 		}
 		try {
 			pauseIfRequested(attempts);
-			if (first.isProbe() && (succeeded || showedNothing(first, results))) {
-				this.pauses.endProbe(first.queue(), first.lease(), succeeded);
+			if (first.isProbe() && succeeded) {
+				this.pauses.probeSucceeded(first.queue(), first.lease(), phase(first), finished);
+			}
+			else if (first.isProbe() && showedNothing(first, results)) {
+				this.pauses.probeShowedNothing(first.queue(), first.lease());
 			}
 		}
 		catch (RuntimeException ex) {
 			logger.warn("Could not update the pause of queue '{}'; the next job tries again: {}",
 					PrintableText.of(first.queue()), DatabaseFailure.cause(ex));
 		}
+	}
+
+	private static Phase phase(Attempt attempt) {
+		return new Phase(attempt.type(), attempt.earlierWaits());
 	}
 
 	private static boolean anySucceeded(List<Attempt> attempts, List<AttemptResult> results) {
@@ -85,7 +97,9 @@ final class CallReports {
 		for (AttemptResult result : results) {
 			Setback setback = result.setback();
 			if (setback != null && setback.isFailure()) {
-				this.pauses.onFailure(result.attempt().queue(), setback.errorType(), result.attempt().sinceClaim());
+				Attempt attempt = result.attempt();
+				this.pauses.breaker(attempt.queue())
+					.onFailure(phase(attempt), attempt.jobId(), setback.errorType(), attempt.sinceClaim());
 				return;
 			}
 		}

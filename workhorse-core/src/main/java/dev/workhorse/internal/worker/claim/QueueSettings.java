@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Bounds;
 import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.json.LimitsJson;
+import dev.workhorse.internal.worker.pause.Breaker;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,13 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * in which they were accepted
  * @param pauseAfterFailures how many failures in a row on this node open the breaker, 0
  * for never
+ * @param strictBreaker whether the breaker counts only successes of the work that failed
  */
-public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boolean ordered, int pauseAfterFailures) {
+public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boolean ordered, int pauseAfterFailures,
+		boolean strictBreaker) {
 
 	/** The settings of a queue unless configured otherwise. */
-	public static final QueueSettings DEFAULTS = new QueueSettings(10, Limits.NONE, Limits.NONE, false, 0);
+	public static final QueueSettings DEFAULTS = new QueueSettings(10, Limits.NONE, Limits.NONE, false, 0, false);
 
 	private static final int HIGHEST = 10_000;
 
@@ -67,7 +70,7 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 		return new QueueSettings(Objects.requireNonNullElse(override.concurrency(), this.concurrency),
 				this.ofQueue.overriddenBy(override.totalConcurrency(), override.rate()),
 				this.ofKey.overriddenBy(override.concurrencyPerKey(), override.ratePerKey()), this.ordered,
-				this.pauseAfterFailures);
+				this.pauseAfterFailures, this.strictBreaker);
 	}
 
 	/**
@@ -100,23 +103,37 @@ public record QueueSettings(int concurrency, Limits ofQueue, Limits ofKey, boole
 	}
 
 	public QueueSettings withQueueLimits(Limits limits) {
-		return new QueueSettings(this.concurrency, limits, this.ofKey, this.ordered, this.pauseAfterFailures);
+		return new QueueSettings(this.concurrency, limits, this.ofKey, this.ordered, this.pauseAfterFailures,
+				this.strictBreaker);
 	}
 
 	public QueueSettings withKeyLimits(Limits limits) {
-		return new QueueSettings(this.concurrency, this.ofQueue, limits, this.ordered, this.pauseAfterFailures);
+		return new QueueSettings(this.concurrency, this.ofQueue, limits, this.ordered, this.pauseAfterFailures,
+				this.strictBreaker);
 	}
 
 	public QueueSettings withConcurrency(int concurrency) {
-		return new QueueSettings(concurrency, this.ofQueue, this.ofKey, this.ordered, this.pauseAfterFailures);
+		return new QueueSettings(concurrency, this.ofQueue, this.ofKey, this.ordered, this.pauseAfterFailures,
+				this.strictBreaker);
 	}
 
 	public QueueSettings inOrder() {
-		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, true, this.pauseAfterFailures);
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, true, this.pauseAfterFailures,
+				this.strictBreaker);
 	}
 
 	public QueueSettings pausingAfter(int failures) {
-		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, this.ordered, failures);
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, this.ordered, failures,
+				this.strictBreaker);
+	}
+
+	public QueueSettings withStrictBreaker() {
+		return new QueueSettings(this.concurrency, this.ofQueue, this.ofKey, this.ordered, this.pauseAfterFailures,
+				true);
+	}
+
+	public Breaker newBreaker() {
+		return new Breaker(this.pauseAfterFailures, this.strictBreaker);
 	}
 
 	@Override

@@ -1,6 +1,11 @@
 package dev.workhorse.internal.worker.pause;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -22,10 +27,15 @@ public final class Breaker {
 
 	private final int threshold;
 
+	private final boolean strict;
+
 	private final AtomicInteger failures = new AtomicInteger();
 
-	/** The exception that reached the threshold, until the opening is stored. */
-	private final AtomicReference<@Nullable String> trippedBy = new AtomicReference<>();
+	/** The phases of the failures in a row, with one job for each. */
+	private final Map<Phase, UUID> failed = new ConcurrentHashMap<>();
+
+	/** Set from the failure that reaches the threshold until the opening is stored. */
+	private final AtomicReference<@Nullable Opening> opening = new AtomicReference<>();
 
 	private final AtomicInteger successesSinceClosing = new AtomicInteger();
 
@@ -43,9 +53,15 @@ public final class Breaker {
 	/**
 	 * Create a closed breaker.
 	 * @param threshold how many failures in a row open it, 0 for never
+	 * @param strict whether a success counts only in a phase that has failed
 	 */
-	Breaker(int threshold) {
+	public Breaker(int threshold, boolean strict) {
 		this.threshold = threshold;
+		this.strict = strict;
+	}
+
+	public boolean isStrict() {
+		return this.strict;
 	}
 
 	/**
@@ -60,9 +76,22 @@ public final class Breaker {
 		this.recall.run();
 	}
 
-	void onSuccess() {
-		if (this.failures.get() > 0) {
-			this.failures.set(0);
+	/**
+	 * Whether a successful call shows that the failures are over. One that waits before
+	 * it gets as far as any failed job does not.
+	 * @param finished whether it finished its job, as opposed to waiting
+	 */
+	boolean showsRecovery(Phase call, boolean finished, Collection<Phase> failed) {
+		if (failed.isEmpty()) {
+			return true;
+		}
+		return (this.strict) ? failed.contains(call)
+				: finished || failed.stream().anyMatch((failure) -> failure.waits() <= call.waits());
+	}
+
+	public void onSuccess(Phase call, boolean finished) {
+		if (this.failures.get() > 0 && showsRecovery(call, finished, this.failed.keySet())) {
+			forgetFailures();
 		}
 		if (this.recovering) {
 			this.successesSinceClosing.incrementAndGet();
@@ -71,25 +100,35 @@ public final class Breaker {
 
 	/**
 	 * Count a failure, unless its attempt was claimed before the breaker last closed.
+	 * This never waits for the database: {@link QueuePauses#storeOpening} follows.
 	 */
-	void onFailure(String errorType, Duration sinceClaim) {
-		boolean counts = this.threshold > 0 && !this.open && sinceClaim.compareTo(sinceClosing()) <= 0;
-		if (counts && this.failures.incrementAndGet() >= this.threshold) {
-			this.trippedBy.set(errorType);
+	public void onFailure(Phase call, UUID jobId, String errorType, Duration sinceClaim) {
+		if (this.threshold == 0 || this.open || sinceClaim.compareTo(sinceClosing()) > 0) {
+			return;
+		}
+		this.failed.put(call, jobId);
+		if (this.failures.incrementAndGet() >= this.threshold) {
+			String reason = "%d failures in a row, the last with %s".formatted(this.threshold, errorType);
+			this.opening.set(new Opening(reason, List.copyOf(this.failed.values())));
 			recall();
 		}
 	}
 
+	private void forgetFailures() {
+		this.failures.set(0);
+		this.failed.clear();
+	}
+
 	/**
 	 * Store the opening, if the threshold was reached.
-	 * @param store is given the reason; if it throws, the next call tries again
+	 * @param store stores it; if it throws, the next call tries again
 	 */
-	void storeOpening(Consumer<String> store) {
-		String errorType = this.trippedBy.get();
-		if (errorType != null) {
-			store.accept("%d failures in a row, the last with %s".formatted(this.threshold, errorType));
-			this.failures.set(0);
-			this.trippedBy.set(null);
+	void storeOpening(Consumer<Opening> store) {
+		Opening due = this.opening.get();
+		if (due != null) {
+			store.accept(due);
+			forgetFailures();
+			this.opening.set(null);
 		}
 	}
 
@@ -99,7 +138,7 @@ public final class Breaker {
 	void update(boolean open, boolean probeDue) {
 		if (this.open && !open) {
 			this.closedAt = NodeClock.nanos();
-			this.failures.set(0);
+			forgetFailures();
 			this.successesSinceClosing.set(0);
 			this.recovering = true;
 		}
@@ -115,7 +154,7 @@ public final class Breaker {
 	 * Whether it is neither open, about to open, nor recovering.
 	 */
 	public boolean isAtRest() {
-		return !this.open && this.trippedBy.get() == null && !this.recovering;
+		return !this.open && this.opening.get() == null && !this.recovering;
 	}
 
 	public boolean isProbeDue() {
@@ -145,6 +184,16 @@ public final class Breaker {
 
 	private Duration sinceClosing() {
 		return Duration.ofNanos(NodeClock.nanos() - this.closedAt);
+	}
+
+	/**
+	 * Why the breaker opens.
+	 *
+	 * @param reason the text for operators
+	 * @param failedJobs one job for each phase that failed
+	 */
+	record Opening(String reason, List<UUID> failedJobs) {
+
 	}
 
 }

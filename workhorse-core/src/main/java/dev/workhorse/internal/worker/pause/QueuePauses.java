@@ -13,12 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SchemaJdbc;
+import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.wakeup.WakeUps;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +44,14 @@ public final class QueuePauses {
 
 	private static final SqlStatement END_PROBE = SqlStatement.load(QueuePauses.class, "end-probe.sql");
 
+	private static final SqlStatement FIND_FAILED_PHASES = SqlStatement.load(QueuePauses.class,
+			"find-failed-phases.sql");
+
 	private final SchemaJdbc jdbc;
 
 	private final WakeUps wakeUps;
 
-	private final ToIntFunction<String> thresholds;
+	private final Function<String, Breaker> newBreaker;
 
 	private final Map<String, Breaker> breakers = new ConcurrentHashMap<>();
 
@@ -62,42 +66,26 @@ public final class QueuePauses {
 	 */
 	private Set<String> paused = Set.of();
 
-	/**
-	 * Create the pauses of a store.
-	 * @param thresholds how many failures in a row open the breaker of a queue, 0 for
-	 * never
-	 */
-	public QueuePauses(SchemaJdbc jdbc, WakeUps wakeUps, ToIntFunction<String> thresholds) {
+	public QueuePauses(SchemaJdbc jdbc, WakeUps wakeUps, Function<String, Breaker> newBreaker) {
 		this.jdbc = jdbc;
 		this.wakeUps = wakeUps;
-		this.thresholds = thresholds;
+		this.newBreaker = newBreaker;
 	}
 
 	public Breaker breaker(String queue) {
 		Breaker known = this.breakers.get(queue);
-		return (known != null) ? known
-				: this.breakers.computeIfAbsent(queue, (name) -> new Breaker(this.thresholds.applyAsInt(name)));
-	}
-
-	public void onSuccess(String queue) {
-		breaker(queue).onSuccess();
-	}
-
-	/**
-	 * Count a failure. This never waits for the database: {@link #storeOpening} follows.
-	 */
-	public void onFailure(String queue, String errorType, Duration sinceClaim) {
-		breaker(queue).onFailure(errorType, sinceClaim);
+		return (known != null) ? known : this.breakers.computeIfAbsent(queue, this.newBreaker);
 	}
 
 	/**
 	 * Open the breaker of a queue for all nodes, if this node has seen enough failures.
 	 */
 	public void storeOpening(String queue) {
-		Breaker breaker = breaker(queue);
-		breaker.storeOpening((reason) -> {
-			if (this.jdbc.update(OPEN_BREAKER, values(queue).addValue("reason", DisplayText.of(reason))) > 0) {
-				logger.warn("Pausing queue '{}' until a probe succeeds: {}", PrintableText.of(queue), reason);
+		breaker(queue).storeOpening((opening) -> {
+			MapSqlParameterSource values = values(queue).addValue("reason", DisplayText.of(opening.reason()))
+				.addValue("job_ids", SqlArrays.uuid(opening.failedJobs()));
+			if (this.jdbc.update(OPEN_BREAKER, values) > 0) {
+				logger.warn("Pausing queue '{}' until a probe succeeds: {}", PrintableText.of(queue), opening.reason());
 			}
 			announce(queue);
 		});
@@ -118,11 +106,21 @@ public final class QueuePauses {
 	}
 
 	/**
-	 * Store the result of a probe that has not failed.
-	 * @param succeeded whether it succeeded; otherwise it has shown nothing
+	 * Store the success of a probe, which closes the breaker if it shows a recovery.
 	 */
-	public void endProbe(String queue, Lease probe, boolean succeeded) {
-		if (update(END_PROBE, probe.values().addValue("queue", queue).addValue("succeeded", succeeded)) && succeeded) {
+	public void probeSucceeded(String queue, Lease probe, Phase call, boolean finished) {
+		List<Phase> failed = this.jdbc.query(FIND_FAILED_PHASES, probe.values().addValue("queue", queue),
+				(row, index) -> new Phase(row.getString("type"), row.getInt("waits")));
+		endProbe(queue, probe, true, breaker(queue).showsRecovery(call, finished, failed));
+	}
+
+	public void probeShowedNothing(String queue, Lease probe) {
+		endProbe(queue, probe, false, false);
+	}
+
+	private void endProbe(String queue, Lease probe, boolean succeeded, boolean closes) {
+		MapSqlParameterSource values = probe.values().addValue("queue", queue);
+		if (update(END_PROBE, values.addValue("succeeded", succeeded).addValue("closes", closes)) && closes) {
 			logger.info("Closing the breaker of queue '{}', because job {} succeeded", PrintableText.of(queue),
 					probe.jobId());
 		}

@@ -6,7 +6,7 @@
 --   2, 4, 6, ...   the job whose type, priority and key the fewest earlier probes have had; among equals, one of the
 --                  rarest kind, and of another age each time, which steps of the golden ratio spread evenly
 --
--- After the first turn, a job that has failed goes after its equals. One that has probed goes after all others.
+-- After the first turn, a job that has failed goes after its equals, and one that has probed goes after all others.
 -- Returns where the walk over the keys stopped, or null if it has seen all, with the job if there is one.
 -- Locks: the caller has locked the queue's row in queue_control. The queue's advisory lock if the whole queue has a
 -- limit, and waits for it; then the run and its key's advisory lock, and skips those that are locked.
@@ -41,7 +41,7 @@ ranked as materialized (
   cross join earlier
   cross join queue_state
   order by
-    array_position(queue_state.probed, candidate.job_id) desc nulls first,
+    case when queue_state.turn > 0 then array_position(queue_state.probed, candidate.job_id) end desc nulls first,
     case
       when queue_state.turn = 0
       then row_number() over (order by -candidate.priority, candidate.run_at, candidate.job_id)

@@ -38,9 +38,9 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void commitOfATransactionalHandlerEndsTheRowOfFailures() {
 		handle(work((payload, job) -> payload).inTransaction());
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		this.runner.run(attempt());
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		assertThat(opens()).isFalse();
 	}
 
@@ -94,9 +94,9 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void successCountsAlthoughAnotherItemWasCutShort() {
 		handle(batchOf(5, (items) -> ((Attempt) items.get(1).context()).abandon()));
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		runBatch(2);
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		assertThat(opens()).isFalse();
 	}
 
@@ -104,7 +104,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	void batchCountsOnceIfItsHandlerReturnsWhileItsTimeoutEndsTheItems() {
 		handle(batchOf(5, (items) -> {
 			((Attempt) items.get(0).context()).stage().timeOut();
-			this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+			countFailure();
 			items.get(1).fail(new IOException());
 		}));
 		runBatch(2);
@@ -133,9 +133,9 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 			return sent;
 		});
 		handle((transactional) ? workflow.inTransaction() : workflow);
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		this.runner.run(attempt());
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		assertThat(opens()).isFalse();
 		Attempt probe = probe();
 		pause("probe_at = ?", at(9));
@@ -215,9 +215,9 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 	void commitOfATransactionalBatchEndsTheRowOfFailures() {
 		handle(batchOf(5, (items) -> {
 		}).inTransaction());
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		runBatch(2);
-		this.pauses.onFailure("q", "Timeout", Duration.ZERO);
+		countFailure();
 		assertThat(opens()).isFalse();
 	}
 

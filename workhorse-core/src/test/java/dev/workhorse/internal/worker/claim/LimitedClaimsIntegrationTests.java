@@ -34,7 +34,7 @@ class LimitedClaimsIntegrationTests {
 
 	private static final QueueSettings ONE_PER_KEY = QueueSettings.DEFAULTS.withKeyLimits(new Limits(1, null));
 
-	private static final QueueSettings ORDERED = new QueueSettings(10, Limits.NONE, Limits.NONE, true, 0);
+	private static final QueueSettings ORDERED = QueueSettings.DEFAULTS.inOrder();
 
 	private static final String WAITING = """
 			select from pg_locks

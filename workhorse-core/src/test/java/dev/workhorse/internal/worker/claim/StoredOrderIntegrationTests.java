@@ -15,7 +15,6 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.recurring.Dispatchers;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
-import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.recurring.Recurrence;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StoredOrderIntegrationTests {
 
-	private static final QueueSettings ORDERED = new QueueSettings(10, Limits.NONE, Limits.NONE, true, 0);
+	private static final QueueSettings ORDERED = QueueSettings.DEFAULTS.inOrder();
 
 	private static final InvokeOptions.Schedulable PLAIN = InvokeOptions.defaults().concurrencyKey("key");
 

@@ -62,7 +62,7 @@ class LentSlotsIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void nothingIsLentOnceTheBreakerHasTrippedAndUntilItHasRecovered() {
 		QueueDispatcher dispatcher = idle(slots(1_000));
-		IntStream.range(0, THRESHOLD).forEach((i) -> this.pauses.onFailure("q", "Timeout", Duration.ZERO));
+		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
 		assertThat(lend(dispatcher, newId())).isNull();
 		step(dispatcher);
 		checkPauses(true);

@@ -242,7 +242,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void itStoresTheOpeningOfItsBreaker() {
 		QueueDispatcher dispatcher = dispatcher(1, slots(1));
-		IntStream.range(0, THRESHOLD).forEach((i) -> this.pauses.onFailure("q", "Timeout", Duration.ZERO));
+		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
 		step(dispatcher);
 		assertThat(this.database.count("queue_control")).isOne();
 	}

@@ -3,11 +3,14 @@ package dev.workhorse.internal.worker.pause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.FrozenClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -17,7 +20,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 class BreakerTests {
 
-	private final Breaker breaker = new Breaker(2);
+	private static final Phase MAIL = new Phase("mail", 1);
+
+	private static final UUID JOB = UUID.randomUUID();
+
+	private final Breaker breaker = new Breaker(2, false);
 
 	private final List<String> stored = new ArrayList<>();
 
@@ -38,16 +45,48 @@ class BreakerTests {
 	@Test
 	void successEndsTheRow() {
 		fail(1);
-		this.breaker.onSuccess();
+		this.breaker.onSuccess(MAIL, true);
 		fail(1);
 		assertThat(openings()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# type, waits, finished, by default, if strict
+			mail,   0,     false,    false,      false
+			mail,   1,     false,    true,       true
+			mail,   2,     false,    true,       false
+			mail,   0,     true,     true,       false
+			mail,   1,     true,     true,       true
+			other,  0,     false,    false,      false
+			other,  1,     false,    true,       false
+			other,  0,     true,     true,       false
+			""")
+	void successShowsARecovery(String type, int waits, boolean finished, boolean byDefault, boolean ifStrict) {
+		Phase call = new Phase(type, waits);
+		List<Phase> failed = List.of(MAIL, new Phase("mail", 5));
+		Breaker strict = new Breaker(2, true);
+		assertThat(this.breaker.showsRecovery(call, finished, failed)).isEqualTo(byDefault);
+		assertThat(strict.showsRecovery(call, finished, failed)).isEqualTo(ifStrict);
+		assertThat(strict.showsRecovery(call, finished, List.of())).isTrue();
+	}
+
+	@Test
+	void openingNamesOnlyTheJobsOfItsRowEvenIfASuccessFollows() {
+		this.breaker.onFailure(new Phase("other", 0), UUID.randomUUID(), "Timeout", Duration.ZERO);
+		this.breaker.onSuccess(MAIL, true);
+		fail(2);
+		this.breaker.onSuccess(MAIL, true);
+		List<UUID> jobs = new ArrayList<>();
+		this.breaker.storeOpening((opening) -> jobs.addAll(opening.failedJobs()));
+		assertThat(jobs).containsExactly(JOB);
+	}
+
 	@Test
 	void breakerWithoutAThresholdNeverOpens() {
-		Breaker never = new Breaker(0);
-		never.onFailure("Timeout", Duration.ZERO);
-		never.storeOpening(this.stored::add);
+		Breaker never = new Breaker(0, false);
+		never.onFailure(MAIL, JOB, "Timeout", Duration.ZERO);
+		never.storeOpening((opening) -> this.stored.add(opening.reason()));
 		assertThat(this.stored).isEmpty();
 	}
 
@@ -62,8 +101,8 @@ class BreakerTests {
 	void failuresOfAttemptsFromBeforeItClosedDoNotCount() {
 		NodeClock.advance(Duration.ofHours(2));
 		openAndClose(this.breaker);
-		this.breaker.onFailure("Timeout", Duration.ofHours(1));
-		this.breaker.onFailure("Timeout", Duration.ofHours(1));
+		this.breaker.onFailure(MAIL, JOB, "Timeout", Duration.ofHours(1));
+		this.breaker.onFailure(MAIL, JOB, "Timeout", Duration.ofHours(1));
 		assertThat(openings()).isEmpty();
 		fail(2);
 		assertThat(openings()).hasSize(1);
@@ -89,7 +128,7 @@ class BreakerTests {
 	@Test
 	void openingThatCouldNotBeStoredIsStoredNextTime() {
 		fail(2);
-		assertThatIllegalStateException().isThrownBy(() -> this.breaker.storeOpening((reason) -> {
+		assertThatIllegalStateException().isThrownBy(() -> this.breaker.storeOpening((opening) -> {
 			throw new IllegalStateException();
 		}));
 		assertThat(openings()).hasSize(1);
@@ -106,11 +145,11 @@ class BreakerTests {
 	@Test
 	void slotsReturnWithEachStepAndSuccessAndBeginAnewAfterTheNextOutage() {
 		assertThat(FrozenClock.during(() -> {
-			Breaker recovering = new Breaker(2);
+			Breaker recovering = new Breaker(2, false);
 			List<Integer> slots = new ArrayList<>();
 			openAndClose(recovering);
 			slots.add(recovering.slots(10));
-			recovering.onSuccess();
+			recovering.onSuccess(MAIL, true);
 			slots.add(recovering.slots(10));
 			NodeClock.advance(Breaker.STEP.multipliedBy(2));
 			slots.add(recovering.slots(10));
@@ -137,12 +176,12 @@ class BreakerTests {
 
 	private void fail(int times) {
 		for (int i = 0; i < times; i++) {
-			this.breaker.onFailure("Timeout", Duration.ZERO);
+			this.breaker.onFailure(MAIL, JOB, "Timeout", Duration.ZERO);
 		}
 	}
 
 	private List<String> openings() {
-		this.breaker.storeOpening(this.stored::add);
+		this.breaker.storeOpening((opening) -> this.stored.add(opening.reason()));
 		return this.stored;
 	}
 

@@ -94,6 +94,31 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	@Test
+	void successThatDoesNotCloseStartsTheProbesOverAndLeavesOnlyFailedJobs() {
+		UUID failed = job();
+		open(failed);
+		execute("update workhorse.queue_control set probes = 5");
+		Lease probe = running();
+		statement("worker/claim/start-probe").with("queue", "q").with(probe).run();
+		statement("worker/pause/end-probe").with("queue", "q")
+			.with(probe)
+			.with("succeeded", true)
+			.with("closes", false)
+			.run();
+		assertThat(select("select probe_at, probes, probed, probe_fence from workhorse.queue_control").row())
+			.containsExactly(NOW, 0, List.of(failed), null);
+	}
+
+	@Test
+	void jobThatOpenedTheBreakerIsNotTakenForARunningProbe() {
+		UUID failed = running().jobId();
+		pause("until = ?, probe_fence = ?", NOW, FENCE);
+		open(failed);
+		assertThat(select("select probed, probe_fence from workhorse.queue_control").row())
+			.containsExactly(List.of(failed), null);
+	}
+
+	@Test
 	void probeThatShowsNothingDoesNotReopenAClosedBreaker() {
 		Lease probe = running();
 		probing(probe);
@@ -107,7 +132,11 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 		Lease probe = running();
 		probing(probe);
 		statement("worker/claim/start-probe").with("queue", "other").with(probe).run();
-		statement("worker/pause/end-probe").with("queue", "other").with(probe).with("succeeded", true).run();
+		statement("worker/pause/end-probe").with("queue", "other")
+			.with(probe)
+			.with("succeeded", true)
+			.with("closes", true)
+			.run();
 		assertThat(breaker()).containsExactly(at(-1), 3);
 	}
 
@@ -116,8 +145,11 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 				probe.fence());
 	}
 
-	private void open() {
-		statement("worker/pause/open-breaker").with("queue", "q").with("reason", "failures").run();
+	private void open(UUID... failed) {
+		statement("worker/pause/open-breaker").with("queue", "q")
+			.with("reason", "failures")
+			.with("job_ids", List.of(failed))
+			.run();
 	}
 
 	private Rows lock(String queue) {
@@ -125,7 +157,11 @@ class ProbeStatementsIntegrationTests extends AbstractStatementTests {
 	}
 
 	private void end(Lease probe, boolean succeeded) {
-		statement("worker/pause/end-probe").with("queue", "q").with(probe).with("succeeded", succeeded).run();
+		statement("worker/pause/end-probe").with("queue", "q")
+			.with(probe)
+			.with("succeeded", succeeded)
+			.with("closes", succeeded)
+			.run();
 	}
 
 	private List<Object> breaker() {

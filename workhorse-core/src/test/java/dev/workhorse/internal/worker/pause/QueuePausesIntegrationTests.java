@@ -66,9 +66,9 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 		AtomicInteger recalls = recalls();
 		this.pauses.pause("q", MINUTE, "work", job());
 		assertThat(recalls).hasValue(1);
-		IntStream.range(0, THRESHOLD).forEach((i) -> this.pauses.onFailure("q", "Timeout", Duration.ZERO));
+		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
 		this.pauses.storeOpening("q");
-		this.pauses.endProbe("q", running(), true);
+		this.pauses.probeSucceeded("q", running(), new Phase("work", 0), true);
 		assertThat(recalls).hasValue(3);
 		assertThat(this.told).containsExactly("pause change", "pause change", "pause change");
 	}

@@ -142,11 +142,13 @@ public record WorkhorseProperties(@DefaultValue Schema schema, @DefaultValue Key
 	 * order in which they were accepted
 	 * @param pauseAfterFailures Number of failures in a row on this node after which the
 	 * queue pauses until a probe succeeds, up to 10,000; off by default
+	 * @param strictBreaker Whether the breaker counts a success only if a job of the same
+	 * type has failed after as many waits
 	 */
 	public record Queue(@DefaultValue("10") int concurrency, @Nullable Integer totalConcurrency,
 			@Nullable Integer concurrencyPerKey, @Nullable Integer rateLimit, @DefaultValue("1s") Duration ratePeriod,
 			@Nullable Integer rateLimitPerKey, @DefaultValue("1s") Duration ratePeriodPerKey, boolean ordered,
-			int pauseAfterFailures) {
+			int pauseAfterFailures, boolean strictBreaker) {
 
 	}
 
