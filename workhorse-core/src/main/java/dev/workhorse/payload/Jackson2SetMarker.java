@@ -19,18 +19,14 @@ final class Jackson2SetMarker extends JsonGeneratorDelegate {
 	@Override
 	public void writeStartArray(@Nullable Object value) throws IOException {
 		super.writeStartArray(value);
-		mark(value);
+		if (value instanceof Set) {
+			writeString(PayloadCodec.SET_MARKER);
+		}
 	}
 
 	@Override
 	public void writeStartArray(@Nullable Object value, int size) throws IOException {
 		writeStartArray(value);
-	}
-
-	private void mark(@Nullable Object value) throws IOException {
-		if (value instanceof Set) {
-			writeString(PayloadCodec.SET_MARKER);
-		}
 	}
 
 }

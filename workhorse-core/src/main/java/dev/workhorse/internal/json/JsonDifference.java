@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  */
 public final class JsonDifference {
 
-	static final JsonMapper MAPPER = JsonMapper.builder(CheckedTokens.FACTORY.copy())
+	private static final JsonMapper MAPPER = JsonMapper.builder(CheckedTokens.FACTORY.copy())
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.USE_BIG_INTEGER_FOR_INTS)
 		.build();
 
@@ -48,10 +48,14 @@ public final class JsonDifference {
 	 * the whole text
 	 */
 	public static List<String> between(String left, String right, int most) {
+		JsonDifference difference = new JsonDifference(most);
+		difference.compare(tree(left), tree(right));
+		return List.copyOf(difference.pointers);
+	}
+
+	static JsonNode tree(String json) {
 		try {
-			JsonDifference difference = new JsonDifference(most);
-			difference.compare(MAPPER.readTree(left), MAPPER.readTree(right));
-			return List.copyOf(difference.pointers);
+			return MAPPER.readTree(json);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

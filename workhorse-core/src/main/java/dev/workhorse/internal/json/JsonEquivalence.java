@@ -1,7 +1,5 @@
 package dev.workhorse.internal.json;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -81,15 +79,10 @@ public final class JsonEquivalence {
 	 * stored, so its form must not change.
 	 */
 	public String normalize(@Nullable Object payload, String written) {
-		try {
-			JsonNode json = JsonDifference.MAPPER.readTree((payload != null) ? marked(payload, written) : written);
-			Place root = new Place(false);
-			root.findSets(json);
-			return root.normalize(json);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		JsonNode json = JsonDifference.tree((payload != null) ? marked(payload, written) : written);
+		Place root = new Place(false);
+		root.findSets(json);
+		return root.normalize(json);
 	}
 
 	/**
@@ -111,12 +104,7 @@ public final class JsonEquivalence {
 	}
 
 	private static boolean matches(String marked, String stored) {
-		try {
-			return matches(JsonDifference.MAPPER.readTree(marked), JsonDifference.MAPPER.readTree(stored));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return matches(JsonDifference.tree(marked), JsonDifference.tree(stored));
 	}
 
 	static boolean matches(JsonNode marked, JsonNode stored) {

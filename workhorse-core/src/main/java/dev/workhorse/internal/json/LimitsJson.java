@@ -2,10 +2,8 @@ package dev.workhorse.internal.json;
 
 import java.time.Duration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.operations.QueueLimits;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LimitsJson {
 
-	private static final ObjectMapper mapper = JsonMapper.builder().build();
-
 	private LimitsJson() {
 	}
 
 	public static ObjectNode write(QueueLimits limits) {
-		ObjectNode json = mapper.createObjectNode()
+		ObjectNode json = JsonNodeFactory.instance.objectNode()
 			.put("concurrency", limits.concurrency())
 			.put("totalConcurrency", limits.totalConcurrency())
 			.put("concurrencyPerKey", limits.concurrencyPerKey());
@@ -58,12 +54,7 @@ public final class LimitsJson {
 	}
 
 	public static JsonNode parse(@Nullable String json) {
-		try {
-			return (json != null) ? mapper.readTree(json) : mapper.missingNode();
-		}
-		catch (JsonProcessingException ex) {
-			throw new IllegalStateException("Could not parse stored JSON", ex);
-		}
+		return (json != null) ? JsonText.read(json) : JsonNodeFactory.instance.missingNode();
 	}
 
 }

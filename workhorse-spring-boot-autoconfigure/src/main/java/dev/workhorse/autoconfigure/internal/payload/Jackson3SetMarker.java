@@ -19,19 +19,15 @@ final class Jackson3SetMarker extends JsonGeneratorDelegate {
 	@Override
 	public JsonGenerator writeStartArray(@Nullable Object value) {
 		super.writeStartArray(value);
-		mark(value);
+		if (value instanceof Set) {
+			writeString(PayloadCodec.SET_MARKER);
+		}
 		return this;
 	}
 
 	@Override
 	public JsonGenerator writeStartArray(@Nullable Object value, int size) {
 		return writeStartArray(value);
-	}
-
-	private void mark(@Nullable Object value) {
-		if (value instanceof Set) {
-			writeString(PayloadCodec.SET_MARKER);
-		}
 	}
 
 }
