@@ -99,6 +99,102 @@ cross join lateral (
 end
 $$;
 
+create or replace function ${schema}.decide_waiter(of_waiter uuid, overdue boolean, moment timestamptz) returns text
+language plpgsql
+as $$
+declare
+  own_key text;
+  cause record;
+  prerequisites uuid[];
+  joined_at timestamptz := moment;
+begin
+  select concurrency_key into own_key from ${schema}.job where id = of_waiter for no key update skip locked;
+  if found then
+    perform from ${schema}.job_run where job_id = of_waiter for update skip locked;
+  end if;
+  if not found then
+    return 'locked';
+  end if;
+  if overdue then
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'deadline-passed', 'message', 'The deadline passed while the job waited for its prerequisites'
+    ), moment);
+    return 'failed';
+  end if;
+  select ${schema}.stand_in(job_id) as job_id, ended, ${schema}.link_verdict(kind, ended) as verdict into cause
+  from ${schema}.job_link
+  where waiter_id = of_waiter and ended is not null and ${schema}.link_verdict(kind, ended) is not null
+  order by ${schema}.link_verdict(kind, ended) desc, place
+  limit 1;
+  if cause.verdict = 'cancelled' then
+    perform ${schema}.end_waiter(of_waiter, 'cancelled', jsonb_build_object(
+      'by', 'workhorse', 'reason', format('Prerequisite %s was cancelled', cause.job_id)
+    ), moment);
+    return 'cancelled';
+  elsif found then
+    prerequisites := array(
+      select locked.id
+      from ${schema}.job_link
+      cross join lateral ${schema}.link_target(job_link.job_id) as target
+      cross join lateral (
+        select job.id
+        from ${schema}.job
+        where job.id = target.id
+          and job.xmin <> cast(pg_current_xact_id() as xid)
+        for no key update skip locked
+      ) as locked
+      where waiter_id = of_waiter and ended is not null and kind = 'after' and target.state = 'failed'
+    );
+    update ${schema}.job set retry_fence = retry_fence where id = any (prerequisites);
+    perform ${schema}.end_waiter(of_waiter, 'failed', jsonb_build_object(
+      'type', 'prerequisite-failed', 'message', coalesce(
+        (
+          select error ->> 'message'
+          from ${schema}.job_outcome
+          where job_id = cause.job_id and error_type = 'prerequisite-failed'
+        ),
+        format(case cause.ended
+          when 'failed' then 'Prerequisite %s failed; retry it to retry this job too. '
+            || 'If another job has taken over, retry its direct dependents'
+          else 'Prerequisite %s was removed; enqueue it and its dependents again'
+        end, cause.job_id)
+      )
+    ), moment);
+    return 'failed';
+  end if;
+  if own_key is not null then
+    select greatest(job.created_at, (
+      select max(coalesce(
+        (select finished_at from ${schema}.job_outcome where job_id = target.id),
+        case when target.state in ('scheduled', 'ready', 'running', 'waiting') then ${schema}.clock() end
+      ))
+      from ${schema}.job_link
+      cross join lateral ${schema}.link_target(job_link.job_id) as target
+      where job_link.waiter_id = of_waiter
+    ))
+    into joined_at
+    from ${schema}.job
+    where job.id = of_waiter;
+  end if;
+  with releasing as (
+    select moment as at, own_key as concurrency_key
+  )
+update ${schema}.job_run
+set state = case when job_run.run_at > releasing.at then 'scheduled' else 'ready' end,
+    after_id = null,
+    concurrency_key = releasing.concurrency_key
+,
+      run_at = greatest(job_run.run_at, joined_at),
+      placed_at = joined_at
+  from releasing
+  where job_run.job_id = of_waiter;
+  if own_key is not null then
+    update ${schema}.job set due_at = greatest(${schema}.first_due_at(job), joined_at) where id = of_waiter;
+  end if;
+  return 'released';
+end
+$$;
+
 create or replace function ${schema}.reread_failed_links(of_waiter uuid) returns uuid
 language plpgsql
 as $$

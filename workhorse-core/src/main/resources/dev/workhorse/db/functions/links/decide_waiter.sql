@@ -74,7 +74,11 @@ begin
 
   if own_key is not null then
     select greatest(job.created_at, (
-      select max((select finished_at from workhorse.job_outcome where job_id = target.id))
+      select max(coalesce(
+        (select finished_at from workhorse.job_outcome where job_id = target.id),
+        -- Retried since the links were read. Without a time, this waiter would overtake those released just before.
+        case when target.state in ('scheduled', 'ready', 'running', 'waiting') then workhorse.clock() end
+      ))
       from workhorse.job_link
       cross join lateral workhorse.link_target(job_link.job_id) as target
       where job_link.waiter_id = of_waiter
