@@ -292,7 +292,7 @@
 							<configuration>
 								<compilerArgs combine.children="append">
 									<arg>-Xdoclint:${api.doclint}</arg>
-									<arg>-Xdoclint/package:-dev.workhorse.internal.*,-dev.workhorse.autoconfigure.internal.*</arg>
+									<arg>-Xdoclint/package:-dev.workhorse.internal.*,-dev.workhorse.payload.internal,-dev.workhorse.autoconfigure.internal.*</arg>
 								</compilerArgs>
 							</configuration>
 						</execution>
