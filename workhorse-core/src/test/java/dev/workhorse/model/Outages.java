@@ -89,9 +89,8 @@ final class Outages {
 		String queue = claim.options.queue();
 		if (this.open.contains(queue) && !claim.handler.isRunning()) {
 			boolean closed = this.world.store.nextProbe(queue) == null;
-			// No program stores a value after a wait, so such a call is its job's first.
-			boolean didWork = claim.result == Claim.Result.SUCCEEDED || (claim.result == Claim.Result.SUSPENDED
-					&& claim.storedValue && !this.world.store.failedOnlyAfterWaits(queue, claim.job.id));
+			boolean didWork = claim.result == Claim.Result.SUCCEEDED
+					|| (claim.result == Claim.Result.SUSPENDED && claim.storedValue);
 			boolean succeeded = claim.probe && didWork && claim.job.failureOf == null;
 			// a transactional handler that has lost its lease cannot succeed
 			boolean certain = claim.hasLease() || claim.job.program != Program.TRANSACTIONAL;

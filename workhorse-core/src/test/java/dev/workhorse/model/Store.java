@@ -142,18 +142,6 @@ final class Store implements AutoCloseable {
 				Long.class, queue);
 	}
 
-	/** Whether a breaker knows of other failed jobs, and all have a wait or a child. */
-	boolean failedOnlyAfterWaits(String queue, UUID probe) {
-		return Boolean.TRUE.equals(this.jdbc.queryForObject("""
-				select bool_and(
-				  id in (select job_id from workhorse.job_wait)
-				    or id in (select job_id from workhorse.checkpoint where child_id is not null)
-				)
-				from workhorse.queue_control
-				join workhorse.job on id = any (probed)
-				where queue_control.queue = ? and id <> ?""", Boolean.class, queue, probe));
-	}
-
 	void setClock(long time) {
 		this.jdbc.queryForObject(SET_CLOCK, Long.class, time);
 	}

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,7 +71,8 @@ class WhatFailedIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void workflowsThatCallTheProviderAfterASleepSurviveAnOutage(Setup setup) {
+	void workflowsThatCallTheProviderAfterASleepSurviveAnOutageUnderAStrictBreaker(Setup setup) {
+		this.strict = true;
 		this.setup = setup;
 		handle((payload, job) -> {
 			job.checkpoint("prepare", Integer.class, () -> payload);
@@ -84,7 +86,8 @@ class WhatFailedIntegrationTests {
 	}
 
 	@Test
-	void workflowsThatCallTheProviderAfterAChildSurviveAnOutage() {
+	void workflowsThatCallTheProviderAfterAChildSurviveAnOutageUnderAStrictBreaker() {
+		this.strict = true;
 		handle((payload, job) -> {
 			job.checkpoint("prepare", Integer.class, () -> payload);
 			job.invokeChild("child", "good", payload, ChildOptions.defaults().queue("other"));
@@ -98,8 +101,9 @@ class WhatFailedIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 1 })
-	void workflowWhoseFailingStepSucceedsAgainClosesTheBreaker(int earlierSleeps) {
+	@CsvSource({ "0, false", "1, false", "0, true", "1, true" })
+	void workflowWhoseFailingStepSucceedsAgainClosesTheBreaker(int earlierSleeps, boolean strict) {
+		this.strict = strict;
 		handle((payload, job) -> {
 			job.checkpoint("prepare", Integer.class, () -> payload);
 			IntStream.range(0, earlierSleeps).forEach((i) -> job.sleep("nap", NAP));
@@ -162,8 +166,23 @@ class WhatFailedIntegrationTests {
 		assertThat(ended("good", "succeeded")).isOne();
 	}
 
+	// Until the good workflows wake, this looks just like an outage after a sleep.
 	@Test
-	void workflowsOfAGoodTenantBeginWhileOthersFailAfterTheirSleep() {
+	void newWorkflowsKeepTheQueueRunningByDefaultWhileOthersFailAfterTheirSleep() {
+		handle((payload, job) -> {
+			job.checkpoint("prepare", Integer.class, () -> payload);
+			job.sleep("nap", (payload == 0) ? NAP : DAY);
+			return callProvider();
+		});
+		pass(20, () -> enqueue("work", 5, 1));
+		assertThat(database.count("checkpoint")).isEqualTo(100);
+		assertThat(database.jobs().pauses()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void workflowsOfAGoodTenantBeginWhileOthersFailAfterTheirSleep(boolean strict) {
+		this.strict = strict;
 		handle((payload, job) -> {
 			job.checkpoint("prepare", Integer.class, () -> payload);
 			job.sleep("nap", (payload < 0) ? DAY : NAP);

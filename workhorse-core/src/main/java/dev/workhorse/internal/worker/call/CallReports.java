@@ -45,9 +45,8 @@ final class CallReports {
 		// provider is down. A strict breaker tells the two apart by their types.
 		boolean succeeded = anySucceeded(attempts, results)
 				&& (first.definition().failedType() == null || breaker.isStrict());
-		boolean finished = first.suspension() == null;
 		if (succeeded) {
-			breaker.onSuccess(phase(first), finished);
+			breaker.onSuccess(phase(first));
 		}
 		else if (attempts.stream().noneMatch((attempt) -> attempt.stage().hasTimedOut())) {
 			// a timeout has counted already
@@ -56,7 +55,7 @@ final class CallReports {
 		try {
 			pauseIfRequested(attempts);
 			if (first.isProbe() && succeeded) {
-				this.pauses.probeSucceeded(first.queue(), first.lease(), phase(first), finished);
+				this.pauses.probeSucceeded(first.queue(), first.lease(), phase(first));
 			}
 			else if (first.isProbe() && showedNothing(first, results)) {
 				this.pauses.probeShowedNothing(first.queue(), first.lease());

@@ -77,20 +77,14 @@ public final class Breaker {
 	}
 
 	/**
-	 * Whether a successful call shows that the failures are over. One that waits before
-	 * it gets as far as any failed job does not.
-	 * @param finished whether it finished its job, as opposed to waiting
+	 * Whether a successful call shows that the failures are over.
 	 */
-	boolean showsRecovery(Phase call, boolean finished, Collection<Phase> failed) {
-		if (failed.isEmpty()) {
-			return true;
-		}
-		return (this.strict) ? failed.contains(call)
-				: finished || failed.stream().anyMatch((failure) -> failure.waits() <= call.waits());
+	boolean showsRecovery(Phase call, Collection<Phase> failed) {
+		return !this.strict || failed.isEmpty() || failed.contains(call);
 	}
 
-	public void onSuccess(Phase call, boolean finished) {
-		if (this.failures.get() > 0 && showsRecovery(call, finished, this.failed.keySet())) {
+	public void onSuccess(Phase call) {
+		if (this.failures.get() > 0 && showsRecovery(call, this.failed.keySet())) {
 			forgetFailures();
 		}
 		if (this.recovering) {

@@ -108,10 +108,10 @@ public final class QueuePauses {
 	/**
 	 * Store the success of a probe, which closes the breaker if it shows a recovery.
 	 */
-	public void probeSucceeded(String queue, Lease probe, Phase call, boolean finished) {
+	public void probeSucceeded(String queue, Lease probe, Phase call) {
 		List<Phase> failed = this.jdbc.query(FIND_FAILED_PHASES, probe.values().addValue("queue", queue),
 				(row, index) -> new Phase(row.getString("type"), row.getInt("waits")));
-		endProbe(queue, probe, true, breaker(queue).showsRecovery(call, finished, failed));
+		endProbe(queue, probe, true, breaker(queue).showsRecovery(call, failed));
 	}
 
 	public void probeShowedNothing(String queue, Lease probe) {

@@ -45,38 +45,28 @@ class BreakerTests {
 	@Test
 	void successEndsTheRow() {
 		fail(1);
-		this.breaker.onSuccess(MAIL, true);
+		this.breaker.onSuccess(MAIL);
 		fail(1);
 		assertThat(openings()).isEmpty();
 	}
 
 	@ParameterizedTest
-	@CsvSource(textBlock = """
-			# type, waits, finished, by default, if strict
-			mail,   0,     false,    false,      false
-			mail,   1,     false,    true,       true
-			mail,   2,     false,    true,       false
-			mail,   0,     true,     true,       false
-			mail,   1,     true,     true,       true
-			other,  0,     false,    false,      false
-			other,  1,     false,    true,       false
-			other,  0,     true,     true,       false
-			""")
-	void successShowsARecovery(String type, int waits, boolean finished, boolean byDefault, boolean ifStrict) {
+	@CsvSource({ "mail, 0, false", "mail, 1, true", "mail, 2, false", "other, 1, false" })
+	void successShowsARecovery(String type, int waits, boolean ifStrict) {
 		Phase call = new Phase(type, waits);
 		List<Phase> failed = List.of(MAIL, new Phase("mail", 5));
 		Breaker strict = new Breaker(2, true);
-		assertThat(this.breaker.showsRecovery(call, finished, failed)).isEqualTo(byDefault);
-		assertThat(strict.showsRecovery(call, finished, failed)).isEqualTo(ifStrict);
-		assertThat(strict.showsRecovery(call, finished, List.of())).isTrue();
+		assertThat(this.breaker.showsRecovery(call, failed)).isTrue();
+		assertThat(strict.showsRecovery(call, failed)).isEqualTo(ifStrict);
+		assertThat(strict.showsRecovery(call, List.of())).isTrue();
 	}
 
 	@Test
 	void openingNamesOnlyTheJobsOfItsRowEvenIfASuccessFollows() {
 		this.breaker.onFailure(new Phase("other", 0), UUID.randomUUID(), "Timeout", Duration.ZERO);
-		this.breaker.onSuccess(MAIL, true);
+		this.breaker.onSuccess(MAIL);
 		fail(2);
-		this.breaker.onSuccess(MAIL, true);
+		this.breaker.onSuccess(MAIL);
 		List<UUID> jobs = new ArrayList<>();
 		this.breaker.storeOpening((opening) -> jobs.addAll(opening.failedJobs()));
 		assertThat(jobs).containsExactly(JOB);
@@ -149,7 +139,7 @@ class BreakerTests {
 			List<Integer> slots = new ArrayList<>();
 			openAndClose(recovering);
 			slots.add(recovering.slots(10));
-			recovering.onSuccess(MAIL, true);
+			recovering.onSuccess(MAIL);
 			slots.add(recovering.slots(10));
 			NodeClock.advance(Breaker.STEP.multipliedBy(2));
 			slots.add(recovering.slots(10));

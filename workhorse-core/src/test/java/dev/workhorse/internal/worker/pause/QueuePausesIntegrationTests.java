@@ -68,7 +68,7 @@ class QueuePausesIntegrationTests extends AbstractPartsTests {
 		assertThat(recalls).hasValue(1);
 		IntStream.range(0, THRESHOLD).forEach((i) -> countFailure());
 		this.pauses.storeOpening("q");
-		this.pauses.probeSucceeded("q", running(), new Phase("work", 0), true);
+		this.pauses.probeSucceeded("q", running(), new Phase("work", 0));
 		assertThat(recalls).hasValue(3);
 		assertThat(this.told).containsExactly("pause change", "pause change", "pause change");
 	}
