@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -25,7 +26,7 @@ final class JsonShape {
 		.build();
 
 	/** Paths are hashed, because together they can be far longer than the JSON. */
-	private final Map<Long, Integer> counts = new HashMap<>();
+	private final Map<Place, Integer> counts = new HashMap<>();
 
 	private final Set<String> names = new HashSet<>();
 
@@ -68,7 +69,7 @@ final class JsonShape {
 	}
 
 	private void count(long path, String kind) {
-		this.counts.merge(extend(path, kind), 1, Integer::sum);
+		this.counts.merge(new Place(path, kind), 1, Integer::sum);
 	}
 
 	private static long extend(long path, String name) {
@@ -91,6 +92,20 @@ final class JsonShape {
 			.stream()
 			.mapToInt((place) -> Math.max(0, place.getValue() - other.counts.getOrDefault(place.getKey(), 0)))
 			.sum();
+	}
+
+	/**
+	 * Return whether other JSON has one of the values as another kind, such as a number
+	 * as text.
+	 */
+	boolean changesKindIn(JsonShape other) {
+		Set<Long> paths = other.counts.keySet().stream().map(Place::path).collect(Collectors.toSet());
+		return this.counts.keySet()
+			.stream()
+			.anyMatch((place) -> paths.contains(place.path()) && !other.counts.containsKey(place));
+	}
+
+	private record Place(long path, String kind) {
 	}
 
 }

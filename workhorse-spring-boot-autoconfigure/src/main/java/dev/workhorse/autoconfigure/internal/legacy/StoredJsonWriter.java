@@ -24,7 +24,8 @@ import org.springframework.context.SmartLifecycle;
  * Chooses the mapper that writes if an application prefers Jackson 2 and has not set
  * {@code workhorse.payload.mapper}. Earlier releases wrote with Jackson 3 there, and with
  * Jackson 2 on Spring Boot 3.5. Their nodes, event filters and handlers of maps
- * understand only one form, so the property names in the stored jobs decide.
+ * understand only one form, so the stored jobs decide. If the mappers name properties
+ * differently, only names count, since a caller can put any value into a map.
  */
 public final class StoredJsonWriter implements SmartLifecycle {
 
@@ -58,15 +59,16 @@ public final class StoredJsonWriter implements SmartLifecycle {
 
 	private void choose(TwoMappersCodec codec) {
 		Map<String, Type> payloads = this.payloadTypes.get();
-		Evidence stored = examineLatestJobs(codec, payloads);
+		boolean namesDiffer = codec.disagreeOn(NamingSample.class)
+				|| payloads.values().stream().anyMatch(codec::disagreeOn);
+		Evidence stored = examineLatestJobs(codec, payloads, namesDiffer);
 		if (stored.writer() == Mapper.JACKSON2) {
 			codec.writeWith(Mapper.JACKSON2);
 			logger.warn("Writing JSON with Jackson 2, because it wrote the latest jobs. Set "
 					+ "workhorse.payload.mapper=jackson2, or a node that starts without such jobs will use Jackson 3");
 		}
 		else {
-			boolean matters = stored.doubtful() || payloads.isEmpty()
-					|| (stored.writer() == null && payloads.values().stream().anyMatch(codec::disagreeOn));
+			boolean matters = stored.writer() == null && (namesDiffer || stored.doubtful());
 			logger.atLevel((matters) ? Level.WARN : Level.INFO)
 				.log("Writing JSON with Jackson 3, although your application prefers Jackson 2. In a new application, "
 						+ "or beside nodes on Spring Boot 3.5, set workhorse.payload.mapper=jackson2. "
@@ -77,7 +79,7 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	/**
 	 * Examine the latest job of each type, until one shows its mapper.
 	 */
-	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads) {
+	private Evidence examineLatestJobs(TwoMappersCodec codec, Map<String, Type> payloads, boolean namesDiffer) {
 		Set<String> examined = new HashSet<>();
 		boolean doubtful = false;
 		try {
@@ -89,11 +91,10 @@ public final class StoredJsonWriter implements SmartLifecycle {
 				}
 				else if (examined.add(job.type())) {
 					String json = store.find(job.id()).map(JobDetails::payload).orElse("null");
-					Mapper writer = codec.writerOf(json, type);
+					Mapper writer = codec.writerOf(json, type, namesDiffer);
 					if (writer != null) {
 						return new Evidence(writer, doubtful);
 					}
-					doubtful |= codec.needsJackson2(json, type);
 				}
 			}
 		}
@@ -123,11 +124,18 @@ public final class StoredJsonWriter implements SmartLifecycle {
 	/**
 	 * What the latest jobs show.
 	 *
-	 * @param writer the mapper whose names they have
-	 * @param doubtful whether other nodes may write with Jackson 2, because a job has its
-	 * values, or a type that this node does not handle
+	 * @param writer the mapper that wrote them
+	 * @param doubtful whether one has a type that only other nodes can judge
 	 */
 	private record Evidence(@Nullable Mapper writer, boolean doubtful) {
+	}
+
+	/**
+	 * Shows the naming strategy of a mapper, whichever handlers this node has.
+	 *
+	 * @param twoWords a name that the strategies spell differently
+	 */
+	record NamingSample(String twoWords) {
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
@@ -19,8 +20,9 @@ import org.slf4j.event.Level;
 
 /**
  * The codec of an application that has both Jacksons. One of them writes. It also reads,
- * unless it fails or the other knows more of the stored names. If the application has not
- * chosen one, the mapper that writes back more of the stored values wins a tie.
+ * unless it fails or the other knows more of the stored names. The mapper that writes
+ * back more of the stored values wins a tie, but a chosen one loses only if it writes
+ * another kind of value.
  */
 public final class TwoMappersCodec implements PayloadCodec {
 
@@ -100,20 +102,16 @@ public final class TwoMappersCodec implements PayloadCodec {
 	}
 
 	/**
-	 * Return the mapper that knows more of the stored names, or else {@code null}. Values
-	 * prove nothing, since a caller can put any into a map.
+	 * Return the mapper that wrote stored JSON, or {@code null} if both fit equally well.
 	 */
-	@Nullable Mapper writerOf(String json, Type type) {
-		int two = this.jackson2.read(json, type).unknownNames();
-		int three = this.jackson3.read(json, type).unknownNames();
-		if (isFewer(two, three)) {
+	@Nullable Mapper writerOf(String json, Type type, boolean byNamesOnly) {
+		BiPredicate<Reading, Reading> beats = (byNamesOnly) ? Reading::knowsMoreNames : this::isBetter;
+		Reading two = this.jackson2.read(json, type);
+		Reading three = this.jackson3.read(json, type);
+		if (beats.test(two, three)) {
 			return Mapper.JACKSON2;
 		}
-		return (isFewer(three, two)) ? Mapper.JACKSON3 : null;
-	}
-
-	boolean needsJackson2(String json, Type type) {
-		return isBetter(this.jackson2.read(json, type), this.jackson3.read(json, type));
+		return (beats.test(three, two)) ? Mapper.JACKSON3 : null;
 	}
 
 	/**
@@ -145,8 +143,8 @@ public final class TwoMappersCodec implements PayloadCodec {
 		if (own.failure() != null || other.failure() != null) {
 			return other.missingValues() == 0;
 		}
-		if (this.chosen || other.unknownNames() != own.unknownNames()) {
-			return isFewer(other.unknownNames(), own.unknownNames());
+		if ((this.chosen && !own.changesKind()) || other.unknownNames() != own.unknownNames()) {
+			return other.knowsMoreNames(own);
 		}
 		return isFewer(other.missingValues(), own.missingValues());
 	}
@@ -167,7 +165,7 @@ public final class TwoMappersCodec implements PayloadCodec {
 				value = reader.apply(this.codec);
 			}
 			catch (RuntimeException ex) {
-				return new Reading(null, ex, this.names.othersIn(json, type).size(), Reading.UNCOUNTED);
+				return new Reading(null, ex, this.names.othersIn(json, type).size(), Reading.UNCOUNTED, false);
 			}
 			try {
 				JsonShape written = new JsonShape(this.codec.write(value));
@@ -178,11 +176,12 @@ public final class TwoMappersCodec implements PayloadCodec {
 					// a mapper may omit a name that it knows, as with NON_NULL
 					unknown.retainAll(this.names.othersIn(json, type));
 				}
-				return new Reading(value, null, unknown.size(), stored.missingFrom(written));
+				return new Reading(value, null, unknown.size(), stored.missingFrom(written),
+						stored.changesKindIn(written));
 			}
 			catch (RuntimeException ex) {
 				// a handler's type need not be writable
-				return new Reading(value, null, Reading.UNCOUNTED, Reading.UNCOUNTED);
+				return new Reading(value, null, Reading.UNCOUNTED, Reading.UNCOUNTED, false);
 			}
 		}
 
@@ -195,11 +194,16 @@ public final class TwoMappersCodec implements PayloadCodec {
 	 * @param failure why it has read nothing
 	 * @param unknownNames how many stored names it neither declares nor writes back
 	 * @param missingValues how many stored values it does not write back
+	 * @param changesKind whether it writes one back as another kind
 	 */
 	private record Reading(@Nullable Object value, @Nullable RuntimeException failure, int unknownNames,
-			int missingValues) {
+			int missingValues, boolean changesKind) {
 
 		static final int UNCOUNTED = -1;
+
+		boolean knowsMoreNames(Reading other) {
+			return isFewer(this.unknownNames, other.unknownNames);
+		}
 
 		@Nullable Object get() {
 			if (this.failure != null) {

@@ -61,9 +61,10 @@ class ChosenMapperTests {
 	}
 
 	@Test
-	void chosenMapperReadsValuesAndKeysThatLookLikeTheOthers() {
+	void chosenMapperReadsKeysThatLookLikeTheOthers() {
 		PayloadCodec codec = codec(CHOSEN);
-		String json = codec.write(Map.of("amount", AMOUNT, "month", 3, "titles", Map.of("Days", "x"), "removed", 1));
+		String json = codec
+			.write(Map.of("amount", AMOUNT, "month", "MARCH", "titles", Map.of("Days", "x"), "removed", 1));
 		assertThat(codec.read(json, Rent.class)).isEqualTo(new Rent(AMOUNT, Month.MARCH, Map.of(ChronoUnit.DAYS, "x")));
 	}
 
@@ -75,6 +76,15 @@ class ChosenMapperTests {
 		assertThat(codec.read(three.write(ledger), Ledger.class)).isEqualTo(ledger);
 		Refund refund = new Refund(AMOUNT, "late");
 		assertThat(codec.read(three.write(refund), Booking.class)).isEqualTo(refund);
+	}
+
+	@Test
+	void otherMapperReadsAKindOfValueThatOnlyItWrites() {
+		PayloadCodec codec = codec("workhorse.payload.mapper=jackson3",
+				"spring.jackson2.serialization.write-dates-as-timestamps=true",
+				"spring.jackson2.deserialization.read-date-timestamps-as-nanoseconds=false");
+		assertThat(codec.read("{\"amount\":1250,\"at\":1767225600000,\"removed\":1}", Receipt.class))
+			.isEqualTo(new Receipt(AMOUNT, Instant.parse("2026-01-01T00:00:00Z")));
 	}
 
 	@Test
@@ -144,6 +154,9 @@ class ChosenMapperTests {
 			return new Ledger(List.of(payment), Map.of("ada", payment), Optional.of(payment));
 		}
 
+	}
+
+	record Receipt(BigDecimal amount, Instant at) {
 	}
 
 	record Rent(BigDecimal amount, Month month, Map<ChronoUnit, String> titles) {

@@ -44,6 +44,8 @@ class PreferredMapperIntegrationTests {
 
 	private static final Ship ORDER = new Ship(7, "Main Street 1", Date.from(Instant.EPOCH));
 
+	private static final String SAME_NAMES = "spring.jackson2.property-naming-strategy=LOWER_CAMEL_CASE";
+
 	@AutoClose
 	private final TestDatabase database = TestJobStore.migratedDatabase();
 
@@ -82,9 +84,25 @@ class PreferredMapperIntegrationTests {
 	}
 
 	@Test
+	void valuesChooseTheWriterIfTheMappersAgreeOnNames() {
+		only(2).withPropertyValues(SAME_NAMES).run((context) -> context.getBean(Queue.class).enqueue(ORDER));
+		upgraded().withPropertyValues(SAME_NAMES)
+			.run((context) -> assertThat(context.getBean(PayloadCodec.class).write(ORDER)).contains("01.01.1970"));
+	}
+
+	@Test
+	void nodeWithoutAnyHandlerDoesNotWarnIfTheMappersAgree(CapturedOutput output) {
+		application(BootMappers.JACKSON2, BootMappers.JACKSON3)
+			.withPropertyValues("spring.http.converters.preferred-json-mapper=jackson2", SAME_NAMES)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(warnings(output)).isEmpty();
+	}
+
+	@Test
 	void valueThatLooksLikeJackson2CausesAWarning(CapturedOutput output) {
 		only(2).run((context) -> context.getBean(Queue.class).enqueue("report", new Report(Month.MARCH)));
-		withoutShipping().run((context) -> assertThat(context).hasNotFailed());
+		withoutShipping()
+			.run((context) -> assertThat(context.getBean(PayloadCodec.class).write(ORDER)).contains("orderId"));
 		assertThat(warnings(output)).singleElement().asString().contains("workhorse.payload.mapper=jackson2");
 	}
 
@@ -114,8 +132,7 @@ class PreferredMapperIntegrationTests {
 
 	@Test
 	void mappersThatAgreeCauseNoWarning(CapturedOutput output) {
-		upgraded().withPropertyValues("spring.jackson2.property-naming-strategy=LOWER_CAMEL_CASE")
-			.run((context) -> assertThat(context).hasNotFailed());
+		upgraded().withPropertyValues(SAME_NAMES).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(warnings(output)).isEmpty();
 	}
 
