@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -108,15 +109,17 @@ class UnstoredEffectsIntegrationTests {
 	void handlerThatCatchesEverythingCommitsNothingWhenItMustGiveWay(Form form) {
 		JdbcTemplate jdbc = new JdbcTemplate(this.pool);
 		jdbc.execute("create table if not exists booking (job_id uuid)");
+		List<Boolean> sameExits = new CopyOnWriteArrayList<>();
 		this.trouble = (job) -> jdbc.execute(LOCK_RUN.formatted(job.jobId()));
 		UUID id = enqueue(1);
 		start(define(form, this.pool, (job) -> {
 			jdbc.update("insert into booking values (?)", job.jobId());
-			catchThrowable(() -> fulfil(job));
-			catchThrowable(() -> fulfil(job));
+			Throwable exit = catchThrowable(() -> fulfil(job));
+			sameExits.add(Objects.equals(exit, catchThrowable(() -> fulfil(job))));
 		}));
 		assertFulfilledOnce(id);
 		assertThat(jdbc.queryForList("select from booking where job_id = ?", id)).hasSize(1);
+		assertThat(sameExits).containsExactly(true, true);
 	}
 
 	@Test
