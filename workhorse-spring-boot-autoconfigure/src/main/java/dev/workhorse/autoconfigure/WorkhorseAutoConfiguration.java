@@ -142,7 +142,7 @@ public final class WorkhorseAutoConfiguration {
 	}
 
 	// a child context does not stop what its parent has started
-	@Bean(WorkerDependencies.WORKER)
+	@Bean
 	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
 	@DependsOnDatabaseInitialization
 	WorkhorseLifecycle workhorseLifecycle(Workhorse workhorse, ObjectProvider<JobStoreDataSource> dataSource,
@@ -153,12 +153,6 @@ public final class WorkhorseAutoConfiguration {
 		}
 		JobStoreDataSource known = dataSource.getIfAvailable();
 		return new WorkhorseLifecycle(workhorse, (known != null) ? known.get() : null, grace);
-	}
-
-	@Bean
-	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
-	WorkerDependencies workhorseWorkerDependencies(ConfigurableListableBeanFactory beanFactory) {
-		return new WorkerDependencies(beanFactory);
 	}
 
 	@Bean

@@ -15,8 +15,9 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts to run jobs last and stops first: handlers may use everything else in the
- * application, from the web server to the connection pools, until they have ended.
+ * Runs jobs in the default phase, which is the highest, so handlers can use the web
+ * server and the connection pools until they have ended. The application's beans in that
+ * phase stop earlier, and may await jobs or tell handlers to finish.
  * {@link CallersLifecycle} stops the rest.
  */
 final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {

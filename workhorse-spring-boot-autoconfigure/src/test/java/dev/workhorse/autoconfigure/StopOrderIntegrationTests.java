@@ -2,29 +2,26 @@ package dev.workhorse.autoconfigure;
 
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The order of the worker and of the application's lifecycle beans in the default phase.
+ * The order of the worker and of the application's lifecycle beans.
  */
 class StopOrderIntegrationTests {
 
@@ -32,39 +29,49 @@ class StopOrderIntegrationTests {
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
 	private final ApplicationContextRunner application = TestJobStore.application(database)
-		.withBean(Client.class)
-		.withBean(Mailer.class);
+		.withBean(Mailer.class)
+		.withBean(Handler.class);
 
 	@Test
-	void clientOfAHandlerOutlastsItsJobWhenTheContextStops() {
-		assertRunningJobSucceeds(this.application.withBean(Handler.class), ConfigurableApplicationContext::stop);
+	void clientInALowerPhaseOutlastsARunningJob() {
+		assertRunningJobSucceeds(this.application.withBean(Client.class, () -> new Client() {
+			@Override
+			public int getPhase() {
+				return 0;
+			}
+		}));
 	}
 
 	@Test
-	void clientOfALazyHandlerOutlastsItsJobWhenTheContextCloses() {
-		assertRunningJobSucceeds(
-				this.application.withBean(Handler.class)
-					.withInitializer((context) -> context
-						.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor())),
-				ConfigurableApplicationContext::close);
+	void listenerStopsTheWorkerBeforeAClientInTheDefaultPhase() {
+		assertRunningJobSucceeds(this.application.withBean(Client.class).withBean(WorkerFirst.class));
 	}
 
 	@Test
-	void clientOfACustomizerOutlastsItsJob() {
-		assertRunningJobSucceeds(this.application.withBean(Customizer.class), ConfigurableApplicationContext::close);
-	}
-
-	@Test
-	void callerThatNoHandlerUsesCanAwaitAJobWhileItStops() {
-		this.application.withBean(Handler.class).withBean(Caller.class).run((context) -> {
+	void handlerBeanCanAwaitAJobWhileItStops() {
+		this.application.withBean(Client.class).withBean(Caller.class).run((context) -> {
 			Caller caller = context.getBean(Caller.class);
 			context.close();
 			assertThat(caller.result).isEqualTo("flushed");
 		});
 	}
 
-	private static void assertRunningJobSucceeds(ApplicationContextRunner application,
-			Consumer<ConfigurableApplicationContext> stop) {
+	@Test
+	void beanCanTellAHandlerToFinish() {
+		this.application.withBean(Client.class).run((context) -> {
+			Mailer mailer = context.getBean(Mailer.class);
+			UUID id = context.getBean(Workhorse.class).queue().enqueue("poll", null);
+			Polling.await("the handler").until(() -> mailer.begun);
+			context.close();
+			assertThat(stateOf(id)).isEqualTo(JobState.SUCCEEDED);
+		});
+	}
+
+	private static JobState stateOf(UUID id) {
+		return Workhorse.builder(database.dataSource()).build().jobs().find(id).orElseThrow().state();
+	}
+
+	private static void assertRunningJobSucceeds(ApplicationContextRunner application) {
 		application.run((context) -> {
 			Workhorse workhorse = context.getBean(Workhorse.class);
 			Mailer mailer = context.getBean(Mailer.class);
@@ -74,10 +81,9 @@ class StopOrderIntegrationTests {
 			UUID id = workhorse.queue().enqueue("mail", "ann", EnqueueOptions.defaults().maxAttempts(1));
 			Polling.await("the handler").until(() -> mailer.begun);
 
-			stop.accept(context);
+			context.close();
 
-			assertThat(Workhorse.builder(database.dataSource()).build().jobs().find(id).orElseThrow().state())
-				.isEqualTo(JobState.SUCCEEDED);
+			assertThat(stateOf(id)).isEqualTo(JobState.SUCCEEDED);
 			assertThat(mailer.client.isRunning()).isFalse();
 		});
 	}
@@ -117,6 +123,11 @@ class StopOrderIntegrationTests {
 			this.workhorse = workhorse;
 		}
 
+		@JobHandler("flush")
+		String flush() {
+			return "flushed";
+		}
+
 		@Override
 		public void stop() {
 			UUID id = this.workhorse.queue().enqueue("flush", null);
@@ -154,18 +165,19 @@ class StopOrderIntegrationTests {
 			return this.mailer.send();
 		}
 
-		@JobHandler("flush")
-		String flush() {
-			return "flushed";
+		@JobHandler("poll")
+		void poll() {
+			this.mailer.begun = true;
+			Polling.await("the stop of the client").until(() -> !this.mailer.client.isRunning());
 		}
 
 	}
 
-	record Customizer(Mailer mailer) implements WorkhorseCustomizer {
+	record WorkerFirst(Workhorse workhorse) {
 
-		@Override
-		public void customize(WorkhorseBuilder builder) {
-			builder.handler(HandlerDefinition.of("mail", String.class, (to, job) -> this.mailer.send()));
+		@EventListener(ContextClosedEvent.class)
+		void stopWorker() {
+			this.workhorse.stopWorker(Polling.TIMEOUT);
 		}
 
 	}

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
@@ -133,13 +132,6 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 	 */
 	public List<DurableListener> listeners() {
 		return Collections.unmodifiableList(this.listeners);
-	}
-
-	/**
-	 * The names of the beans that have handlers.
-	 */
-	public Set<String> beanNames() {
-		return Set.copyOf(this.counts.keySet());
 	}
 
 	private void collect(String beanName) {
