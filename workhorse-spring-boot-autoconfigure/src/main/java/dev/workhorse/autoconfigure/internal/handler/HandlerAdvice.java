@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.Pointcut;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.aspectj.AbstractAspectJAdvice;
+import org.springframework.aop.aspectj.AspectJAroundAdvice;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.Pointcuts;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -40,6 +45,14 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	};
 
 	private static final Advisor AT_METHOD = advisor(HandlerAdvice::callMethod);
+
+	private static final MethodInterceptor IN_AROUND_ADVICE = (invocation) -> {
+		ProxyCall call = ProxyCall.of(invocation.getMethod());
+		if (call != null) {
+			call.enterAroundAdvice();
+		}
+		return invocation.proceed();
+	};
 
 	private final HiddenWaits waits;
 
@@ -94,9 +107,19 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 			Advice advice = own[i - 1].getAdvice();
 			this.waits.found(advice);
 			proxy.addAdvisor(i, between(advice, inner));
+			if (mayCatch(advice)) {
+				Pointcut methods = (own[i - 1] instanceof PointcutAdvisor some) ? some.getPointcut() : HANDLERS;
+				proxy.addAdvisor(i,
+						new DefaultPointcutAdvisor(Pointcuts.intersection(HANDLERS, methods), IN_AROUND_ADVICE));
+			}
 			inner = advice;
 		}
 		proxy.addAdvisor(0, between(null, inner));
+	}
+
+	private static boolean mayCatch(Advice advice) {
+		return (advice instanceof AbstractAspectJAdvice) ? advice instanceof AspectJAroundAdvice
+				: advice instanceof MethodInterceptor && !(advice instanceof ExposeInvocationInterceptor);
 	}
 
 	private Advisor between(@Nullable Advice outer, @Nullable Advice inner) {

@@ -24,27 +24,36 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 
 	private final long cancellationsSeenBefore;
 
+	/** Advice around the transaction may catch an exception, and rely on the commit. */
+	private final boolean mayHaveFallback;
+
 	JobTransactionAttribute(RuleBasedTransactionAttribute rules, Method method, HandlerCall call) {
 		super(rules);
 		this.rules = rules;
 		this.method = method;
 		this.call = call;
 		this.cancellationsSeenBefore = call.cancellationsSeen();
+		ProxyCall proxyCall = ProxyCall.of(method);
+		this.mayHaveFallback = proxyCall != null && proxyCall.hasEnteredAroundAdvice();
 	}
 
 	@Override
 	public boolean rollbackOn(Throwable ex) {
-		if (super.rollbackOn(ex)) {
-			return true;
-		}
-		if (this.rules.getRollbackRules().stream().anyMatch((rule) -> rule.getDepth(ex) >= 0)) {
-			return false;
+		if (ex instanceof RuntimeException || ex instanceof Error || hasRuleFor(ex)) {
+			return super.rollbackOn(ex);
 		}
 		if (ProxyCall.of(this.method) != null) {
-			return this.call.isStopped() || (!declares(ex) && this.call.mayRollBackForStep(ex));
+			return this.call.isStopped()
+					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForStep(ex));
 		}
 		// the handler may catch the exception of a service, and rely on its commit
 		return this.call.hasStopReachedCodeSince(this.cancellationsSeenBefore);
+	}
+
+	private boolean hasRuleFor(Throwable ex) {
+		return this.rules.getRollbackRules()
+			.stream()
+			.anyMatch((rule) -> !(rule instanceof StopsRollBack) && rule.getDepth(ex) >= 0);
 	}
 
 	private boolean declares(Throwable ex) {

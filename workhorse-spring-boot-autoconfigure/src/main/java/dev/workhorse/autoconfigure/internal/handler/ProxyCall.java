@@ -37,6 +37,8 @@ final class ProxyCall {
 	 */
 	private Supplier<@Nullable Advice> holdingAdvice = () -> null;
 
+	private boolean enteredAroundAdvice;
+
 	private @Nullable DeclaredTransaction transaction;
 
 	/** What the method threw, or the failure of its commit. */
@@ -97,6 +99,14 @@ final class ProxyCall {
 	 */
 	void passTo(Supplier<@Nullable Advice> advice) {
 		this.holdingAdvice = advice;
+	}
+
+	void enterAroundAdvice() {
+		this.enteredAroundAdvice = true;
+	}
+
+	boolean hasEnteredAroundAdvice() {
+		return this.enteredAroundAdvice;
 	}
 
 	/**

@@ -28,6 +28,7 @@ public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof AnnotationTransactionAttributeSource annotations) {
 			annotations.addDefaultRollbackRule(new NoRollbackRuleAttribute(SuspendExecution.class));
+			annotations.addDefaultRollbackRule(new StopsRollBack());
 		}
 		if (bean instanceof TransactionInterceptor interceptor
 				&& interceptor.getTransactionAttributeSource() instanceof AnnotationTransactionAttributeSource source) {

@@ -24,6 +24,9 @@ import dev.workhorse.runtime.Timers;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,15 +36,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.util.ExceptionUtils;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.EnableAspectJAutoProxy;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -51,8 +60,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * When a checked exception rolls back a {@code @Transactional} method in a job, and when
  * Spring's commit stays.
  */
-@SpringJUnitConfig({ JdbcEndingsIntegrationTests.Application.class,
-		CheckedExceptionsIntegrationTests.Undeclared.class })
+@SpringJUnitConfig({ JdbcEndingsIntegrationTests.Application.class, CheckedExceptionsIntegrationTests.Undeclared.class,
+		CheckedExceptionsIntegrationTests.Fallback.class })
 @DirtiesContext
 @ExtendWith(OutputCaptureExtension.class)
 class CheckedExceptionsIntegrationTests {
@@ -203,6 +212,30 @@ class CheckedExceptionsIntegrationTests {
 		assertThat(debits()).isEqualTo(debits);
 	}
 
+	@Test
+	void stopRollsBackThroughAnInterceptorThatIsNoBean(@Autowired TransactionManager manager,
+			@Autowired TransactionAttributeSource source) {
+		ProxyFactory factory = new ProxyFactory(new Undeclared());
+		factory.addAdvice(new TransactionInterceptor(manager, source));
+		Undeclared proxy = (Undeclared) factory.getProxy();
+		assertThat(run("plain", (job) -> proxy.serve((inner) -> {
+			debit();
+			asOperator(() -> this.node.jobs().cancelAndInterrupt(job.jobId(), AUDIT));
+			new CountDownLatch(1).await();
+		}, job))).isEqualTo(JobState.CANCELLED);
+		assertThat(debits()).isZero();
+	}
+
+	@Test
+	void fallbackAroundTheTransactionKeepsItsCommit() {
+		assertThat(run("undeclared.fallback", (job) -> {
+			debit();
+			transferInEffect(job);
+		})).isEqualTo(JobState.SUCCEEDED);
+		assertThat(debits()).isOne();
+		assertThat(this.transfers).hasValue(1);
+	}
+
 	private void cancel(JobContext job) {
 		asOperator(() -> this.node.jobs().cancel(job.jobId(), AUDIT));
 		// asking the job would count as having seen the cancellation
@@ -246,6 +279,23 @@ class CheckedExceptionsIntegrationTests {
 			.until(() -> this.node.jobs().find(job).orElseThrow().state(), JobState::isFinished);
 	}
 
+	@EnableAspectJAutoProxy
+	@Aspect
+	@Order(1)
+	static class Fallback {
+
+		@Around("execution(* handleWithFallback(..))")
+		Object answer(ProceedingJoinPoint call) throws Throwable {
+			try {
+				return call.proceed();
+			}
+			catch (IOException ex) {
+				return "later";
+			}
+		}
+
+	}
+
 	/** Its transactional methods declare no exception, as in Kotlin. */
 	static class Undeclared {
 
@@ -261,6 +311,13 @@ class CheckedExceptionsIntegrationTests {
 		@JobHandler("undeclared")
 		void handle(String name, JobContext job) {
 			serve(this.scripts.byName.get(name), job);
+		}
+
+		@Transactional
+		@JobHandler("undeclared.fallback")
+		String handleWithFallback(String name, JobContext job) {
+			handle(name, job);
+			return "now";
 		}
 
 		@Transactional(noRollbackFor = IOException.class)
