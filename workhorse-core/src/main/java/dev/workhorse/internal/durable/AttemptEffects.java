@@ -74,8 +74,7 @@ public final class AttemptEffects {
 	private void await(Effect effect, boolean mayGiveWay) {
 		try {
 			Outcome outcome = this.durable.effectWriter().store(effect, this.isOver, (obstacle) -> {
-				logger.warn("Could not store {} of job {} yet, so its handler {}: {}", PrintableText.of(effect.what()),
-						this.lease.jobId(), (mayGiveWay) ? "rolls back and runs again" : "waits", obstacle);
+				this.durable.warnings().effectHeldUp(effect.what(), this.lease.jobId(), mayGiveWay, obstacle);
 				if (mayGiveWay) {
 					throw giveWay(effect);
 				}

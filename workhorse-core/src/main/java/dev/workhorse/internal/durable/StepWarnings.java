@@ -2,21 +2,33 @@ package dev.workhorse.internal.durable;
 
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.observation.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Warns of steps that a rollback makes unsafe, once for each job type and danger. The
- * handler may be right all the same, so none is refused.
+ * Warns of steps that a rollback makes unsafe, once for each job type and danger, and of
+ * effects that are held up, once an hour.
  */
 public final class StepWarnings {
 
 	private static final Logger logger = LoggerFactory.getLogger(StepWarnings.class);
 
 	private final Set<List<String>> reported = ConcurrentHashMap.newKeySet();
+
+	private final Repeats holdUps = new Repeats();
+
+	void effectHeldUp(String what, UUID jobId, boolean givesWay, String obstacle) {
+		String consequence = (givesWay) ? "rolls back and runs again" : "waits";
+		logger.atLevel((this.holdUps.count(consequence) == 0) ? Level.WARN : Level.DEBUG)
+			.log("Could not store {} of job {} yet, so its handler {}: {}", PrintableText.of(what), jobId, consequence,
+					obstacle);
+	}
 
 	void checkpointLost(String type, String step) {
 		report("Checkpoint", step, type, "was rolled back with its transaction, so a retry repeats it. If it calls "

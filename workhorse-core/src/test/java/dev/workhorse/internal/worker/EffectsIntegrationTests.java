@@ -174,10 +174,9 @@ class EffectsIntegrationTests {
 	void handlersThatHoldEveryConnectionOfASharedPoolDoNotWaitForAnother() {
 		int handlers = 3;
 		CountDownLatch allBegun = new CountDownLatch(handlers);
-		try (HikariDataSource pool = new HikariDataSource(); Nodes own = new Nodes(database)) {
+		try (HikariDataSource pool = new HikariDataSource(); Nodes own = new Nodes(database); Logs logs = new Logs()) {
 			pool.setJdbcUrl(database.database().jdbcUrl());
-			// the last one listens
-			pool.setMaximumPoolSize(handlers + 1);
+			pool.setMaximumPoolSize(handlers);
 			pool.setConnectionTimeout(Duration.ofHours(1).toMillis());
 			List<UUID> jobs = IntStream.range(0, handlers).mapToObj((index) -> enqueue()).toList();
 			own.start(pool, (builder) -> builder.workOn(this.type, handlers)
@@ -189,6 +188,9 @@ class EffectsIntegrationTests {
 					return null;
 				}).inTransaction()));
 			jobs.forEach((job) -> own.await(job, JobState.SUCCEEDED));
+			assertThat(logs.containing("WARN Could not store effect")).singleElement()
+				.asString()
+				.contains("enlarge that pool");
 		}
 		assertThat(this.charges).hasValue(handlers);
 	}
