@@ -11,13 +11,15 @@ import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
-import dev.workhorse.internal.durable.EffectWriter;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -41,12 +43,20 @@ final class SharedConnections implements BeanPostProcessor {
 		factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (invocation) -> {
 			Savepoints shared = SHARED.get().get(bean);
-			return (shared != null && invocation.getMethod().getName().equals("getConnection"))
-					? SavepointConnection.on(shared) : invocation.proceed();
+			return (shared != null) ? callShared(invocation, shared) : invocation.proceed();
 		});
 		DataSource proxy = (DataSource) factory.getProxy(bean.getClass().getClassLoader());
 		this.targets.put(proxy, bean);
 		return proxy;
+	}
+
+	private static @Nullable Object callShared(MethodInvocation invocation, Savepoints shared) throws Throwable {
+		String method = invocation.getMethod().getName();
+		// so that no effect waits for another session, which could not see its job
+		if (method.equals("isWrapperFor") && SingleConnectionDataSource.class.equals(invocation.getArguments()[0])) {
+			return true;
+		}
+		return (method.equals("getConnection")) ? SavepointConnection.on(shared) : invocation.proceed();
 	}
 
 	/**
@@ -65,7 +75,7 @@ final class SharedConnections implements BeanPostProcessor {
 		return () -> {
 			SHARED.set(shared);
 			try {
-				return EffectWriter.onOneConnection(work);
+				return work.getAsInt();
 			}
 			finally {
 				SHARED.remove();

@@ -184,8 +184,16 @@ final class TestJobStores implements DisposableBean {
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			return (SharedConnections.isSharing()) ? TestJobStores.this.application.getConnection()
-					: super.getConnection();
+			return current().getConnection();
+		}
+
+		@Override
+		public boolean isWrapperFor(Class<?> type) throws SQLException {
+			return type.isInstance(this) || current().isWrapperFor(type);
+		}
+
+		private DataSource current() {
+			return (SharedConnections.isSharing()) ? TestJobStores.this.application : obtainTargetDataSource();
 		}
 
 		@Override

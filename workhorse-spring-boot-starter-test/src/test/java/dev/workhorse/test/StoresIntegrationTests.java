@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 
 import javax.sql.DataSource;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
@@ -17,6 +19,8 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -74,6 +78,18 @@ class StoresIntegrationTests {
 		assertThat(this.jobs.toString()).doesNotContain("greet");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "acme", "globex" })
+	void effectIsStoredInTheTransactionOfTheTest(String store, @Autowired PlatformTransactionManager manager) {
+		tenant.set(store);
+		new TransactionTemplate(manager).executeWithoutResult((status) -> {
+			UUID job = this.workhorse.queue().enqueue("charge");
+			assertThat(this.jobs.runDue()).isOne();
+			assertThat(this.workhorse.jobs().find(job).orElseThrow().result()).contains(store);
+			status.setRollbackOnly();
+		});
+	}
+
 	private void enqueueForTomorrow() {
 		this.workhorse.queue().enqueue("greet", tenant.get(), EnqueueOptions.defaults().delay(Duration.ofDays(1)));
 	}
@@ -96,6 +112,11 @@ class StoresIntegrationTests {
 				}
 
 			};
+		}
+
+		@JobHandler(value = "charge", transactional = true)
+		String charge(JobContext job) {
+			return job.effect("charge", String.class, tenant::get);
 		}
 
 		@JobHandler("greet")

@@ -1,5 +1,6 @@
 package dev.workhorse.internal.durable;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
 
@@ -28,8 +28,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * that holds a connection never waits for a second one itself.
  */
 public final class EffectWriter {
-
-	private static final ThreadLocal<Boolean> ON_ONE_CONNECTION = ThreadLocal.withInitial(() -> false);
 
 	private static final String FULL_POOL = "the worker shares its connection pool with the handlers, which may hold "
 			+ "every connection; enlarge that pool, or give the worker its own";
@@ -72,23 +70,16 @@ public final class EffectWriter {
 	}
 
 	/**
-	 * Run jobs on a thread whose connections are all views of a test's transaction.
-	 */
-	public static int onOneConnection(IntSupplier jobs) {
-		ON_ONE_CONNECTION.set(true);
-		try {
-			return jobs.getAsInt();
-		}
-		finally {
-			ON_ONE_CONNECTION.remove();
-		}
-	}
-
-	/**
-	 * Whether nothing can be stored outside the transaction of this thread's handler.
+	 * Whether nothing can be stored outside the transaction of this thread's handler, as
+	 * in a test that is rolled back.
 	 */
 	boolean hasOneConnection() {
-		return ON_ONE_CONNECTION.get() || this.sharedPool instanceof SingleConnectionDataSource;
+		try {
+			return this.sharedPool != null && this.sharedPool.isWrapperFor(SingleConnectionDataSource.class);
+		}
+		catch (SQLException | RuntimeException ex) {
+			return false;
+		}
 	}
 
 	/**
