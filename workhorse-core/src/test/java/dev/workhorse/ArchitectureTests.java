@@ -37,6 +37,11 @@ class ArchitectureTests {
 	private static final DescribedPredicate<JavaClass> DEFAULT_CODEC = Predicates
 		.belongToAnyOf(Jackson2PayloadCodec.class);
 
+	/** All code may report a set-up warning. */
+	private static final DescribedPredicate<JavaClass> INTERNALS = Predicates
+		.resideInAPackage("dev.workhorse.internal..")
+		.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.setup"));
+
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.(**)")
 		.should()
@@ -50,14 +55,12 @@ class ArchitectureTests {
 		.resideInAnyPackage(API)
 		.and(DescribedPredicate.not(DEFAULT_CODEC))
 		.should()
-		.dependOnClassesThat()
-		.resideInAPackage("dev.workhorse.internal..")
+		.dependOnClassesThat(INTERNALS)
 		.because("applications must be able to compile against the API without the parts behind it")
 		.allowEmptyShould(true);
 
 	@ArchTest
-	static final ArchRule onlyInternalsAndTheAssemblerSeeInternals = classes().that()
-		.resideInAPackage("dev.workhorse.internal..")
+	static final ArchRule onlyInternalsAndTheAssemblerSeeInternals = classes().that(INTERNALS)
 		.should()
 		.onlyHaveDependentClassesThat(
 				Predicates.resideInAnyPackage("dev.workhorse.internal..", "dev.workhorse.runtime..").or(DEFAULT_CODEC))

@@ -24,6 +24,7 @@ import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.conductor.Conductor;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.Jobs;
@@ -133,6 +134,12 @@ public final class WorkhorseAutoConfiguration {
 	@Bean
 	static PoolWatchdog workhorsePoolWatchdog() {
 		return new PoolWatchdog();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	static SetupWarnings workhorseSetupWarnings() {
+		return new SetupWarnings();
 	}
 
 	@Bean

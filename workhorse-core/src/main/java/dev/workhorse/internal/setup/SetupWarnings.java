@@ -1,0 +1,133 @@
+package dev.workhorse.internal.setup;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * The set-up warnings of one node. Logs each once, and keeps it for the page. Texts are
+ * stored in the database, so they must contain no payloads, keys or secrets.
+ */
+public final class SetupWarnings {
+
+	/** Subjects may come from requests or stored JSON. Further ones are dropped. */
+	static final int MAX_SUBJECTS = 100;
+
+	static final int MAX_LISTED = 5;
+
+	static final int MAX_TEXT_LENGTH = 1_000;
+
+	private static final AtomicLong sequence = new AtomicLong();
+
+	/** The latest warnings that belong to no node, with their sequence numbers. */
+	private static final Map<Entry, Long> sharedEntries = new ConcurrentHashMap<>();
+
+	private final Map<SetupWarning, Map<String, String>> texts = new EnumMap<>(SetupWarning.class);
+
+	private final long created = sequence.get();
+
+	private final boolean shared;
+
+	public SetupWarnings() {
+		this(false);
+	}
+
+	private SetupWarnings(boolean shared) {
+		this.shared = shared;
+	}
+
+	/**
+	 * Create the warnings of code that belongs to no node, such as a codec. Every node
+	 * that exists in this JVM when one is reported lists it.
+	 */
+	public static SetupWarnings shared() {
+		return new SetupWarnings(true);
+	}
+
+	/**
+	 * Report a warning, unless it has been reported with the same text.
+	 * @param format a format of SLF4J
+	 */
+	public void report(SetupWarning warning, String format, @Nullable Object... arguments) {
+		reportOnce(warning, MessageFormatter.arrayFormat(format, arguments).getMessage(), format, arguments);
+	}
+
+	/**
+	 * Report a warning, unless it has been reported for the same subject.
+	 * @param subject what the warning is about, such as a job type
+	 * @param format a format of SLF4J. An exception after its arguments is only logged.
+	 */
+	public void reportOnce(SetupWarning warning, String subject, String format, @Nullable Object... arguments) {
+		FormattingTuple message = MessageFormatter.arrayFormat(format, arguments);
+		String text = shorten(message.getMessage());
+		if (add(warning, subject, text)) {
+			if (this.shared) {
+				share(new Entry(warning.label(), text));
+			}
+			LoggerFactory.getLogger(warning.loggerName()).warn(message.getMessage(), message.getThrowable());
+		}
+	}
+
+	private static String shorten(String text) {
+		return (text.codePointCount(0, text.length()) <= MAX_TEXT_LENGTH) ? text
+				: text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH - 3)) + "...";
+	}
+
+	private synchronized boolean add(SetupWarning warning, String subject, String text) {
+		Map<String, String> known = this.texts.computeIfAbsent(warning, (name) -> new LinkedHashMap<>());
+		return known.size() < MAX_SUBJECTS && known.putIfAbsent(subject, text) == null;
+	}
+
+	private static void share(Entry entry) {
+		long number = sequence.incrementAndGet();
+		sharedEntries.put(entry, number);
+		sharedEntries.values().removeIf((earlier) -> earlier <= number - 10L * MAX_SUBJECTS);
+	}
+
+	/**
+	 * List the first texts of each warning, and say how many more there are.
+	 */
+	public synchronized List<Entry> list() {
+		List<Entry> entries = new ArrayList<>();
+		for (SetupWarning warning : SetupWarning.values()) {
+			List<String> all = Stream
+				.concat(this.texts.getOrDefault(warning, Map.of()).values().stream(), sharedTexts(warning))
+				.distinct()
+				.toList();
+			all.stream().limit(MAX_LISTED).forEach((text) -> entries.add(new Entry(warning.label(), text)));
+			if (all.size() > MAX_LISTED) {
+				entries.add(new Entry(warning.label(), "The log has " + (all.size() - MAX_LISTED) + " more."));
+			}
+		}
+		return entries;
+	}
+
+	private Stream<String> sharedTexts(SetupWarning warning) {
+		return sharedEntries.entrySet()
+			.stream()
+			.filter((each) -> each.getValue() > this.created && each.getKey().name().equals(warning.label()))
+			.sorted(Map.Entry.comparingByValue())
+			.map((each) -> each.getKey().text());
+	}
+
+	/**
+	 * A reported warning.
+	 *
+	 * @param name the label of a {@link SetupWarning}, possibly of a later release
+	 * @param text what is wrong, and the cure
+	 */
+	public record Entry(String name, String text) {
+
+	}
+
+}

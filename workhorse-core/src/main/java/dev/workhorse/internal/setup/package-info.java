@@ -1,0 +1,8 @@
+/**
+ * Warnings about an application's set-up. Every other package may use this one, so it
+ * imports none of them.
+ */
+@NullMarked
+package dev.workhorse.internal.setup;
+
+import org.jspecify.annotations.NullMarked;
