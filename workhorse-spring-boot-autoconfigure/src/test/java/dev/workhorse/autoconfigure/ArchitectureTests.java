@@ -19,7 +19,8 @@ class ArchitectureTests {
 	static final ArchRule wiringSeesTheApiOnly = noClasses().should()
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
-					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy", "dev.workhorse.internal.setup..")))
+					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
+					"dev.workhorse.internal.setup")))
 		.because(
 				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, and the set-up warnings with the page");
 

@@ -7,58 +7,85 @@ package dev.workhorse.internal.setup;
  */
 public enum SetupWarning {
 
+	/** The endpoint has served a request without a principal. */
 	ANONYMOUS_ACCESS("anonymous-access"),
 
+	/** The pepper consists of white space. */
 	BLANK_PEPPER("blank-pepper"),
 
+	/** A handler's transaction commits on a checked exception. */
 	COMMIT_ON_FAILURE("commit-on-failure"),
 
+	/** The database cannot store all characters. */
 	DATABASE_ENCODING("database-encoding"),
 
+	/** Connections do not fire triggers. */
 	DISABLED_TRIGGERS("disabled-triggers"),
 
+	/** A value of the trace or MDC cannot be stored. */
 	DROPPED_CONTEXT("dropped-context"),
 
+	/** Hibernate maps a JSON column with the wrong Jackson. */
 	HIBERNATE_JSON("hibernate-json"),
 
+	/** A bean has handlers that were not found at startup. */
 	HIDDEN_HANDLER("hidden-handler"),
 
+	/** Attributes of a handler's transaction have no effect. */
 	IGNORED_TRANSACTION_SETTINGS("ignored-transaction-settings"),
 
+	/** An inherited part is missing from a payload's key. */
 	INHERITED_JOB_KEY("inherited-job-key"),
 
+	/** Jackson 2 and 3 read the same JSON differently. */
 	JACKSON_AMBIGUITY("jackson-ambiguity"),
 
+	/** A placeholder in an annotation is used as written. */
 	LITERAL_PLACEHOLDER("literal-placeholder"),
 
+	/** A rollback or a wait repeats or loses what a step does. */
 	MISPLACED_WRITE("misplaced-write"),
 
+	/** An event was published before its listener was connected. */
 	MISSED_EVENT("missed-event"),
 
+	/** A schedule names a job store that does not exist. */
 	MISSING_STORE("missing-store"),
 
+	/** A value changes when it is stored as JSON and read back. */
 	PAYLOAD_LOSS("payload-loss"),
 
+	/** Workhorse had to guess which Jackson writes payloads. */
 	PAYLOAD_MAPPER("payload-mapper"),
 
+	/** A property has no effect, or is read in a surprising way. */
 	PROPERTIES("properties"),
 
+	/** A publication blocks changes of a table. */
 	REPLICA_IDENTITY("replica-identity"),
 
+	/** Row-level security hides all rows of a table. */
 	ROW_SECURITY("row-security"),
 
+	/** A debounced request has replaced a job of another type. */
 	SHARED_DEBOUNCE_KEY("shared-debounce-key"),
 
+	/** A cron expression restricts both day fields. */
 	SKIPPED_MONTHS("skipped-months"),
 
+	/** An interceptor does not apply to batch handlers. */
 	UNINTERCEPTED_BATCHES("unintercepted-batches"),
 
+	/** This JVM lacks the time zone of a schedule. */
 	UNKNOWN_TIME_ZONE("unknown-time-zone"),
 
+	/** A class does not read a stored property. */
 	UNREAD_JSON("unread-json"),
 
+	/** A call has joined a transaction whose end is not reported. */
 	UNSEEN_TRANSACTION("unseen-transaction"),
 
+	/** Spring Boot or Citus has an unsupported version. */
 	UNSUPPORTED_VERSION("unsupported-version");
 
 	private final String label;
