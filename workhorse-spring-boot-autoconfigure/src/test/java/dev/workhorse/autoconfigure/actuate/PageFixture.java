@@ -44,6 +44,7 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 			.properties("server.port=0", "spring.application.name=shop", "spring.main.banner-mode=off",
 					"spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.anonymous-access=accept",
 					"management.endpoint.workhorse.access=unrestricted",
 					"management.endpoint.workhorse.show-values=always", "workhorse.worker.shutdown-grace=0s")
 			.properties(this.properties)
@@ -75,9 +76,11 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 	}
 
 	/**
-	 * Open a view, such as {@code overview} or {@code job/<id>}.
+	 * Open a view, such as {@code overview} or {@code job/<id>}. The page is loaded anew,
+	 * because it would keep showing the previous view until this one has its data.
 	 */
 	Browser open(String view) throws Exception {
+		this.browser.open("about:blank");
 		this.browser.look(1280, 900, false);
 		this.browser.open(WorkhorsePageIntegrationTests.address(this.context, view));
 		return this.browser;
