@@ -1,10 +1,12 @@
 package dev.workhorse.autoconfigure.actuate;
 
+import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import dev.workhorse.autoconfigure.internal.endpoint.route.AnonymousAccess;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Call;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Refusal;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
@@ -22,6 +24,7 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameter;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -30,13 +33,17 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /**
  * Passes HTTP and JMX requests to the {@link Router} with all of their input. The methods
  * of the endpoint only declare the operations to the actuator, which would silently drop
- * any input that is not among their arguments.
+ * any input that is not among their arguments. HTTP requests must first pass
+ * {@link AnonymousAccess}.
  */
 final class RoutingAdvisor implements OperationInvokerAdvisor, Ordered {
 
 	private final Supplier<Router> router;
 
-	RoutingAdvisor(Supplier<Router> router) {
+	private final Supplier<AnonymousAccess> anonymous;
+
+	RoutingAdvisor(Supplier<Router> router, Supplier<AnonymousAccess> anonymous) {
+		this.anonymous = SingletonSupplier.of(anonymous);
 		this.router = SingletonSupplier.of(router);
 	}
 
@@ -50,16 +57,30 @@ final class RoutingAdvisor implements OperationInvokerAdvisor, Ordered {
 	public OperationInvoker apply(EndpointId endpoint, OperationType type, OperationParameters parameters,
 			OperationInvoker invoker) {
 		List<String> names = parameters.stream().map(OperationParameter::getName).toList();
-		boolean isPage = names.equals(List.of("securityContext"));
-		if (!RouteTable.ENDPOINT.equals(endpoint) || isPage) {
+		if (!RouteTable.ENDPOINT.equals(endpoint)) {
 			return invoker;
 		}
+		boolean isPage = names.equals(List.of("securityContext"));
+		if (isPage) {
+			return (context) -> (admit(type, context)) ? invoker.invoke(context)
+					: new WebEndpointResponse<>(AnonymousAccess.REFUSAL.message(), AnonymousAccess.REFUSAL.status());
+		}
 		int segments = (int) names.stream().filter(RouteTable.SELECTORS::contains).count();
-		// HTTP and JMX share the operation of the root, which has no parameters.
-		if (names.isEmpty() || names.contains("securityContext")) {
-			return (context) -> overHttp(type, segments, context);
+		OperationInvoker guarded = (context) -> (admit(type, context)) ? overHttp(type, segments, context)
+				: new WebEndpointResponse<>(AnonymousAccess.REFUSAL.body(Map.of()), AnonymousAccess.REFUSAL.status());
+		if (names.isEmpty()) {
+			// HTTP and JMX share the operation of the root, which has no parameters.
+			return (context) -> (context.canResolve(WebServerNamespace.class)) ? guarded.invoke(context)
+					: overHttp(type, segments, context);
+		}
+		if (names.contains("securityContext")) {
+			return guarded;
 		}
 		return (context) -> JavaCalls.released(answer(Call.Channel.JMX, type, segments, context));
+	}
+
+	private boolean admit(OperationType type, InvocationContext context) {
+		return this.anonymous.get().admit(context.resolveArgument(Principal.class), type);
 	}
 
 	private Object overHttp(OperationType type, int segments, InvocationContext context) {

@@ -5,9 +5,11 @@ import java.util.List;
 
 import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
 import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.AnonymousAccess;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Router;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Values;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.runtime.Workhorse;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,14 +18,13 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointEx
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportSelector;
@@ -48,13 +49,18 @@ public final class WorkhorseEndpointAutoConfiguration {
 	Router workhorseRouter(RouteTable table, Workhorse workhorse,
 			ObjectProvider<SanitizingFunction> sanitizingFunctions, WorkhorseEndpointProperties properties) {
 		List<SanitizingFunction> functions = sanitizingFunctions.orderedStream().toList();
-		return new Router(table, workhorse,
-				(caller) -> new Values(functions, properties.showValues().isShown(caller, properties.roles())));
+		return new Router(table, workhorse, (caller) -> new Values(functions, showsValues(properties, caller)));
 	}
 
 	@Bean
-	RoutingAdvisor workhorseRoutingAdvisor(ObjectProvider<Router> router) {
-		return new RoutingAdvisor(router::getObject);
+	AnonymousAccess workhorseAnonymousAccess(WorkhorseEndpointProperties properties,
+			ObjectProvider<SetupWarnings> warnings) {
+		return new AnonymousAccess(properties.anonymousAccess(), warnings.getIfAvailable(SetupWarnings::new));
+	}
+
+	@Bean
+	RoutingAdvisor workhorseRoutingAdvisor(ObjectProvider<Router> router, ObjectProvider<AnonymousAccess> anonymous) {
+		return new RoutingAdvisor(router::getObject, anonymous::getObject);
 	}
 
 	@Bean
@@ -68,24 +74,25 @@ public final class WorkhorseEndpointAutoConfiguration {
 	@ConditionalOnBean(WorkhorseEndpoint.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	WorkhorseEndpointWebExtension workhorseEndpointWebExtension(Router router, EndpointAccessResolver access,
-			Environment environment, ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse) {
-		return new WorkhorseEndpointWebExtension(router, page(access, environment, workhorse.hasStores()),
+			Environment environment, ObjectProvider<PathMappedEndpoints> endpoints, Workhorse workhorse,
+			AnonymousAccess anonymous) {
+		return new WorkhorseEndpointWebExtension(router, page(access, environment, workhorse.hasStores(), anonymous),
 				endpoints::getObject);
 	}
 
-	@Bean
-	@ConditionalOnWebApplication
-	@ConditionalOnAvailableEndpoint(endpoint = WorkhorseEndpoint.class, exposure = EndpointExposure.WEB)
-	UnprotectedEndpointWarning workhorseUnprotectedEndpointWarning(ApplicationContext context) {
-		return new UnprotectedEndpointWarning(context);
+	private static boolean showsValues(WorkhorseEndpointProperties properties, SecurityContext caller) {
+		// without roles, Show takes any principal for an authenticated user
+		boolean nobody = properties.roles().isEmpty() && AnonymousAccess.isAnonymous(caller.getPrincipal());
+		return properties.showValues().isShown((nobody) ? SecurityContext.NONE : caller, properties.roles());
 	}
 
-	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment, boolean stores) {
+	private static WorkhorsePage page(EndpointAccessResolver access, Environment environment, boolean stores,
+			AnonymousAccess anonymous) {
 		List<String> names = new ArrayList<>(List.of(environment.getActiveProfiles()));
 		names.add(0, environment.getProperty("spring.application.name", ""));
 		names.removeIf(String::isBlank);
 		boolean actions = access.accessFor(RouteTable.ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED;
-		return new WorkhorsePage(String.join(" · ", names), actions, stores);
+		return new WorkhorsePage(String.join(" · ", names), actions, stores, anonymous);
 	}
 
 	/**

@@ -44,6 +44,7 @@ class BusyShop {
 			.properties("server.port=0", "spring.application.name=shop", "spring.profiles.active=production",
 					"spring.main.banner-mode=off", "spring.flyway.enabled=false", "spring.liquibase.enabled=false",
 					"management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.anonymous-access=accept",
 					"management.endpoint.workhorse.access=unrestricted",
 					"management.endpoint.workhorse.show-values=always", "workhorse.worker.name=shop-7f9c",
 					"workhorse.worker.queues.billing.concurrency=4", "workhorse.worker.queues.search.concurrency=10",

@@ -74,6 +74,7 @@ class RecoveryPageIntegrationTests {
 			.properties(TestJobStore.properties(database))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
 					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.anonymous-access=accept",
 					"management.endpoint.workhorse.access=unrestricted",
 					"management.endpoint.workhorse.show-values=always")
 			.run();

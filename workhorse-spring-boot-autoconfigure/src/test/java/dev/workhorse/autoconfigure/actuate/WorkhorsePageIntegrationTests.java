@@ -236,7 +236,8 @@ class WorkhorsePageIntegrationTests {
 		return new SpringApplicationBuilder(Application.class).web(stack)
 			.properties(TestJobStore.properties(database))
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.flyway.enabled=false",
-					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse")
+					"spring.liquibase.enabled=false", "management.endpoints.web.exposure.include=workhorse",
+					"management.endpoint.workhorse.anonymous-access=accept")
 			.properties(properties)
 			.run();
 	}

@@ -12,6 +12,12 @@ class Refusal extends Error {
   }
 }
 
+/** Longer than a connection pool's default timeout, so that the application can say why it has no answer. */
+const READ_TIMEOUT = 45_000;
+
+/** An action goes on when the page stops waiting, so it gets more time. */
+const ACTION_TIMEOUT = 300_000;
+
 const SIGNED_OUT = 'You are signed out. Reload the page to sign in.';
 
 /**
@@ -54,21 +60,25 @@ let sentToLogin = false;
  * @param {RequestInit} options
  */
 async function request(url, options) {
+  const signal = AbortSignal.timeout(options.method === 'POST' ? ACTION_TIMEOUT : READ_TIMEOUT);
   if (sentToLogin) {
     // Each redirect that is followed starts a new login, which breaks the one that the user has begun in another window.
-    await requireSession();
+    await requireSession(signal);
   }
   try {
-    return await fetch(url, options);
+    return await fetch(url, { ...options, signal });
   } catch (error) {
-    await requireSession();
+    await requireSession(signal);
     throw error;
   }
 }
 
-/** A redirect to a login on another host fails just like an outage. A request that follows no redirect tells them apart. */
-async function requireSession() {
-  const probe = await fetch(address('page/csrf'), { headers: { Accept: 'application/json' }, cache: 'no-store', redirect: 'manual' });
+/**
+ * A redirect to a login on another host fails just like an outage. A request that follows no redirect tells them apart.
+ * @param {AbortSignal} signal
+ */
+async function requireSession(signal) {
+  const probe = await fetch(address('page/csrf'), { headers: { Accept: 'application/json' }, cache: 'no-store', redirect: 'manual', signal });
   sentToLogin = probe.type === 'opaqueredirect';
   if (sentToLogin) {
     throw new Refusal(401, SIGNED_OUT);

@@ -1,6 +1,7 @@
 // Shows the view that the address names, and keeps it up to date.
 
 import { html, render, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { AnonymousAccess } from './anonymous.js';
 import { get, isSignedOut } from './api.js';
 import { resumeBulkAction } from './bulk.js';
 import { currentRoute, link, showAddress } from './route.js';
@@ -25,7 +26,14 @@ import { showsAllStores, store } from './store.js';
 const views = { overview, stores, jobs, job, queue, failed, workflows, workflow, recurring, signals, keys, nodes };
 const menu = { overview: 'Overview', jobs: 'Jobs', failed: 'Failed', workflows: 'Workflows', recurring: 'Recurring', signals: 'Signals', keys: 'Keys', nodes: 'Nodes' };
 
+/** These views can say that all is well, so they are never shown with old data. */
+const verdicts = [overview, stores];
+
 const INTERVAL = 3000;
+const MAX_INTERVAL = 60_000;
+
+/** How much longer than the previous one a refresh may take before the data counts as old. */
+const GRACE = 15_000;
 
 /** Loads the data of the current view, again and again. The view before stays until there is some. */
 function useLiveView() {
@@ -33,6 +41,7 @@ function useLiveView() {
   const [paused, setPaused] = useState(false);
   useEffect(() => {
     let timer;
+    let expiry;
     let latest = 0;
     async function load() {
       clearTimeout(timer);
@@ -50,8 +59,12 @@ function useLiveView() {
       if (turn === latest) {
         setShown((before) => (next.error && sameView(before, next) ? { ...before, error: next.error } : next));
         if (!paused) {
+          const took = Date.now() - began;
           // A slow database is asked less often.
-          timer = setTimeout(loadIfVisible, Math.max(INTERVAL, 10 * (Date.now() - began)));
+          const wait = Math.min(Math.max(INTERVAL, 10 * took), MAX_INTERVAL);
+          timer = setTimeout(loadIfVisible, wait);
+          clearTimeout(expiry);
+          expiry = setTimeout(() => setShown((before) => ({ ...before, overdue: true })), wait + took + GRACE);
         }
       }
     }
@@ -68,6 +81,7 @@ function useLiveView() {
     return () => {
       latest = Infinity;
       clearTimeout(timer);
+      clearTimeout(expiry);
       removeEventListener('popstate', load);
       refreshes.removeEventListener('refresh', load);
     };
@@ -99,6 +113,7 @@ function App() {
   const main = useRef();
   const place = shown && `${shown.route.view}/${shown.route.name}`;
   const failed = useFailedCount(shown, place);
+  const unknown = verdicts.includes(shown?.view) && Boolean(shown.error || shown.overdue);
   const before = useRef();
   // At once, so that a new view takes the focus before keepFocus looks for a neighbour.
   useLayoutEffect(() => {
@@ -113,18 +128,22 @@ function App() {
     <a class="skip" href="#main" onClick=${(event) => { event.preventDefault(); main.current.focus(); }}>Skip to content</a>
     <${Header} view=${shown?.route.view} at=${shown?.at} failed=${failed} paused=${paused} setPaused=${setPaused} />
     <main id="main" tabindex="-1" ref=${main}>
+      <${AnonymousAccess} />
       ${!shown && html`<p class="hint" role="status">${store ? `Waiting for store ${store} to answer…` : 'Loading…'}</p>`}
       ${shown?.error && html`
         <p class="warning" role="alert">
-          ${errorText(shown)}${isSignedOut(shown.error) && html` <button onClick=${() => location.reload()}>Sign in</button>`}
+          ${errorText(shown.error, unknown ? null : shown.at)}${isSignedOut(shown.error) && html` <button onClick=${() => location.reload()}>Sign in</button>`}
         </p>`}
-      ${shown?.data && html`<${shown.view.View} key=${place} route=${shown.route} data=${shown.data} />`}
+      ${unknown && html`
+        <h1>The current state is unknown</h1>
+        <p class="lead" role="status">${shown.at ? `The last update was at ${time(shown.at)}.` : 'There is no data yet.'}</p>`}
+      ${shown?.data && !unknown && html`<${shown.view.View} key=${place} route=${shown.route} data=${shown.data} />`}
       ${shown && !shown.view && html`<h1>Page not found</h1><p><a href="#/">Overview</a></p>`}
     </main>
     <${Question} />`;
 }
 
-function errorText({ error, at }) {
+function errorText(error, at) {
   const reason = error.status ? error.message : 'The application is not responding.';
   return at ? `${reason} Showing data from ${time(at)}.` : reason;
 }

@@ -7,6 +7,7 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.workhorse.autoconfigure.internal.endpoint.route.AnonymousAccess;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,15 @@ public final class WorkhorsePage {
 
 	private final boolean stores;
 
+	private final AnonymousAccess anonymous;
+
 	/**
 	 * Create the page.
 	 * @param application names the application that it belongs to
 	 * @param actions whether the endpoint may change something
 	 */
-	public WorkhorsePage(String application, boolean actions, boolean stores) {
+	public WorkhorsePage(String application, boolean actions, boolean stores, AnonymousAccess anonymous) {
+		this.anonymous = anonymous;
 		this.stores = stores;
 		this.application = application;
 		this.actions = actions;
@@ -57,7 +61,9 @@ public final class WorkhorsePage {
 		String address = String.valueOf(endpoints.getRootPath(RouteTable.ENDPOINT));
 		Map<String, String> values = Map.of("application", this.application, "actions", Boolean.toString(this.actions),
 				"stores", Boolean.toString(this.stores), "who",
-				(who != null) ? Objects.toString(who.getName(), "") : "",
+				(who != null) ? Objects.toString(who.getName(), "") : "", "anonymous-read",
+				Objects.toString(this.anonymous.lastRead(), ""), "anonymous-write",
+				Objects.toString(this.anonymous.lastWrite(), ""),
 				// the browser resolves it against the folder that the address lies in
 				"files", address.substring(address.lastIndexOf('/') + 1) + "/page");
 		String html = this.html;

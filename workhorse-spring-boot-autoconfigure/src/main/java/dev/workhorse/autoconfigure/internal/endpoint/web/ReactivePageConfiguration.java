@@ -8,6 +8,7 @@ import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageAnswers;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageLibraries;
 import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.AnonymousAccess;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteTable;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
@@ -18,6 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -62,14 +64,13 @@ final class ReactivePageConfiguration {
 
 	@Bean
 	SimpleUrlHandlerMapping workhorsePageMapping(PathMappedEndpoints endpoints, ResourceWebHandler workhorsePageFiles,
-			Jobs jobs, Workhorse workhorse) {
-		return new SimpleUrlHandlerMapping(
-				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
-						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
-						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
-						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
-						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse))),
-				WorkhorsePage.MAPPING_ORDER);
+			Jobs jobs, Workhorse workhorse, AnonymousAccess anonymous) {
+		return new SimpleUrlHandlerMapping(Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
+				WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
+				WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
+				WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
+				WorkhorsePage.path(endpoints, PageAnswers.DIGEST),
+				ifAdmitted(anonymous, digest(new PageAnswers(jobs, workhorse)))), WorkhorsePage.MAPPING_ORDER);
 	}
 
 	private static WebHandler csrf() {
@@ -86,6 +87,16 @@ final class ReactivePageConfiguration {
 				return write(response, PageAnswers.csrf(csrf.getHeaderName(), csrf.getToken()));
 			});
 		};
+	}
+
+	private static WebHandler ifAdmitted(AnonymousAccess anonymous, WebHandler handler) {
+		return (exchange) -> exchange.getPrincipal().singleOptional().flatMap((caller) -> {
+			if (anonymous.admit(caller.orElse(null), OperationType.READ)) {
+				return handler.handle(exchange);
+			}
+			exchange.getResponse().setRawStatusCode(AnonymousAccess.REFUSAL.status());
+			return write(exchange.getResponse(), AnonymousAccess.REFUSAL.json(Map.of()));
+		});
 	}
 
 	private static WebHandler digest(PageAnswers answers) {

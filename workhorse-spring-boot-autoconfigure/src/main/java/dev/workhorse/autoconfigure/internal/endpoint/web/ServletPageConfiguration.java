@@ -9,6 +9,7 @@ import dev.workhorse.autoconfigure.actuate.WorkhorseEndpointWebExtension;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageAnswers;
 import dev.workhorse.autoconfigure.internal.endpoint.page.PageLibraries;
 import dev.workhorse.autoconfigure.internal.endpoint.page.WorkhorsePage;
+import dev.workhorse.autoconfigure.internal.endpoint.route.AnonymousAccess;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import jakarta.servlet.http.HttpServletResponse;
@@ -16,6 +17,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
+import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -54,13 +56,12 @@ final class ServletPageConfiguration {
 
 	@Bean
 	SimpleUrlHandlerMapping workhorsePageMapping(PathMappedEndpoints endpoints,
-			ResourceHttpRequestHandler workhorsePageFiles, Jobs jobs, Workhorse workhorse) {
-		return new SimpleUrlHandlerMapping(
-				Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
-						WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
-						WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
-						WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
-						WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse))),
+			ResourceHttpRequestHandler workhorsePageFiles, Jobs jobs, Workhorse workhorse, AnonymousAccess anonymous) {
+		return new SimpleUrlHandlerMapping(Map.of(WorkhorsePage.path(endpoints, "**"), workhorsePageFiles,
+				WorkhorsePage.path(endpoints, PageAnswers.CSRF), csrf(),
+				WorkhorsePage.path(endpoints, PageAnswers.ACCESS), access(),
+				WorkhorsePage.path(endpoints, PageLibraries.NAME), libraries(new PageLibraries()),
+				WorkhorsePage.path(endpoints, PageAnswers.DIGEST), digest(new PageAnswers(jobs, workhorse), anonymous)),
 				WorkhorsePage.MAPPING_ORDER);
 	}
 
@@ -77,8 +78,13 @@ final class ServletPageConfiguration {
 		};
 	}
 
-	private static HttpRequestHandler digest(PageAnswers answers) {
+	private static HttpRequestHandler digest(PageAnswers answers, AnonymousAccess anonymous) {
 		return (request, response) -> {
+			if (!anonymous.admit(request.getUserPrincipal(), OperationType.READ)) {
+				response.setStatus(AnonymousAccess.REFUSAL.status());
+				write(response, AnonymousAccess.REFUSAL.json(Map.of()));
+				return;
+			}
 			String store = request.getParameter("store");
 			String header = request.getHeader(PageAnswers.LOOKUP_HEADER);
 			write(response, (header != null) ? answers.digestOfHeader(store, header)
