@@ -102,6 +102,7 @@ public final class EffectWriter {
 					interrupted = true;
 				}
 				catch (TimeoutException ex) {
+					write.resumeIfDropped();
 					String obstacle = write.obstacle;
 					if (obstacle != null && !told) {
 						told = true;
@@ -131,6 +132,8 @@ public final class EffectWriter {
 
 		private volatile @Nullable String obstacle;
 
+		private volatile boolean dropped;
+
 		Write(Effect effect, @Nullable String obstacle) {
 			this.effect = effect;
 			this.obstacle = obstacle;
@@ -138,6 +141,23 @@ public final class EffectWriter {
 
 		@Override
 		public void run() {
+			try {
+				tryToStore();
+			}
+			catch (Error ex) {
+				// no memory even for the retry
+				this.dropped = true;
+			}
+		}
+
+		void resumeIfDropped() {
+			if (this.dropped) {
+				this.dropped = false;
+				EffectWriter.this.thread.execute(this);
+			}
+		}
+
+		private void tryToStore() {
 			if (this.outcome.isDone()) {
 				return;
 			}

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 import dev.workhorse.internal.sql.DatabaseFailure;
@@ -19,16 +20,16 @@ import org.springframework.util.StringUtils;
  * Works in rounds until it is stopped, on its own thread or those of a {@link LoopHost}.
  * Each round says how long to wait for the next one, and a wake-up shortens the wait. A
  * round that throws is logged once and tried again, after growing delays, until it
- * succeeds.
+ * succeeds. No error ends a loop, so the code that handles one needs no memory.
  */
 public abstract class Loop {
 
-	private static final Duration FIRST_BACK_OFF = Duration.ofMillis(100);
+	private static final long FIRST_BACK_OFF = Duration.ofMillis(100).toNanos();
 
-	private static final Duration LONGEST_BACK_OFF = Duration.ofMillis(500);
+	private static final long LONGEST_BACK_OFF = Duration.ofMillis(500).toNanos();
 
 	/** Shorter failures are not reported, so that one lost connection raises no alarm. */
-	private static final Duration PERSISTENT = Duration.ofSeconds(3);
+	private static final long PERSISTENT = Duration.ofSeconds(3).toNanos();
 
 	private static final long NEVER = Duration.ofDays(10_000).toNanos();
 
@@ -43,7 +44,7 @@ public abstract class Loop {
 
 	private volatile boolean abandoned;
 
-	private volatile Duration backOff = Duration.ZERO;
+	private volatile long backOff;
 
 	private @Nullable Thread thread;
 
@@ -62,7 +63,16 @@ public abstract class Loop {
 
 	private long failingSince;
 
-	private volatile @Nullable String persistentFailure;
+	private volatile @Nullable Throwable persistentFailure;
+
+	private boolean failureLogged;
+
+	private volatile long maxRound = NEVER;
+
+	/** When the current round began, by the {@link NodeClock}. */
+	private volatile long roundBegan;
+
+	private volatile boolean inRound;
 
 	/** Guarded by this object's monitor. */
 	private long rounds;
@@ -104,6 +114,13 @@ public abstract class Loop {
 		this.waits = waits;
 	}
 
+	/**
+	 * Report the loop as failing while a round takes longer than this, or is as late.
+	 */
+	public final void expectRoundsWithin(Duration time) {
+		this.maxRound = time.toNanos();
+	}
+
 	public void start() {
 		start(Duration.ZERO);
 	}
@@ -111,9 +128,10 @@ public abstract class Loop {
 	protected final synchronized void start(Duration delay) {
 		this.running = true;
 		this.abandoned = false;
-		this.backOff = Duration.ZERO;
+		this.backOff = 0;
+		this.failureLogged = false;
 		this.persistentFailure = null;
-		this.next = after(delay);
+		this.next = after(nanos(delay));
 		if (this.host != null) {
 			schedule(this.host);
 			return;
@@ -138,8 +156,12 @@ public abstract class Loop {
 	/**
 	 * Begin the next round after a delay at the latest.
 	 */
-	public final synchronized void wake(Duration delay) {
-		long time = after(delay);
+	public final void wake(Duration delay) {
+		wakeIn(nanos(delay));
+	}
+
+	private synchronized void wakeIn(long nanos) {
+		long time = after(nanos);
 		if (time - this.next < 0) {
 			this.next = time;
 			notifyAll();
@@ -149,9 +171,13 @@ public abstract class Loop {
 		}
 	}
 
-	private static long after(Duration delay) {
+	private static long nanos(Duration delay) {
 		// unlike toNanos(), convert() does not overflow after 292 years
-		return System.nanoTime() + Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(delay), NEVER));
+		return Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(delay), NEVER));
+	}
+
+	private static long after(long nanos) {
+		return System.nanoTime() + nanos;
 	}
 
 	public final boolean isRunning() {
@@ -169,21 +195,36 @@ public abstract class Loop {
 	 * Whether the last round failed.
 	 */
 	public final boolean isFailing() {
-		return !this.backOff.isZero();
+		return this.backOff != 0;
 	}
 
 	/**
-	 * The last error of each running loop that keeps failing, by the name of the loop.
+	 * The problem of each running loop that keeps failing, hangs or is dead, by its name.
 	 */
 	public static Map<String, String> persistentFailures(Collection<? extends Loop> loops) {
 		Map<String, String> failures = new TreeMap<>();
 		for (Loop loop : loops) {
-			String failure = loop.persistentFailure;
-			if (failure != null && loop.running) {
-				failures.put(loop.name, failure);
+			String problem = loop.problem();
+			if (problem != null && loop.running) {
+				failures.put(loop.name, problem);
 			}
 		}
 		return failures;
+	}
+
+	private synchronized @Nullable String problem() {
+		if (this.thread != null && !this.thread.isAlive()) {
+			return "its thread has ended";
+		}
+		if (this.inRound && NodeClock.nanos() - this.roundBegan > this.maxRound) {
+			return "a round has not ended for %d s"
+				.formatted(TimeUnit.NANOSECONDS.toSeconds(NodeClock.nanos() - this.roundBegan));
+		}
+		if (!this.inRound && System.nanoTime() - this.next > this.maxRound) {
+			return "no thread runs it";
+		}
+		Throwable failure = this.persistentFailure;
+		return (failure != null) ? DatabaseFailure.cause(failure) : null;
 	}
 
 	/**
@@ -243,10 +284,12 @@ public abstract class Loop {
 	}
 
 	private void schedule(LoopHost host) {
-		if (this.scheduled != null) {
-			this.scheduled.cancel(false);
-		}
+		// the earlier round stays if this fails
+		Future<?> earlier = this.scheduled;
 		this.scheduled = host.schedule(() -> runHosted(host), this.next - System.nanoTime());
+		if (earlier != null) {
+			earlier.cancel(false);
+		}
 	}
 
 	private void runHosted(LoopHost host) {
@@ -263,7 +306,9 @@ public abstract class Loop {
 			}
 		}
 		finally {
-			returnThread(host, continues);
+			while (!returnThread(host, continues)) {
+				LockSupport.parkNanos(LONGEST_BACK_OFF);
+			}
 		}
 	}
 
@@ -280,26 +325,33 @@ public abstract class Loop {
 		return true;
 	}
 
-	private synchronized void returnThread(LoopHost host, boolean continues) {
-		this.borrowed = null;
+	/**
+	 * End a round on the host.
+	 * @return whether there was enough memory to schedule the next one
+	 */
+	private synchronized boolean returnThread(LoopHost host, boolean continues) {
 		if (continues) {
-			schedule(host);
+			try {
+				schedule(host);
+			}
+			catch (VirtualMachineError ex) {
+				return false;
+			}
 		}
 		else {
 			this.scheduled = null;
 			notifyAll();
 		}
+		this.borrowed = null;
+		return true;
 	}
 
 	private void run() {
-		try {
-			while (awaitNext()) {
-				endRound(once());
-			}
-			finish();
+		while (awaitNext()) {
+			endRound(once());
 		}
-		catch (InterruptedException ex) {
-			// took too long to stop
+		if (!this.running) {
+			finish();
 		}
 	}
 
@@ -318,42 +370,73 @@ public abstract class Loop {
 		}
 	}
 
-	private synchronized boolean awaitNext() throws InterruptedException {
-		while (this.running && this.next - System.nanoTime() > 0) {
-			TimeUnit.NANOSECONDS.timedWait(this, this.next - System.nanoTime());
+	private synchronized boolean awaitNext() {
+		while (isCurrent() && this.next - System.nanoTime() > 0) {
+			try {
+				TimeUnit.NANOSECONDS.timedWait(this, this.next - System.nanoTime());
+			}
+			catch (InterruptedException | OutOfMemoryError ex) {
+				// only a stop ends the loop; a listener may have left the interrupt
+			}
 		}
-		this.next = System.nanoTime() + NEVER;
-		return this.running;
+		if (isCurrent()) {
+			this.next = System.nanoTime() + NEVER;
+		}
+		return isCurrent();
 	}
 
-	private synchronized void endRound(Duration wait) {
+	// A thread that took too long to stop may outlive a restart.
+	private synchronized boolean isCurrent() {
+		return this.running && Thread.currentThread().equals(this.thread);
+	}
+
+	private synchronized void endRound(long wait) {
 		this.rounds++;
-		wake(wait);
+		wakeIn(wait);
 	}
 
-	private Duration once() {
+	/**
+	 * Make a round.
+	 * @return how many nanoseconds to wait for the next one
+	 */
+	private long once() {
+		this.roundBegan = NodeClock.nanos();
+		this.inRound = true;
 		try {
-			Duration wait = this.waits.apply(round());
+			long wait = nanos(this.waits.apply(round()));
 			if (isFailing()) {
 				this.logger.info("{} has recovered", title());
 				this.persistentFailure = null;
-				this.backOff = Duration.ZERO;
+				this.failureLogged = false;
+				this.backOff = 0;
 			}
 			return wait;
 		}
-		catch (RuntimeException | Error ex) {
-			if (this.running && !isFailing()) {
-				DatabaseFailure.log(this.logger, title() + " failed; retrying until it succeeds", ex);
-			}
+		catch (Throwable ex) {
+			logOnce(ex);
 			if (!isFailing()) {
 				this.failingSince = NodeClock.nanos();
 			}
-			else if (NodeClock.nanos() - this.failingSince >= PERSISTENT.toNanos()) {
-				this.persistentFailure = DatabaseFailure.cause(ex);
+			else if (NodeClock.nanos() - this.failingSince >= PERSISTENT) {
+				this.persistentFailure = ex;
 			}
-			Duration longer = (isFailing()) ? this.backOff.multipliedBy(2) : FIRST_BACK_OFF;
-			this.backOff = (longer.compareTo(LONGEST_BACK_OFF) < 0) ? longer : LONGEST_BACK_OFF;
+			this.backOff = (isFailing()) ? Math.min(2 * this.backOff, LONGEST_BACK_OFF) : FIRST_BACK_OFF;
 			return this.backOff;
+		}
+		finally {
+			this.inRound = false;
+		}
+	}
+
+	private void logOnce(Throwable failure) {
+		try {
+			if (this.running && !this.failureLogged) {
+				DatabaseFailure.log(this.logger, title() + " failed; retrying until it succeeds", failure);
+				this.failureLogged = true;
+			}
+		}
+		catch (Throwable ex) {
+			// the next failure tries again
 		}
 	}
 

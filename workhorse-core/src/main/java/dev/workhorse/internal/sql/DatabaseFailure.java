@@ -30,12 +30,10 @@ public final class DatabaseFailure {
 	 * @param error the failure
 	 */
 	public static void log(Logger logger, String what, Throwable error) {
-		if (isOutage(error)) {
-			logger.warn("{}: {}", what, cause(error));
+		boolean outage = isOutage(error);
+		logger.warn((outage) ? what + ": " + cause(error) : what, (outage) ? null : error);
+		if (outage) {
 			logger.debug("Database failure", error);
-		}
-		else {
-			logger.warn(what, error);
 		}
 	}
 

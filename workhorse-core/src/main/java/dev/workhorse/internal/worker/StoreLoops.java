@@ -46,7 +46,12 @@ public record StoreLoops(String store, Idleness idleness) {
 	}
 
 	private void run(Runnable round) {
-		MDC.put(MDC_KEY, this.store);
+		try {
+			MDC.put(MDC_KEY, this.store);
+		}
+		catch (OutOfMemoryError ex) {
+			// the round must run, because it schedules the next one
+		}
 		try {
 			round.run();
 		}

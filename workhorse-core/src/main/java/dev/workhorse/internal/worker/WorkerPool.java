@@ -69,6 +69,9 @@ public final class WorkerPool {
 	/** How late a poll is when its database counts as hanging. */
 	private static final Duration HANGING = Duration.ofSeconds(3);
 
+	/** How long a round takes when its loop counts as hung. */
+	private static final Duration MAX_ROUND = Duration.ofMinutes(1);
+
 	private static final Duration STEP = Duration.ofMillis(10);
 
 	private final WorkerSettings settings;
@@ -166,6 +169,7 @@ public final class WorkerPool {
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
 		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
 		List<Loop> loops = new ArrayList<>(loops());
+		loops.forEach((loop) -> loop.expectRoundsWithin(MAX_ROUND));
 		loops.addAll(store.loops());
 		this.parts = new NodeParts(loops, this.dispatchers, runner, this.held, pauses, snapshot, node.timer(), wakeUps);
 	}

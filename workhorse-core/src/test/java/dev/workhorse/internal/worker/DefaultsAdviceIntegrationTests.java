@@ -5,17 +5,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.JobState;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,33 +62,6 @@ class DefaultsAdviceIntegrationTests {
 		fail(manual(failing().maxAttempts(25)), node.queue().enqueue(this.type, 1), 5);
 		fail(node, database.builder().maxAttempts(10).build().queue().enqueue(this.type, 1), 5);
 		assertThat(this.logs.warnings()).isEmpty();
-	}
-
-	@Test
-	void attemptWithoutATimeoutIsWarnedOfAfterTenMinutes() {
-		CountDownLatch begun = new CountDownLatch(3);
-		CountDownLatch end = new CountDownLatch(1);
-		Nodes.TypedHandler<Integer> hanging = (payload, job) -> {
-			begun.countDown();
-			end.await();
-			return "done";
-		};
-		String limited = database.unique("limited");
-		Workhorse node = this.nodes
-			.start((builder) -> builder.handler(Nodes.handling(this.type, Integer.class, hanging))
-				.handler(Nodes.handling(limited, Integer.class, hanging).executionTimeout(Duration.ofHours(1))));
-		UUID job = node.queue().enqueue(this.type, 1);
-		node.queue().enqueue(this.type, 2);
-		node.queue().enqueue(limited, 1);
-		Polling.await("three handlers").until(() -> begun.getCount() == 0);
-		this.nodes.pass(Duration.ofMinutes(7));
-		assertThat(this.logs.containing("no timeout")).isEmpty();
-		this.nodes.pass(Duration.ofMinutes(5));
-		assertThat(this.logs.containing("no timeout")).singleElement()
-			.asString()
-			.contains("WARN", this.type, "executionTimeout");
-		end.countDown();
-		this.nodes.await(job, JobState.SUCCEEDED);
 	}
 
 	@Test

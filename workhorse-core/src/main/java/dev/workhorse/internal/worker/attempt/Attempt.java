@@ -70,6 +70,8 @@ public final class Attempt extends StepContext {
 
 	private volatile @Nullable Throwable error;
 
+	private volatile @Nullable Throwable dropCause;
+
 	private volatile Duration requestedPause = Duration.ZERO;
 
 	private final AttemptThread thread = new AttemptThread();
@@ -211,7 +213,7 @@ public final class Attempt extends StepContext {
 	 */
 	public void release() {
 		if (this.stage.release()) {
-			this.recorder.accept(AttemptResult.released(this));
+			recordRelease();
 		}
 	}
 
@@ -222,9 +224,36 @@ public final class Attempt extends StepContext {
 	public boolean abandon() {
 		boolean left = this.stage.abandon();
 		if (left) {
-			this.recorder.accept(AttemptResult.released(this));
+			recordRelease();
 		}
 		return left;
+	}
+
+	private void recordRelease() {
+		try {
+			this.recorder.accept(AttemptResult.released(this));
+		}
+		catch (RuntimeException | Error ex) {
+			this.dropCause = ex;
+			throw ex;
+		}
+	}
+
+	/**
+	 * Note that the results of attempts may never reach the recorder, so that the
+	 * heartbeat gives up their leases. This needs no memory.
+	 */
+	public static void drop(List<Attempt> attempts, Throwable cause) {
+		for (int i = 0; i < attempts.size(); i++) {
+			attempts.get(i).dropCause = cause;
+		}
+	}
+
+	/**
+	 * Why the result was {@linkplain #drop dropped}, {@code null} if it was not.
+	 */
+	public @Nullable Throwable dropCause() {
+		return this.dropCause;
 	}
 
 	/**

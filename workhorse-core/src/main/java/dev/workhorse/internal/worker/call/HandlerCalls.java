@@ -68,8 +68,7 @@ final class HandlerCalls {
 			attempt.enterThread(attempts);
 		}
 		Duration timeout = shortestTimeout(attempts);
-		Future<?> timeoutTask = (timeout != null) ? after(timeout, attempts.get(0), () -> timeOut(attempts, timeout))
-				: null;
+		Future<?> timeoutTask = (timeout != null) ? after(timeout, () -> timeOut(attempts, timeout)) : null;
 		try {
 			call.run();
 		}
@@ -110,6 +109,16 @@ final class HandlerCalls {
 	}
 
 	private void timeOut(List<Attempt> attempts, Duration timeout) {
+		try {
+			ThreadState.logAs(attempts.get(0), () -> endAndInterrupt(attempts, timeout));
+		}
+		catch (Throwable ex) {
+			Attempt.drop(attempts, ex);
+			attempts.get(0).thread().interrupt();
+		}
+	}
+
+	private void endAndInterrupt(List<Attempt> attempts, Duration timeout) {
 		// All end before the interrupt, or a handler that returns would complete the
 		// rest.
 		List<Attempt> timedOut = new ArrayList<>();
@@ -131,17 +140,17 @@ final class HandlerCalls {
 		this.reports.countFailure(results);
 		this.recorder.recordTogether(results);
 		first.thread().interrupt();
-		Future<?> unused = after(INTERRUPTED, first, () -> {
+		Future<?> unused = after(INTERRUPTED, () -> ThreadState.logAs(first, () -> {
 			if (first.thread().isEntered()) {
 				attempts.forEach(this.held.lingering()::blocked);
 				logger.warn("The {} ignored its interrupt and keeps its slot in queue '{}' until it returns: {}",
 						handler, first.queue(), first);
 			}
-		});
+		}));
 	}
 
-	private Future<?> after(Duration delay, Attempt attempt, Runnable action) {
-		return this.timer.schedule(() -> ThreadState.logAs(attempt, action), delay.toNanos(), TimeUnit.NANOSECONDS);
+	private Future<?> after(Duration delay, Runnable action) {
+		return this.timer.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	private void returnedLate(Attempt attempt, Duration duration, @Nullable Duration timeout) {

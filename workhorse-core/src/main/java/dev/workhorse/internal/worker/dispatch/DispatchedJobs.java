@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.workhorse.internal.loop.NodeClock;
@@ -62,13 +63,14 @@ final class DispatchedJobs {
 	private void execute(List<Task> tasks) {
 		this.inFlight.addAndGet(tasks.size());
 		this.nodeSlots.take(tasks.size());
-		for (Task task : tasks) {
+		// no iterator, which needs memory
+		for (int i = 0; i < tasks.size(); i++) {
 			try {
-				this.nodeSlots.execute(task);
+				this.nodeSlots.execute(tasks.get(i));
 			}
 			catch (RejectedExecutionException | OutOfMemoryError ex) {
 				// stopped, or out of memory: the stop or the next heartbeat releases it
-				releaseSlot();
+				releaseSlot(tasks.get(i));
 			}
 		}
 	}
@@ -90,7 +92,7 @@ final class DispatchedJobs {
 	void interrupt() {
 		for (Runnable waiting : this.executor.getQueue()) {
 			if (waiting instanceof Task task && equals(task.owner()) && this.executor.remove(task)) {
-				releaseSlot();
+				releaseSlot(task);
 			}
 		}
 		synchronized (this.busy) {
@@ -116,42 +118,59 @@ final class DispatchedJobs {
 		while (this.executor.getQueue().peek() instanceof Task oldest && oldest.isStale()) {
 			if (this.executor.remove(oldest)) {
 				DispatchedJobs owner = oldest.owner();
-				oldest.release();
-				owner.releaseSlot();
+				try {
+					oldest.release();
+				}
+				finally {
+					owner.releaseSlot(oldest);
+				}
 				owner.dispatcher.wake();
 				owner.speed.record(oldest.attempt.sinceClaim().toNanos() * this.dispatcher.slots());
 			}
 		}
 	}
 
-	private int releaseSlot() {
+	private int releaseSlot(Task task) {
+		// an executor that runs out of memory may have queued the task all the same
+		if (!task.hasSlot.getAndSet(false)) {
+			return inFlight();
+		}
 		int left = this.inFlight.decrementAndGet();
 		this.nodeSlots.release();
 		return left;
 	}
 
 	private void run(Task task) {
-		if (task.isStale() || (task.ahead && this.runner.isResultBufferFull())) {
-			task.release();
+		try {
+			if (task.isStale() || (task.ahead && this.runner.isResultBufferFull())) {
+				task.release();
+			}
+			this.dispatcher.watchStarts(task.attempts, task.sentAt);
+			call(task);
 		}
-		this.dispatcher.watchStarts(task.attempts(), task.sentAt);
+		catch (Throwable ex) {
+			task.drop(ex);
+		}
+		finally {
+			this.dispatcher.onSlotFreed(releaseSlot(task));
+		}
+	}
+
+	private void call(Task task) {
 		long start = NodeClock.nanos();
-		boolean ran = false;
 		try {
 			synchronized (this.busy) {
 				this.busy.add(Thread.currentThread());
 			}
-			ran = (task.batch != null) ? this.runner.batches().run(task.batch.attempts(), task.batch.budget())
-					: this.runner.run(task.attempt);
+			if ((task.batch != null) ? this.runner.batches().run(task.attempts, task.batch.budget())
+					: this.runner.run(task.attempt)) {
+				this.speed.record(NodeClock.nanos() - start);
+			}
 		}
 		finally {
 			synchronized (this.busy) {
 				this.busy.remove(Thread.currentThread());
 			}
-			if (ran) {
-				this.speed.record(NodeClock.nanos() - start);
-			}
-			this.dispatcher.onSlotFreed(releaseSlot());
 		}
 	}
 
@@ -165,6 +184,10 @@ final class DispatchedJobs {
 		/** The batch that begins with the attempt, if any. */
 		private final @Nullable Batch batch;
 
+		private final List<Attempt> attempts;
+
+		private final AtomicBoolean hasSlot = new AtomicBoolean(true);
+
 		private final boolean ahead;
 
 		/** When its claim was sent. */
@@ -175,6 +198,7 @@ final class DispatchedJobs {
 		Task(Attempt attempt, @Nullable Batch batch, boolean ahead, long sentAt) {
 			this.attempt = attempt;
 			this.batch = batch;
+			this.attempts = (batch != null) ? batch.attempts() : List.of(attempt);
 			this.ahead = ahead;
 			this.sentAt = sentAt;
 		}
@@ -183,12 +207,15 @@ final class DispatchedJobs {
 			return DispatchedJobs.this;
 		}
 
-		List<Attempt> attempts() {
-			return (this.batch != null) ? this.batch.attempts() : List.of(this.attempt);
+		void release() {
+			this.attempts.forEach(Attempt::release);
 		}
 
-		void release() {
-			attempts().forEach(Attempt::release);
+		void drop(Throwable cause) {
+			for (int i = 0; i < this.attempts.size(); i++) {
+				this.attempts.get(i).handlerReturned();
+			}
+			Attempt.drop(this.attempts, cause);
 		}
 
 		Duration untilStale() {

@@ -231,6 +231,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 			this.pauses.storeOpening(this.queue);
 			this.lent.releaseUnanswered();
 			this.dispatched.releaseStale();
+			this.nodeSlots.ensureThread();
 			claimer().lateStarts().store(this.queue);
 			Duration untilNext = claimInTurn();
 			if (usableSlots() < slots()) {

@@ -140,6 +140,21 @@ public final class QueueSlots {
 	}
 
 	/**
+	 * Start a thread if tasks wait and there is none. An idle thread can die of a full
+	 * heap, and the executor tries only once to replace it.
+	 */
+	void ensureThread() {
+		try {
+			if (!this.executor.getQueue().isEmpty() && this.executor.getPoolSize() == 0) {
+				this.executor.prestartCoreThread();
+			}
+		}
+		catch (CompletionException ex) {
+			// execute() has reported the factory, and keeps asking it
+		}
+	}
+
+	/**
 	 * The number of free slots; negative while jobs wait for one.
 	 */
 	int free() {

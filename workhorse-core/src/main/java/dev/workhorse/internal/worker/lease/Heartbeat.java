@@ -8,6 +8,7 @@ import java.util.Map;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.observation.Repeats;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
 import dev.workhorse.internal.worker.recording.HeldAttempts;
@@ -34,7 +35,7 @@ public final class Heartbeat extends Loop {
 
 	private final PostgresAttempts attempts;
 
-	private final LongAttempts longAttempts = new LongAttempts();
+	private final Repeats drops = new Repeats();
 
 	private volatile long last;
 
@@ -92,6 +93,7 @@ public final class Heartbeat extends Loop {
 		long start = NodeClock.nanos();
 		List<String> paused = this.leases.recordHeartbeat(this.node, this.held.known());
 		this.held.forgetOldRequests();
+		this.held.all().forEach(this::giveUpIfDropped);
 		// and those that got no thread
 		this.held.all()
 			.stream()
@@ -99,12 +101,23 @@ public final class Heartbeat extends Loop {
 					|| attempt.sinceClaim().compareTo(this.interval) > 0)
 			.forEach(Attempt::release);
 		renew();
-		this.held.all().forEach(this.longAttempts::check);
 		if (NodeClock.nanos() - this.last > this.lease.toNanos()) {
 			this.steadySince = NodeClock.nanos();
 		}
 		this.last = start;
 		return this.interval;
+	}
+
+	private void giveUpIfDropped(Attempt attempt) {
+		Throwable cause = attempt.dropCause();
+		if (cause == null) {
+			return;
+		}
+		this.held.lost(attempt, false);
+		if (this.drops.count(cause.getClass().getName()) == 0) {
+			this.logger.warn("Could not record the result of {}. Such jobs run again when their leases expire "
+					+ "(logged once an hour)", attempt, cause);
+		}
 	}
 
 	private void renew() {

@@ -10,6 +10,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import dev.workhorse.internal.durable.Lease;
@@ -21,13 +23,15 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.AttemptError;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.observation.AttemptOutcome;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 
 /**
  * Records results in batches: while one is on its way the next gathers, so that an idle
  * node records at once and a busy one hundreds at a time. In between, a
- * {@link ResultPace} keeps batches apart. Nothing is dropped while the database is away.
+ * {@link ResultPace} keeps batches apart. Nothing is dropped while the database is away
+ * or the heap is full.
  */
 public final class ResultRecorder extends Loop implements WakeUps.Listener {
 
@@ -53,6 +57,9 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 
 	private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
 
+	/** The results that a round had no memory to put back. */
+	private final AtomicReference<@Nullable Map<Lease, Pending>> stranded = new AtomicReference<>();
+
 	/** Keeps a batch from being taken while the results of one call are added. */
 	private final Object together = new Object();
 
@@ -74,10 +81,11 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	}
 
 	public void record(AttemptResult result) {
-		int count = this.unrecorded.incrementAndGet();
 		Pending pending = new Pending(result, (long) Character.BYTES * result.length());
-		this.unrecordedBytes.addAndGet(pending.bytes());
+		// counted once it is there, since adding needs memory
 		this.waiting.add(pending);
+		int count = this.unrecorded.incrementAndGet();
+		this.unrecordedBytes.addAndGet(pending.bytes());
 		// after that, so that a caller who begins to wait is seen, or finds the result
 		wake((isFull()) ? Duration.ZERO : this.pace.delay(result, count));
 	}
@@ -137,23 +145,28 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected Duration round() {
-		Map<Lease, Pending> left;
-		synchronized (this.together) {
-			left = takeBatch();
+		Map<Lease, Pending> left = this.stranded.getAndSet(null);
+		if (left == null) {
+			left = new LinkedHashMap<>();
 		}
-		int taken = left.size();
-		boolean tookAll = this.waiting.isEmpty();
-		if (taken > 0) {
-			this.pace.onBatch();
-		}
+		int taken;
+		boolean tookAll;
 		try {
+			synchronized (this.together) {
+				takeBatch(left);
+			}
+			taken = left.size();
+			tookAll = this.waiting.isEmpty();
+			if (taken > 0) {
+				this.pace.onBatch();
+			}
 			record(left.values().stream().map(Pending::result).toList(), left);
 			explain(left);
 			this.held.lingering().report(this.attempts).forEach(this.held::freed);
 		}
 		finally {
 			// to be tried again: the database is away, or has locked rows
-			this.waiting.addAll(left.values());
+			putBack(left);
 		}
 		// results that came meanwhile have woken a running loop for their own time
 		if (this.waiting.isEmpty() || (tookAll && left.isEmpty() && isRunning())) {
@@ -162,16 +175,25 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 		return (left.size() < taken) ? Duration.ZERO : LOCKED_ROW_DELAY;
 	}
 
+	private void putBack(Map<Lease, Pending> left) {
+		try {
+			this.waiting.addAll(left.values());
+		}
+		catch (OutOfMemoryError ex) {
+			this.stranded.set(left);
+			throw ex;
+		}
+	}
+
 	@Override
 	protected void last() {
 		Duration next = Duration.ZERO;
-		while (!this.waiting.isEmpty() && next.isZero()) {
+		while (this.unrecorded.get() > 0 && next.isZero()) {
 			next = round();
 		}
 	}
 
-	private Map<Lease, Pending> takeBatch() {
-		Map<Lease, Pending> batch = new LinkedHashMap<>();
+	private void takeBatch(Map<Lease, Pending> batch) {
 		long bytes = 0;
 		while (!this.waiting.isEmpty()) {
 			Pending next = this.waiting.element();
@@ -180,9 +202,9 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 			if (batch.size() >= max || (bytes > HeapShare.STATEMENT && !batch.isEmpty())) {
 				break;
 			}
-			batch.put(next.result().attempt().lease(), this.waiting.remove());
+			batch.put(next.result().attempt().lease(), next);
+			this.waiting.remove();
 		}
-		return batch;
 	}
 
 	/**
@@ -195,14 +217,15 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 			if (!endings.isEmpty()) {
 				this.listeners.tell((listener) -> listener.onResultsRecorded(endings.size()));
 			}
-			endings.forEach((lease, ending) -> this.held.recorded(take(lease, left).recordedAs(ending)));
+			endings.forEach(
+					(lease, ending) -> settle(lease, left, (result) -> this.held.recorded(result.recordedAs(ending))));
 		}
 		catch (DataAccessException ex) {
 			if (!DatabaseFailure.isRefusal(ex)) {
 				throw ex;
 			}
 			if (part.size() == 1) {
-				fail(take(part.get(0).attempt().lease(), left), ex);
+				settle(part.get(0).attempt().lease(), left, (result) -> fail(result, ex));
 			}
 			else {
 				part.forEach((result) -> record(List.of(result), left));
@@ -210,11 +233,15 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 		}
 	}
 
-	private AttemptResult take(Lease lease, Map<Lease, Pending> left) {
-		Pending taken = Objects.requireNonNull(left.remove(lease));
+	/**
+	 * Take a result out of the batch, unless the action throws.
+	 */
+	private void settle(Lease lease, Map<Lease, Pending> left, Consumer<AttemptResult> action) {
+		Pending pending = Objects.requireNonNull(left.get(lease));
+		action.accept(pending.result());
+		left.remove(lease);
 		this.unrecorded.decrementAndGet();
-		this.unrecordedBytes.addAndGet(-taken.bytes());
-		return taken.result();
+		this.unrecordedBytes.addAndGet(-pending.bytes());
 	}
 
 	/**
@@ -224,8 +251,7 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	private void explain(Map<Lease, Pending> left) {
 		Map<Lease, String> endings = this.attempts
 			.endings(left.values().stream().map(Pending::result).map(AttemptResult::attempt).toList());
-		endings.forEach((lease, ending) -> {
-			AttemptResult result = take(lease, left);
+		endings.forEach((lease, ending) -> settle(lease, left, (result) -> {
 			boolean superseded = ending.equals(AttemptOutcome.SUPERSEDED.label());
 			if (ending.equals(PostgresAttempts.ERASED)) {
 				this.held.erased(result.attempt());
@@ -237,7 +263,7 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 				this.logger.info("The result was recorded, but its confirmation was lost: {}", result.attempt());
 				this.held.recorded(result.recordedAs(ending));
 			}
-		});
+		}));
 	}
 
 	/**

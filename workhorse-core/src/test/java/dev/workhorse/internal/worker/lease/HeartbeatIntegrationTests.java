@@ -65,6 +65,18 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void leaseOfADroppedResultIsGivenUp() {
+		Attempt attempt = attempt();
+		attempt.stage().begin();
+		attempt.stage().end();
+		this.heartbeat.runOnce();
+		assertThat(this.held.all()).containsExactly(attempt);
+		Attempt.drop(List.of(attempt), new OutOfMemoryError("Staged"));
+		this.heartbeat.runOnce();
+		assertThat(this.held.all()).isEmpty();
+	}
+
+	@Test
 	void oldRequestsAreForgotten() {
 		UUID job = job();
 		this.held.onCancelRequested(job, false);

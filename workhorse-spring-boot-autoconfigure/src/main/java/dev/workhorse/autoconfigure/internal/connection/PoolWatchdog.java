@@ -95,8 +95,14 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	private void run() {
 		try {
 			while (true) {
-				Thread.sleep(INTERVAL_MILLIS);
-				check();
+				try {
+					Thread.sleep(INTERVAL_MILLIS);
+					check();
+				}
+				catch (RuntimeException | Error ex) {
+					// checks again in a moment; logging could fail as well, on a full
+					// heap
+				}
 			}
 		}
 		catch (InterruptedException ex) {
