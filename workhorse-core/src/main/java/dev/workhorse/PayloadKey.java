@@ -17,9 +17,9 @@ import java.util.UUID;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.util.ClassUtils;
@@ -31,8 +31,6 @@ import org.springframework.util.StringUtils;
  * their order and on how their values are spelled.
  */
 final class PayloadKey {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadKey.class);
 
 	private static final Set<Class<?>> KEY_TYPES = Set.of(String.class, Character.class, Boolean.class, Byte.class,
 			Short.class, Integer.class, Long.class, BigInteger.class, UUID.class);
@@ -64,9 +62,10 @@ final class PayloadKey {
 		}
 		else if (!inherited.isEmpty()) {
 			// adding them would change the keys that are stored
-			logger.warn(
-					"{} declares its own @JobKey, so {} is not part of its key. To include it, annotate it in the class, too",
-					type.getName(), inherited.stream().map(Method::getName).toList());
+			SetupWarnings.shared()
+				.report(SetupWarning.INHERITED_JOB_KEY,
+						"{} declares its own @JobKey, so {} is not part of its key. To include it, annotate it in the class, too",
+						type.getName(), inherited.stream().map(Method::getName).toList());
 		}
 	}
 

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the job type and key from a payload class that is annotated with {@link JobType}
@@ -18,8 +18,6 @@ import org.slf4j.LoggerFactory;
  * share it.
  */
 public final class PayloadType {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadType.class);
 
 	private static final ClassValue<PayloadType> TYPES = new ClassValue<>() {
 		@Override
@@ -69,8 +67,11 @@ public final class PayloadType {
 		this.configuredTtl = (ttl != null && hasPlaceholder(ttl)) ? ttl : null;
 		this.ttl = (ttl != null && this.configuredTtl == null) ? ttl(ttl) : null;
 		if (this.jobType != null && hasPlaceholder(this.jobType)) {
-			logger.warn("The name '{}' in @JobType on {} is used as written. To configure a job type, "
-					+ "name it in @JobHandler and pass it to enqueue", this.jobType, type.getName());
+			SetupWarnings.shared()
+				.report(SetupWarning.LITERAL_PLACEHOLDER,
+						"The name '{}' in @JobType on {} is used as written. To configure a job type, "
+								+ "name it in @JobHandler and pass it to enqueue",
+						this.jobType, type.getName());
 		}
 		boolean proxy = PayloadKey.isProxy(hierarchy);
 		this.key = new PayloadKey(type, hierarchy, proxy);

@@ -21,13 +21,13 @@ import dev.workhorse.PrintableText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.NodeWorker;
 import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobHistory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -43,8 +43,6 @@ final class DeclaredStores implements Stores {
 	 */
 	private static final Map<Class<?>, Class<?>> ACCESSED_APIS = Map.of(JobHistory.class, Internal.History.class,
 			JobCatalog.class, Internal.Catalog.class);
-
-	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	private final JobStores declaration;
 
@@ -178,8 +176,10 @@ final class DeclaredStores implements Stores {
 		for (HandlerDefinition handler : node.handlers().values()) {
 			handler.recurrences().forEach((name, recurrence) -> {
 				if (recurrence.store() != null && this.registry.find(recurrence.store()) == null) {
-					logger.warn("Recurring job '{}' will not run until there is a job store '{}'", name,
-							recurrence.store());
+					SetupWarnings.shared()
+						.report(SetupWarning.MISSING_STORE,
+								"Recurring job '{}' will not run until there is a job store '{}'", name,
+								recurrence.store());
 				}
 			});
 		}

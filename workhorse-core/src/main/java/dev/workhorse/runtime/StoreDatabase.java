@@ -113,7 +113,7 @@ final class StoreDatabase {
 			}
 		}
 		catch (Exception ex) {
-			logger.warn("Could not close the worker's pool", ex);
+			logger.debug("Could not close the worker's pool", ex);
 		}
 	}
 

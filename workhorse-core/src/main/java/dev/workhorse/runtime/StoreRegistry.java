@@ -15,18 +15,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.NodeWorker;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the stores of this node in line with the application's list. Only a manual node
  * accesses a database under its lock.
  */
 final class StoreRegistry {
-
-	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
 	/** How long the handlers of a removed store may still run. */
 	private static final Duration REMOVAL_GRACE = Duration.ofSeconds(20);
@@ -101,7 +99,9 @@ final class StoreRegistry {
 	}
 
 	private void warnOfNewConflicts(Set<String> current) {
-		current.stream().filter((conflict) -> !this.reportedConflicts.contains(conflict)).forEach(logger::warn);
+		current.stream()
+			.filter((conflict) -> !this.reportedConflicts.contains(conflict))
+			.forEach((conflict) -> SetupWarnings.shared().report(SetupWarning.STORE_CONFLICT, "{}", conflict));
 		this.reportedConflicts = current;
 	}
 

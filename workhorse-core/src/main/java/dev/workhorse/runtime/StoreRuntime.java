@@ -55,6 +55,7 @@ import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.schema.DatabaseWarnings;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -183,7 +184,7 @@ final class StoreRuntime {
 		this.schema = new JobSchema(new OwnConnections(database.dataSource), schema,
 				declared != null && declared.sharesSchema());
 		this.schemaMode = configuration.schemaMode;
-		this.warnings = new DatabaseWarnings(new OwnConnections(database.dataSource), schema);
+		this.warnings = new DatabaseWarnings(new OwnConnections(database.dataSource), schema, new SetupWarnings());
 		this.workerEnabled = configuration.workerEnabled;
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
@@ -342,7 +343,7 @@ final class StoreRuntime {
 			if (this.schemaMode != SchemaMode.NONE || this.manual) {
 				throw ex;
 			}
-			logger.warn("Could not declare the recurring jobs yet; retrying in the background: {}",
+			logger.info("Could not declare the recurring jobs yet; retrying in the background: {}",
 					DatabaseFailure.cause(ex));
 		}
 	}

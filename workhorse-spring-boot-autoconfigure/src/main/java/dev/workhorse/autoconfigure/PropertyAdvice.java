@@ -1,14 +1,9 @@
 package dev.workhorse.autoconfigure;
 
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
-import dev.workhorse.observation.WorkhorseListener;
-import dev.workhorse.runtime.WorkhorseBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,13 +32,10 @@ final class PropertyAdvice {
 		this.environment = environment;
 	}
 
-	void apply(WorkhorseBuilder builder) {
+	void log() {
 		Duration grace = this.properties.worker().shutdownGrace();
 		if (!this.properties.worker().enabled()) {
 			checkRetention();
-		}
-		else if (!isSet("workhorse.worker.shutdown-grace")) {
-			builder.listener(new LongHandlers(grace));
 		}
 		else if (grace.plus(TIME_TO_STOP).compareTo(KUBERNETES_GRACE) > 0
 				&& CloudPlatform.KUBERNETES.isActive(this.environment)) {
@@ -54,7 +46,6 @@ final class PropertyAdvice {
 		}
 	}
 
-	// A node without a worker does not register, so no other node can compare settings.
 	private void checkRetention() {
 		if (Stream.of("succeeded", "failed", "cancelled").noneMatch((state) -> isSet("workhorse.retention." + state))) {
 			WorkhorseProperties.Retention retention = this.properties.retention();
@@ -67,31 +58,6 @@ final class PropertyAdvice {
 
 	private boolean isSet(String property) {
 		return Binder.get(this.environment).bind(property, Object.class).isBound();
-	}
-
-	/**
-	 * Warns of a handler that a deployment would interrupt, before one does.
-	 */
-	private static final class LongHandlers implements WorkhorseListener {
-
-		private final Set<String> types = ConcurrentHashMap.newKeySet();
-
-		private final Duration grace;
-
-		LongHandlers(Duration grace) {
-			this.grace = grace;
-		}
-
-		@Override
-		public void onAttemptEnd(AttemptEnded ended) {
-			if (ended.duration().compareTo(this.grace) > 0 && this.types.add(ended.type())) {
-				logger.warn("A job of type '{}' ran for {} seconds, but a shutdown interrupts handlers after {}, and "
-						+ "their jobs run again. Set workhorse.worker.shutdown-grace: higher to let them finish, or to "
-						+ "{}s to accept that (logged once for the type)", PrintableText.of(ended.type()),
-						ended.duration().toSeconds(), this.grace.toSeconds(), this.grace.toSeconds());
-			}
-		}
-
 	}
 
 }

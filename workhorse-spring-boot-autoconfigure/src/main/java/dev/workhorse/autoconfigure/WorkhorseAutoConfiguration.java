@@ -24,6 +24,7 @@ import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.conductor.Conductor;
+import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
@@ -144,22 +145,23 @@ public final class WorkhorseAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	PropertyWarnings workhorsePropertyWarnings(Environment environment) {
-		return new PropertyCheck(environment).run();
+	PropertyWarnings workhorsePropertyWarnings(Environment environment, SetupWarnings warnings) {
+		PropertyWarnings found = new PropertyCheck(environment).run();
+		found.messages().forEach((message) -> warnings.report(SetupWarning.PROPERTIES, "{}", message));
+		return found;
 	}
 
 	// a child context does not stop what its parent has started
 	@Bean
 	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
 	@DependsOnDatabaseInitialization
-	WorkhorseLifecycle workhorseLifecycle(Workhorse workhorse, ObjectProvider<JobStoreDataSource> dataSource,
-			WorkhorseProperties properties) {
+	WorkhorseLifecycle workhorseLifecycle(Workhorse workhorse, WorkhorseProperties properties) {
 		Duration grace = properties.worker().shutdownGrace();
 		if (grace.isNegative()) {
 			throw PropertyBounds.violation("workhorse.worker.shutdown-grace", grace, "0 seconds or more");
 		}
-		JobStoreDataSource known = dataSource.getIfAvailable();
-		return new WorkhorseLifecycle(workhorse, (known != null) ? known.get() : null, grace);
+
+		return new WorkhorseLifecycle(workhorse, grace);
 	}
 
 	@Bean
@@ -232,7 +234,7 @@ public final class WorkhorseAutoConfiguration {
 				builder.pepper(this.properties.keys().pepper());
 				builder
 					.maxPayloadBytes((int) Math.min(Integer.MAX_VALUE, this.properties.payload().maxSize().toBytes()));
-				new PropertyAdvice(this.properties, environment).apply(builder);
+				new PropertyAdvice(this.properties, environment).log();
 				codec.ifAvailable(builder::codec);
 				builder.answerValidator(new AnswerValidator(beanFactory));
 				builder.interceptor(new ThreadStateInterceptor());

@@ -2,14 +2,9 @@ package dev.workhorse.autoconfigure;
 
 import java.time.Duration;
 
-import javax.sql.DataSource;
-
 import dev.workhorse.WorkhorseException;
-import dev.workhorse.autoconfigure.internal.connection.HandlerConnections;
-import dev.workhorse.autoconfigure.internal.connection.WorkerConnections;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
 import dev.workhorse.runtime.Workhorse;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
@@ -24,17 +19,10 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 
 	private final Workhorse workhorse;
 
-	private final @Nullable DataSource dataSource;
-
 	private final Duration grace;
 
-	/**
-	 * Create a lifecycle.
-	 * @param dataSource what handlers take their connections from, if it is known
-	 */
-	WorkhorseLifecycle(Workhorse workhorse, @Nullable DataSource dataSource, Duration grace) {
+	WorkhorseLifecycle(Workhorse workhorse, Duration grace) {
 		this.workhorse = workhorse;
-		this.dataSource = dataSource;
 		this.grace = grace;
 	}
 
@@ -45,9 +33,6 @@ final class WorkhorseLifecycle implements SmartLifecycle, DisposableBean {
 		}
 		catch (WorkhorseException ex) {
 			throw StartupException.of(ex);
-		}
-		if (this.dataSource != null && WorkerConnections.HIKARI) {
-			HandlerConnections.check(this.workhorse.workerStatus(), this.dataSource);
 		}
 	}
 

@@ -1,11 +1,5 @@
 package dev.workhorse.autoconfigure;
 
-import java.time.Duration;
-import java.util.UUID;
-
-import dev.workhorse.handler.JobHandler;
-import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
@@ -28,25 +22,13 @@ class PropertyAdviceIntegrationTests {
 	private static final TestDatabase database = TestJobStore.migratedDatabase();
 
 	private final ApplicationContextRunner application = TestJobStore.application(database)
-		.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual)
-		.withUserConfiguration(Exports.class);
+		.withBean(WorkhorseCustomizer.class, () -> WorkhorseBuilder::manual);
 
 	@Test
-	void handlerThatOutlastsTheDefaultGraceIsWarnedOfBeforeADeployment(CapturedOutput output) {
-		this.application.run((context) -> {
-			export(context.getBean(Workhorse.class), 1);
-			assertThat(output).doesNotContain("shutdown-grace");
-			export(context.getBean(Workhorse.class), 21);
-			export(context.getBean(Workhorse.class), 21);
-			assertThat(output).containsOnlyOnce("Set workhorse.worker.shutdown-grace").contains("'export' ran for");
-		});
-	}
-
-	@Test
-	void chosenGraceIsNotWarnedOf(CapturedOutput output) {
+	void graceThatFitsKubernetesIsNotMentioned(CapturedOutput output) {
 		this.application
 			.withPropertyValues("workhorse.worker.shutdown-grace=20s", "spring.main.cloud-platform=kubernetes")
-			.run((context) -> export(context.getBean(Workhorse.class), 21));
+			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("shutdown-grace", "terminationGracePeriodSeconds");
 	}
 
@@ -66,20 +48,6 @@ class PropertyAdviceIntegrationTests {
 			.run((context) -> assertThat(output).doesNotContain("shortest time"));
 		web.run((context) -> assertThat(output).contains("after 24 hours", "after 14 days",
 				"set workhorse.retention.*"));
-	}
-
-	private static void export(Workhorse workhorse, int seconds) {
-		UUID job = workhorse.queue().enqueue("export", seconds);
-		assertThat(workhorse.run(job).orElseThrow().error()).isNull();
-	}
-
-	static class Exports {
-
-		@JobHandler("export")
-		void export(int seconds) {
-			NodeClock.advance(Duration.ofSeconds(seconds));
-		}
-
 	}
 
 }

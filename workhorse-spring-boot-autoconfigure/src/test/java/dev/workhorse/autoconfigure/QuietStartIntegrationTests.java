@@ -1,5 +1,8 @@
 package dev.workhorse.autoconfigure;
 
+import java.util.List;
+
+import dev.workhorse.JobType;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
@@ -17,7 +20,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How much an application logs that starts and finds its schema up to date.
+ * How much an application logs at its start.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class QuietStartIntegrationTests {
@@ -25,15 +28,7 @@ class QuietStartIntegrationTests {
 	@Test
 	void startThatChangesNothingNamesTheVersionsAndTheQueues(CapturedOutput output) {
 		try (TestDatabase database = TestJobStore.migratedDatabase()) {
-			int before = output.getAll().length();
-			new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
-				.properties(TestJobStore.properties(database))
-				.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false",
-						"spring.main.banner-mode=off", "spring.main.log-startup-info=false",
-						"logging.level.liquibase=info")
-				.run()
-				.close();
-			assertThat(output.getAll().substring(before).lines()).filteredOn((line) -> line.contains("INFO"))
+			assertThat(start(database, output)).filteredOn((line) -> line.contains("INFO"))
 				.satisfiesExactly(
 						(line) -> assertThat(line).endsWith("Starting Workhorse %s with schema version %d"
 							.formatted(Release.VERSION, JobSchema.VERSION)),
@@ -41,12 +36,60 @@ class QuietStartIntegrationTests {
 		}
 	}
 
+	@Test
+	void firstStartAddsOneLineAboutTheSchema(CapturedOutput output) {
+		try (TestDatabase database = TestJobStore.emptyDatabase()) {
+			assertThat(start(database, output)).satisfiesExactly(
+					(line) -> assertThat(line)
+						.endsWith("Creating schema 'workhorse' with version " + JobSchema.VERSION),
+					(line) -> assertThat(line).contains("Starting Workhorse"),
+					(line) -> assertThat(line).contains("Working on queues"));
+		}
+	}
+
+	@Test
+	void liquibaseOfTheApplicationStillLogs(CapturedOutput output) {
+		try (TestDatabase database = TestJobStore.emptyDatabase()) {
+			assertThat(start(database, output, "spring.liquibase.enabled=true",
+					"spring.liquibase.change-log=classpath:dev/workhorse/autoconfigure/quiet-start.sql"))
+				.anyMatch((line) -> line.contains("ChangeSet") && line.contains("::orders::shop"))
+				.noneMatch((line) -> line.contains("::workhorse"));
+		}
+	}
+
+	@Test
+	void typeInItsOwnQueueWithTheDefaultPoolIsNotWarnedOf(CapturedOutput output) {
+		try (TestDatabase database = TestJobStore.migratedDatabase()) {
+			assertThat(start(database, output, "spring.datasource.hikari.maximum-pool-size=10"))
+				.anyMatch((line) -> line.contains("Working on queues") && line.contains("mail"))
+				.allMatch((line) -> line.contains("INFO"));
+		}
+	}
+
+	private static List<String> start(TestDatabase database, CapturedOutput output, String... properties) {
+		int before = output.getAll().length();
+		new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
+			.properties(TestJobStore.properties(database))
+			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false", "spring.main.banner-mode=off",
+					"spring.main.log-startup-info=false", "logging.level.liquibase=info")
+			// the package of this test also has the entities of other tests
+			.properties("spring.jpa.properties.hibernate.type.json_format_mapper=jackson3")
+			.properties(properties)
+			.run()
+			.close();
+		return output.getAll().substring(before).lines().toList();
+	}
+
+	@JobType(value = "quiet", queue = "mail")
+	record Mail(String address) {
+	}
+
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Shop {
 
-		@JobHandler("quiet")
-		void quiet() {
+		@JobHandler
+		void quiet(Mail mail) {
 		}
 
 	}

@@ -5,18 +5,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import dev.workhorse.Debounce;
 import dev.workhorse.EnqueueKey;
 import dev.workhorse.EnqueueOptions;
-import dev.workhorse.InvalidRequestException;
-import dev.workhorse.JobField;
-import dev.workhorse.JobOptions;
 import dev.workhorse.PrintableText;
 import dev.workhorse.Queue;
-import dev.workhorse.internal.job.JobDefinition;
-import dev.workhorse.internal.job.TypeDefaults;
 import dev.workhorse.internal.key.KeyDigest;
 import dev.workhorse.internal.observation.Once;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.RequestMode;
 import dev.workhorse.observation.RequestOutcome;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,39 +26,12 @@ final class KeyAdvice {
 
 	private static final int REMEMBERED_KEYS = 1_024;
 
-	private final Once namedQueues = new Once();
-
 	private final Once missingFollowUps = new Once();
 
-	private final Once sharedKeys = new Once();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	/** No statement returns the type of the job that it replaces. */
 	private final AtomicReferenceArray<Debounced> debounced = new AtomicReferenceArray<>(REMEMBERED_KEYS);
-
-	/**
-	 * Warn of an invoke that names the queue of its type. Its job goes where the others
-	 * go, but its key is not theirs.
-	 */
-	void checkQueue(JobDefinition job, @Nullable Object payload, TypeDefaults types) {
-		if (job.options().isGiven(JobField.QUEUE) && !job.queue().equals(JobOptions.DEFAULT_QUEUE)
-				&& isQueueOfType(job, payload, types) && this.namedQueues.isFirst(job.type())) {
-			logger.warn("An invoke of job type '{}' names the queue '{}', as its @JobType does. Only a queue in the "
-					+ "options is part of the key, so this call and one without the option do not replace each other, "
-					+ "and may run concurrently. Remove queue(..) from all calls; if all of them have it, you can keep "
-					+ "their keys by removing the queue from @JobType instead", PrintableText.of(job.type()),
-					PrintableText.of(job.queue()));
-		}
-	}
-
-	private static boolean isQueueOfType(JobDefinition job, @Nullable Object payload, TypeDefaults types) {
-		try {
-			return job.queue().equals(types.queue(job.type(), payload));
-		}
-		catch (InvalidRequestException ex) {
-			// This call does not use the type's queue, so it need not be resolvable.
-			return false;
-		}
-	}
 
 	/**
 	 * Tell a caller who gets only an id that its requests can be dropped.
@@ -91,11 +60,11 @@ final class KeyAdvice {
 		Debounced earlier = this.debounced.getAndSet(Math.floorMod(key.digest().hashCode(), REMEMBERED_KEYS),
 				new Debounced(key.digest(), type));
 		if (decision.outcome() == RequestOutcome.REPLACED && earlier != null && earlier.key().equals(key.digest())
-				&& !earlier.type().equals(type) && this.sharedKeys.isFirst(type)) {
-			logger
-				.warn("A debounced request of job type '{}' replaced a job of type '{}', because the type is not part "
-						+ "of a key. Give each type its own Debounce.scope(..), or name one scope for both if you intend this",
-						PrintableText.of(type), PrintableText.of(earlier.type()));
+				&& !earlier.type().equals(type)) {
+			this.warnings.reportOnce(SetupWarning.SHARED_DEBOUNCE_KEY, type,
+					"A debounced request of job type '{}' replaced a job of type '{}', because the type is not part "
+							+ "of a key. Give each type its own Debounce.scope(..), or name one scope for both if you intend this",
+					PrintableText.of(type), PrintableText.of(earlier.type()));
 		}
 	}
 

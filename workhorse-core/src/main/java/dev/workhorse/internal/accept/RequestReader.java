@@ -63,8 +63,6 @@ public final class RequestReader {
 
 	private final TimeOrderedIds ids = new TimeOrderedIds();
 
-	private final KeyAdvice advice = new KeyAdvice();
-
 	public RequestReader(EnqueueSettings settings, PayloadCodec codec, KeyHasher hasher) {
 		this(settings, codec, hasher, (key) -> null, TypeDefaults.PLAIN, null);
 	}
@@ -153,9 +151,6 @@ public final class RequestReader {
 		RequestKey key = (given != null)
 				? heldKey(given, keySource, job, (held) -> Objects.requireNonNull(key(job, identity, held)))
 				: key(job, identity, null);
-		if (key != null) {
-			this.advice.checkQueue(job, request.payload(), this.types);
-		}
 		return request(request.payload(), job, key, null);
 	}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.logging.Level;
 
 import liquibase.Contexts;
 import liquibase.LabelExpression;
@@ -26,11 +27,15 @@ import liquibase.database.DatabaseFactory;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.LiquibaseException;
+import liquibase.logging.Logger;
+import liquibase.logging.core.AbstractLogService;
+import liquibase.logging.core.AbstractLogger;
 import liquibase.resource.AbstractResource;
 import liquibase.resource.AbstractResourceAccessor;
 import liquibase.resource.Resource;
 import liquibase.ui.LoggerUIService;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The only class that calls Liquibase. {@link LiquibaseClassLoader} loads it again, so it
@@ -62,8 +67,10 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 			settings.registerProvider(new ScopeValueProvider());
 		}
 		try {
-			Scope.child(Map.of(Scope.Attr.ui.name(), new LoggerUIService(), "liquibase.analytics.enabled", false,
-					"liquibase.command.showSummary", "OFF"), this::update);
+			Scope.child(
+					Map.of(Scope.Attr.ui.name(), new LoggerUIService(), Scope.Attr.logService.name(), new DebugLog(),
+							"liquibase.analytics.enabled", false, "liquibase.command.showSummary", "OFF"),
+					this::update);
 			return this.run;
 		}
 		catch (Exception ex) {
@@ -124,6 +131,34 @@ public final class LiquibaseUpdate implements Callable<ChangelogRun> {
 		@Override
 		public void runFailed(ChangeSet changeSet, DatabaseChangeLog changeLog, Database database, Exception ex) {
 			LiquibaseUpdate.this.failure = ex;
+		}
+
+	}
+
+	/**
+	 * Logs at debug level, because Workhorse reports its own progress and failures. The
+	 * loggers named {@code liquibase} belong to the application.
+	 */
+	private static final class DebugLog extends AbstractLogService {
+
+		private static final org.slf4j.Logger logger = LoggerFactory.getLogger(LiquibaseUpdate.class);
+
+		@Override
+		public int getPriority() {
+			return PRIORITY_NOT_APPLICABLE;
+		}
+
+		@Override
+		@SuppressWarnings({ "rawtypes", "try" })
+		public Logger getLog(Class source) {
+			return new AbstractLogger() {
+
+				@Override
+				public void log(Level level, String message, @Nullable Throwable cause) {
+					logger.debug(message, cause);
+				}
+
+			};
 		}
 
 	}

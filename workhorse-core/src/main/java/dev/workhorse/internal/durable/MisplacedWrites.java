@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.transaction.BoundTransactions;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds writes that a handler's transaction repeats after a wait, or can lose with an
@@ -18,8 +18,6 @@ import org.slf4j.LoggerFactory;
  * whole catalog.
  */
 final class MisplacedWrites {
-
-	private static final Logger logger = LoggerFactory.getLogger(MisplacedWrites.class);
 
 	/**
 	 * Not an SQL file, since Citus would run that in another session. The counts include
@@ -67,8 +65,11 @@ final class MisplacedWrites {
 		this.passedWait = true;
 		if (!tables.isEmpty()) {
 			moveOn();
-			logger.warn("Job type '{}' writes to {} again each time it resumes, because the code before the wait '{}' "
-					+ "runs again; put that write into job.checkpoint", type, tables, PrintableText.of(step));
+			SetupWarnings.shared()
+				.report(SetupWarning.MISPLACED_WRITE,
+						"Job type '{}' writes to {} again each time it resumes, because the code before the wait '{}' "
+								+ "runs again; put that write into job.checkpoint",
+						type, tables, SetupWarnings.logOnly(PrintableText.of(step)));
 		}
 	}
 
@@ -79,9 +80,12 @@ final class MisplacedWrites {
 	void afterEffect(String type, String step, @Nullable Map<String, Long> before) {
 		List<String> tables = writtenSince(before);
 		if (!tables.isEmpty()) {
-			logger.warn("Effect '{}' of job type '{}' writes to {} in the handler's transaction. A rollback loses that "
-					+ "write, and the effect does not run again; return the value from job.effect, and write it "
-					+ "afterwards", PrintableText.of(step), type, tables);
+			SetupWarnings.shared()
+				.report(SetupWarning.MISPLACED_WRITE,
+						"Effect '{}' of job type '{}' writes to {} in the handler's transaction. A rollback loses that "
+								+ "write, and the effect does not run again; return the value from job.effect, and write it "
+								+ "afterwards",
+						SetupWarnings.logOnly(PrintableText.of(step)), type, tables);
 		}
 	}
 

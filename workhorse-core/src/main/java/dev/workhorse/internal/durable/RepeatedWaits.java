@@ -6,11 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.handler.StepMismatchException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops a loop that uses one name for all its waits. Only the first of them waits, so the
@@ -19,8 +16,6 @@ import org.slf4j.LoggerFactory;
  * ask for the same event wherever it needs the payload.
  */
 final class RepeatedWaits {
-
-	private static final Logger logger = LoggerFactory.getLogger(RepeatedWaits.class);
 
 	private static final int MAX_SLEEPS = 10;
 
@@ -34,8 +29,6 @@ final class RepeatedWaits {
 
 	/** The steps that the handler has reached since it first repeated a wait. */
 	private @Nullable Set<String> reached;
-
-	private boolean warned;
 
 	RepeatedWaits(UUID jobId) {
 		this.jobId = jobId;
@@ -58,11 +51,6 @@ final class RepeatedWaits {
 		boolean sleep = wait.kind() == StepKind.SLEEP;
 		if (count == 2 && this.reached == null) {
 			this.reached = new HashSet<>(Set.of(wait.name()));
-		}
-		if (sleep && count == 2 && !this.warned) {
-			this.warned = true;
-			logger.warn("Job {} reached the sleep '{}' again, which is over and returns at once; in a loop, {}",
-					this.jobId, PrintableText.of(wait.name()), CURE);
 		}
 		if (count > ((sleep) ? MAX_SLEEPS : MAX_EVENTS)) {
 			throw new StepMismatchException("Job %s reached the step '%s' %,d times, but it waits only once; %s"

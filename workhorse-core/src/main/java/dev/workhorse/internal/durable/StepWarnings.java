@@ -1,12 +1,11 @@
 package dev.workhorse.internal.durable;
 
-import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.PrintableText;
 import dev.workhorse.internal.observation.Repeats;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -19,7 +18,7 @@ public final class StepWarnings {
 
 	private static final Logger logger = LoggerFactory.getLogger(StepWarnings.class);
 
-	private final Set<List<String>> reported = ConcurrentHashMap.newKeySet();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	private final Repeats holdUps = new Repeats();
 
@@ -46,9 +45,8 @@ public final class StepWarnings {
 	}
 
 	private void report(String kind, String step, String type, String danger) {
-		if (this.reported.add(List.of(type, danger))) {
-			logger.warn("{} '{}' of job type '{}' {}", kind, PrintableText.of(step), type, danger);
-		}
+		this.warnings.reportOnce(SetupWarning.MISPLACED_WRITE, type + danger, "{} '{}' of job type '{}' {}", kind,
+				SetupWarnings.logOnly(PrintableText.of(step)), type, danger);
 	}
 
 }

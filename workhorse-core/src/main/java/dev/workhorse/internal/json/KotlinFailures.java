@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
@@ -27,8 +26,6 @@ import org.springframework.util.ReflectionUtils;
  * successful one. Searches collections, maps, arrays and Kotlin classes.
  */
 public final class KotlinFailures {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
 	private static final String CURE = "Call getOrThrow(), or convert it to a class of your own";
 
@@ -56,9 +53,10 @@ public final class KotlinFailures {
 
 	void warnOnce(@Nullable Object value) {
 		if (value != null && find(value) != null && this.reported.add(value.getClass())) {
-			logger.warn(
-					"{} contains a failed Result, which does not fail the job and cannot be read back as a failure. {}",
-					value.getClass().getName(), CURE);
+			SetupWarnings.shared()
+				.report(SetupWarning.PAYLOAD_LOSS,
+						"{} contains a failed Result, which does not fail the job and cannot be read back as a failure. {}",
+						value.getClass().getName(), CURE);
 		}
 	}
 

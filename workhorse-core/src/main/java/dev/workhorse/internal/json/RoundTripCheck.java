@@ -11,11 +11,11 @@ import java.util.function.BooleanSupplier;
 
 import dev.workhorse.internal.json.LostProperties.Kind;
 import dev.workhorse.internal.json.LostProperties.Loss;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.NestedExceptionUtils;
 
@@ -26,8 +26,6 @@ import org.springframework.core.NestedExceptionUtils;
  * property. Messages never contain values.
  */
 public final class RoundTripCheck {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
 	private static final String CURE = "Add a getter or @JsonProperty (without WRITE_ONLY or READ_ONLY) to each "
 			+ "property that the handler needs, and mark the others @JsonIgnore or transient";
@@ -162,23 +160,28 @@ public final class RoundTripCheck {
 			losses.removeIf((loss) -> !this.reported.add(name + " " + loss.path()));
 			List<String> zones = losses.stream().filter((loss) -> loss.kind() == Kind.ZONE).map(Loss::path).toList();
 			if (!zones.isEmpty()) {
-				logger
-					.warn("{} loses the time zone of {} when it is stored as JSON and read back. To keep it, use a property "
-							+ "with @JsonFormat(with = WRITE_DATES_WITH_ZONE_ID, without = ADJUST_DATES_TO_CONTEXT_TIME_ZONE)",
+				SetupWarnings.shared()
+					.report(SetupWarning.PAYLOAD_LOSS,
+							"{} loses the time zone of {} when it is stored as JSON and read back. To keep it, use a property "
+									+ "with @JsonFormat(with = WRITE_DATES_WITH_ZONE_ID, without = ADJUST_DATES_TO_CONTEXT_TIME_ZONE)",
 							name, zones);
 			}
 			List<String> lost = losses.stream().filter((loss) -> loss.kind() != Kind.ZONE).map(Loss::path).toList();
 			if (!lost.isEmpty()) {
-				logger.warn("{} loses {} when it is stored as JSON and read back. {}", name, lost, CURE);
+				SetupWarnings.shared()
+					.report(SetupWarning.PAYLOAD_LOSS, "{} loses {} when it is stored as JSON and read back. {}", name,
+							lost, CURE);
 			}
 		}
 		catch (RuntimeException ex) {
 			this.unsettled.remove(value.getClass());
-			logger
-				.warn("{} cannot be read back from its JSON ({}), so a handler or step that reads this class will fail. "
-						+ "Give it and the classes of its properties a @JsonCreator, and annotate abstract types with "
-						+ "@JsonTypeInfo. Lombok's @Builder needs @Jacksonized, and for Jackson 3 the line "
-						+ "'lombok.jacksonized.jacksonVersion += 3' in lombok.config", name, reason(ex));
+			SetupWarnings.shared()
+				.report(SetupWarning.PAYLOAD_LOSS,
+						"{} cannot be read back from its JSON ({}), so a handler or step that reads this class will fail. "
+								+ "Give it and the classes of its properties a @JsonCreator, and annotate abstract types with "
+								+ "@JsonTypeInfo. Lombok's @Builder needs @Jacksonized, and for Jackson 3 the line "
+								+ "'lombok.jacksonized.jacksonVersion += 3' in lombok.config",
+						name, reason(ex));
 		}
 	}
 

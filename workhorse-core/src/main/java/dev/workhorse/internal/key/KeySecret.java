@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SchemaName;
@@ -168,8 +170,11 @@ public final class KeySecret {
 					"The 'pepper' is blank; set workhorse.keys.pepper to a secret, or leave it out");
 		}
 		if (this.known == null) {
-			logger.warn("workhorse.keys.pepper is blank and adds no protection. Keep it as long as you need "
-					+ "the keys in schema '{}' that were hashed with it", this.transaction.jdbc().schema());
+			SetupWarnings.shared()
+				.report(SetupWarning.BLANK_PEPPER,
+						"workhorse.keys.pepper is blank and adds no protection. Keep it as long as you need "
+								+ "the keys in schema '{}' that were hashed with it",
+						this.transaction.jdbc().schema());
 		}
 	}
 

@@ -10,13 +10,11 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import dev.workhorse.PrintableText;
-import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.internal.CodecLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Gives a property that is absent from an object the value of an unknown one whose name
@@ -26,8 +24,6 @@ import org.slf4j.event.Level;
  */
 public final class Spellings {
 
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
-
 	private static final Pattern WORDS = Pattern.compile("[^_.-](.*[^_.-])?");
 
 	/** Stored JSON can have any number of names. */
@@ -36,6 +32,8 @@ public final class Spellings {
 	private static final int MAX_LISTED = 10;
 
 	private final CodecLog log = new CodecLog();
+
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	private final Map<Class<?>, UnknownNames> unknown = new ConcurrentHashMap<>();
 
@@ -99,10 +97,11 @@ public final class Spellings {
 		}
 		boolean first = isNew(names.reported(), name);
 		if (first && !expected.isEmpty() && !expected.contains(name)) {
-			logger.warn(
-					"Ignored the stored property '{}', because {} expects '{}'. "
-							+ "Use the same naming strategy on all nodes, or add @JsonAlias with the stored name",
-					PrintableText.of(name), type.getName(), expected.get(0));
+			SetupWarnings.shared()
+				.report(SetupWarning.UNREAD_JSON,
+						"Ignored the stored property '{}', because {} expects '{}'. "
+								+ "Use the same naming strategy on all nodes, or add @JsonAlias with the stored name",
+						PrintableText.of(name), type.getName(), expected.get(0));
 		}
 		return first && expected.isEmpty();
 	}
@@ -129,15 +128,16 @@ public final class Spellings {
 			if (reading.mode == Mode.IGNORING_AFFIXES || haveSameAffixes(expected, name)) {
 				members.put(expected, Objects.requireNonNull(members.remove(name)));
 				reading.renamed = true;
-				this.log.onceFor(known.type(), Level.INFO, "Renamed the stored property '{}', because {} expects '{}'",
+				this.log.onceFor(known.type(), "Renamed the stored property '{}', because {} expects '{}'",
 						PrintableText.of(name), known.type().getName(), expected);
 			}
 		}
 		if (takesNothing) {
-			this.log.onceFor(known.type(), Level.WARN,
+			this.warnings.reportOnce(SetupWarning.UNREAD_JSON, known.type().getName(),
 					"{} takes none of the stored properties {}, so all of its own are empty. Add @JsonAlias with "
 							+ "the stored names, or list them in @JsonIgnoreProperties if you do not need them",
-					known.type().getName(), PrintableText.of(strange.stream().limit(MAX_LISTED).toList().toString()));
+					known.type().getName(),
+					SetupWarnings.logOnly(PrintableText.of(strange.stream().limit(MAX_LISTED).toList().toString())));
 		}
 	}
 

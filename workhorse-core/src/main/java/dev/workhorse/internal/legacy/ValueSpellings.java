@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import dev.workhorse.payload.internal.CodecLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 import org.springframework.util.StringUtils;
 
@@ -85,7 +84,7 @@ public final class ValueSpellings {
 
 	Object replace(@Nullable Object read, Object meant) {
 		if (!meant.equals(read)) {
-			this.log.once(Level.INFO, "Read a stored {} in the form that the other Jackson version writes",
+			this.log.once("Read a stored {} in the form that the other Jackson version writes",
 					meant.getClass().getName());
 		}
 		return meant;

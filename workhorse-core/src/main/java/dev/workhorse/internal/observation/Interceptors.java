@@ -7,10 +7,11 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.EmitCall;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.WorkhorseInterceptor;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.util.ClassUtils;
 
@@ -52,8 +53,9 @@ public record Interceptors(WorkhorseInterceptor outer, WorkhorseInterceptor inne
 			warnIfBatchesAreMissed(chain.inner());
 		}
 		else if (overrides(interceptor, "aroundAttempt") && !overrides(interceptor, "aroundBatch")) {
-			LoggerFactory.getLogger(Interceptors.class)
-				.warn("{} does not apply to batch handlers; override aroundBatch as well as aroundAttempt",
+			SetupWarnings.shared()
+				.report(SetupWarning.UNINTERCEPTED_BATCHES,
+						"{} does not apply to batch handlers; override aroundBatch as well as aroundAttempt",
 						interceptor.getClass().getName());
 		}
 	}

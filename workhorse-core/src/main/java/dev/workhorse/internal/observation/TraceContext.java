@@ -10,16 +10,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.Bounds;
 import dev.workhorse.PrintableText;
 import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The form in which the context of a trace is stored with a job.
  */
 public final class TraceContext {
-
-	private static final Logger logger = LoggerFactory.getLogger(TraceContext.class);
 
 	private static final Repeats warnings = new Repeats();
 
@@ -58,8 +56,10 @@ public final class TraceContext {
 
 	private static void warn(String field, String problem) {
 		if (warnings.count(field) == 0) {
-			logger.warn("Handlers will not see a value of the trace or MDC: '{}' {} (logged once an hour)",
-					PrintableText.of(field), problem);
+			SetupWarnings.shared()
+				.report(SetupWarning.DROPPED_CONTEXT,
+						"Handlers will not see a value of the trace or MDC: '{}' {} (logged once an hour)",
+						PrintableText.of(field), problem);
 		}
 	}
 

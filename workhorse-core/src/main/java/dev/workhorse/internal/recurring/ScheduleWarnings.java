@@ -7,6 +7,8 @@ import java.time.ZoneId;
 import dev.workhorse.PrintableText;
 import dev.workhorse.internal.observation.Once;
 import dev.workhorse.internal.observation.Repeats;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.recurring.Recurrence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ScheduleWarnings {
 
-	/** Applications switch this logger off by its name, so it has a public one. */
-	private static final Logger logger = LoggerFactory.getLogger(Recurrence.class);
-
-	private static final Logger zoneLogger = LoggerFactory.getLogger(PostgresRecurringJobs.class);
+	private static final Logger logger = LoggerFactory.getLogger(PostgresRecurringJobs.class);
 
 	private final Repeats repeats = new Repeats();
 
@@ -38,7 +37,7 @@ final class ScheduleWarnings {
 	private static void checkZone(String name, Recurrence recurrence, boolean zoneChosen) {
 		Instant next = (isTiedToUtc(recurrence, zoneChosen)) ? recurrence.findNext(Instant.now()).orElse(null) : null;
 		if (next != null) {
-			zoneLogger.info((recurrence.cron() != null)
+			logger.info((recurrence.cron() != null)
 					? "Recurring job '{}' runs next at {}, which is {} in the zone of this JVM; to choose a time zone, set "
 							+ "'zone' or workhorse.recurring.zone"
 					: "Recurring job '{}' counts its days in UTC: its next run is {}, which is {} in the zone of this JVM; "
@@ -56,8 +55,10 @@ final class ScheduleWarnings {
 	private static void checkDays(String name, Recurrence recurrence) {
 		DayFields days = DayFields.ifBothAreSet(recurrence);
 		if (days != null && days.lookUnintended()) {
-			logger.warn("Recurring job '{}' skips months: {}. If this is intended, set logging.level.{}=error",
-					PrintableText.of(name), days.explain(Instant.now()), logger.getName());
+			SetupWarnings.shared()
+				.report(SetupWarning.SKIPPED_MONTHS,
+						"Recurring job '{}' skips months: {}. If this is intended, set logging.level.{}=error",
+						PrintableText.of(name), days.explain(Instant.now()), SetupWarning.SKIPPED_MONTHS.loggerName());
 		}
 	}
 

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.recurring.Recurrence;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The stored time zones that this JVM lacks. Their recurring jobs are left to nodes with
@@ -21,8 +21,6 @@ import org.slf4j.LoggerFactory;
  * remark that makes it unknown to them.
  */
 final class UnknownZones {
-
-	private static final Logger logger = LoggerFactory.getLogger(UnknownZones.class);
 
 	/** Part of the stored format. Those nodes quote it in their warning. */
 	private static final String REMARK = " (for Workhorse 0.5.0 and later)";
@@ -49,9 +47,10 @@ final class UnknownZones {
 	boolean skip(String zone) {
 		boolean unknown = find(zone) == null;
 		if (unknown && this.zones.add(zone)) {
-			logger.warn(
-					"This JVM does not know the time zone '{}', so this node skips its recurring jobs. Update the JVM",
-					PrintableText.of(zone));
+			SetupWarnings.shared()
+				.report(SetupWarning.UNKNOWN_TIME_ZONE,
+						"This JVM does not know the time zone '{}', so this node skips its recurring jobs. Update the JVM",
+						PrintableText.of(zone));
 		}
 		return unknown;
 	}

@@ -6,6 +6,8 @@ import java.util.Set;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,11 +48,14 @@ public final class DatabaseWarnings {
 
 	private final String schema;
 
-	public DatabaseWarnings(DataSource dataSource, String schema) {
+	private final SetupWarnings warnings;
+
+	public DatabaseWarnings(DataSource dataSource, String schema, SetupWarnings warnings) {
 		this.jdbc = new JdbcTemplate(dataSource);
 		// a locked table must not hold up the start
 		this.jdbc.setQueryTimeout(2);
 		this.schema = schema;
+		this.warnings = warnings;
 	}
 
 	public void log() {
@@ -68,15 +73,18 @@ public final class DatabaseWarnings {
 	private void checkEncoding() {
 		String encoding = this.jdbc.queryForObject("select current_setting('server_encoding')", String.class);
 		if (!"UTF8".equals(encoding) && !"SQL_ASCII".equals(encoding)) {
-			logger.warn("The database has the encoding {}, so it refuses payloads, results and names with other "
-					+ "characters; use a UTF8 database to store any text", encoding);
+			this.warnings.report(SetupWarning.DATABASE_ENCODING,
+					"The database has the encoding {}, so it refuses payloads, results and names with other "
+							+ "characters; use a UTF8 database to store any text",
+					encoding);
 		}
 	}
 
 	private void checkTriggers() {
 		if (JobSchema.isTrue(this.jdbc, "select current_setting('session_replication_role') = 'replica'")) {
-			logger.warn("Connections have session_replication_role=replica, which turns triggers off, so dependent "
-					+ "jobs start only after the next maintenance; reset it for the database user");
+			this.warnings.report(SetupWarning.DISABLED_TRIGGERS,
+					"Connections have session_replication_role=replica, which turns triggers off, so dependent "
+							+ "jobs start only after the next maintenance; reset it for the database user");
 		}
 	}
 
@@ -84,7 +92,7 @@ public final class DatabaseWarnings {
 		List<String> hidden = this.jdbc.queryForList(FIND_HIDDEN_TABLES, String.class, this.schema,
 				SharedSchema.reservedNames().toArray(String[]::new));
 		if (!hidden.isEmpty()) {
-			logger.warn(
+			this.warnings.report(SetupWarning.ROW_SECURITY,
 					"Row-level security without a policy hides all rows of the tables {} of schema '{}'; run "
 							+ "\"alter table ... disable row level security\", or add a policy for the database user",
 					hidden, this.schema);
@@ -101,7 +109,7 @@ public final class DatabaseWarnings {
 					|| !UNFIT_IDENTITY.contains(String.valueOf(cause.getSQLState()))) {
 				throw ex;
 			}
-			logger.warn(
+			this.warnings.report(SetupWarning.REPLICA_IDENTITY,
 					"A publication keeps Workhorse from changing or removing rows of {}: {}; run \"alter table {} "
 							+ "replica identity default\", or take the table out of the publication",
 					table, cause.getMessage(), table);

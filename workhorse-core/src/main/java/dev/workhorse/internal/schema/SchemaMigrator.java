@@ -152,6 +152,9 @@ final class SchemaMigrator {
 		if (found != null && found < this.version) {
 			Distribution.refuseOutdated(jdbc, this.schema, found);
 		}
+		if (found == null) {
+			logger.info("Creating schema '{}' with version {}", this.schema, this.version);
+		}
 		if (found == null && this.shared) {
 			// without Liquibase, whose tables in this schema are the application's
 			createSchema(jdbc);

@@ -73,6 +73,9 @@ public enum SetupWarning {
 	/** A cron expression restricts both day fields. */
 	SKIPPED_MONTHS("skipped-months"),
 
+	/** Declared job stores have the same name or location. */
+	STORE_CONFLICT("store-conflict"),
+
 	/** An interceptor does not apply to batch handlers. */
 	UNINTERCEPTED_BATCHES("unintercepted-batches"),
 

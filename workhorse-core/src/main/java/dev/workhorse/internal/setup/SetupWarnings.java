@@ -55,6 +55,14 @@ public final class SetupWarnings {
 	}
 
 	/**
+	 * Mark an argument that may contain data of a job, such as the name of a step. It is
+	 * logged, but not stored.
+	 */
+	public static Object logOnly(@Nullable String argument) {
+		return new LogOnly(argument);
+	}
+
+	/**
 	 * Report a warning, unless it has been reported with the same text.
 	 * @param format a format of SLF4J
 	 */
@@ -69,7 +77,8 @@ public final class SetupWarnings {
 	 */
 	public void reportOnce(SetupWarning warning, String subject, String format, @Nullable Object... arguments) {
 		FormattingTuple message = MessageFormatter.arrayFormat(format, arguments);
-		String text = shorten(message.getMessage());
+		Object[] storable = Stream.of(arguments).map((each) -> (each instanceof LogOnly) ? "..." : each).toArray();
+		String text = shorten(MessageFormatter.arrayFormat(format, storable).getMessage());
 		if (add(warning, subject, text)) {
 			if (this.shared) {
 				share(new Entry(warning.label(), text));
@@ -118,6 +127,15 @@ public final class SetupWarnings {
 			.filter((each) -> each.getValue() > this.created && each.getKey().name().equals(warning.label()))
 			.sorted(Map.Entry.comparingByValue())
 			.map((each) -> each.getKey().text());
+	}
+
+	private record LogOnly(@Nullable String argument) {
+
+		@Override
+		public String toString() {
+			return String.valueOf(this.argument);
+		}
+
 	}
 
 	/**

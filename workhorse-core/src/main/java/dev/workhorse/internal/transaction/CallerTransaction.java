@@ -10,12 +10,12 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import dev.workhorse.ReadOnlyTransactionException;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.TransactionState;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.RowMapper;
@@ -32,8 +32,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * transaction of its own. Transactions on other resources make no difference.
  */
 public final class CallerTransaction {
-
-	private static final Logger logger = LoggerFactory.getLogger(CallerTransaction.class);
 
 	private static final SqlStatement HAS_WRITES = SqlStatement.load(CallerTransaction.class, "has-writes.sql");
 
@@ -285,9 +283,11 @@ public final class CallerTransaction {
 
 	private void warnOnce() {
 		if (this.warned.compareAndSet(false, true)) {
-			logger.warn("A call joined a transaction whose end Workhorse cannot see. It is not counted, wakes no "
-					+ "worker, and is lost unless the transaction manager commits it; "
-					+ "add Workhorse.transactionListener() to that manager");
+			SetupWarnings.shared()
+				.report(SetupWarning.UNSEEN_TRANSACTION,
+						"A call joined a transaction whose end Workhorse cannot see. It is not counted, wakes no "
+								+ "worker, and is lost unless the transaction manager commits it; "
+								+ "add Workhorse.transactionListener() to that manager");
 		}
 	}
 

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.workhorse.payload.PayloadCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Logs once what a codec would otherwise report for every job.
@@ -21,18 +20,14 @@ public final class CodecLog {
 	/**
 	 * Log a message, unless it has been logged with the same first argument.
 	 */
-	public void once(Level level, String format, Object... arguments) {
-		onceFor(arguments[0], level, format, arguments);
+	public void once(String format, Object... arguments) {
+		onceFor(arguments[0], format, arguments);
 	}
 
-	public void onceFor(Object subject, Level level, String format, Object... arguments) {
+	public void onceFor(Object subject, String format, Object... arguments) {
 		if (this.logged.add(List.of(format, subject))) {
-			logger.atLevel(level).log(format, arguments);
+			logger.info(format, arguments);
 		}
-	}
-
-	int size() {
-		return this.logged.size();
 	}
 
 }

@@ -4,9 +4,10 @@ import java.util.EnumSet;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.TypeIds;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Decides which type ids are written where erasure hides the declared type from Jackson,
@@ -22,7 +23,7 @@ public final class ErasedTypes {
 	private static final Set<JsonTypeInfo.As> WRAPPERS = EnumSet.of(JsonTypeInfo.As.WRAPPER_OBJECT,
 			JsonTypeInfo.As.WRAPPER_ARRAY);
 
-	private final CodecLog log = new CodecLog();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public static boolean isErasable(JsonTypeInfo.@Nullable Value typeInfo) {
 		return typeInfo != null && (typeInfo.getInclusionType() == JsonTypeInfo.As.PROPERTY
@@ -31,7 +32,7 @@ public final class ErasedTypes {
 
 	public boolean admitsId(Class<?> type, JsonTypeInfo.As inclusion) {
 		if (WRAPPERS.contains(inclusion)) {
-			this.log.once(Level.WARN,
+			this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, type.getName(),
 					"{} is stored without its type id inside a generic value, so it cannot be read back as that class. "
 							+ "Put it into a record that declares its type, or use @JsonTypeInfo(include = PROPERTY)",
 					type.getName());

@@ -3,8 +3,9 @@ package dev.workhorse.payload.internal;
 import java.math.BigDecimal;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * Warns when a decimal loses digits because it is read as {@code Object} or
@@ -15,17 +16,16 @@ public final class LostDigits {
 	/** A double holds any decimal of this many digits. */
 	public static final int SAFE_DIGITS = 15;
 
-	/** The keys of a map can be any number of names. */
-	private static final int MAX_WARNINGS = 20;
-
-	private final CodecLog log = new CodecLog();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public void check(@Nullable String property, String stored, double read) {
 		String place = (property != null) ? "'" + PrintableText.of(property) + "'" : "a list or single value";
 		boolean exact = Double.isFinite(read) && BigDecimal.valueOf(read).compareTo(new BigDecimal(stored)) == 0;
-		if (!exact && this.log.size() < MAX_WARNINGS) {
-			this.log.once(Level.WARN, "The decimal in {} loses digits, because Object and Number are read as Double. "
-					+ "Declare it as BigDecimal, or enable USE_BIG_DECIMAL_FOR_FLOATS on the mapper", place);
+		if (!exact) {
+			this.warnings.reportOnce(SetupWarning.PAYLOAD_LOSS, place,
+					"The decimal in {} loses digits, because Object and Number are read as Double. "
+							+ "Declare it as BigDecimal, or enable USE_BIG_DECIMAL_FOR_FLOATS on the mapper",
+					SetupWarnings.logOnly(place));
 		}
 	}
 

@@ -42,29 +42,12 @@ class KeyAdviceIntegrationTests {
 	private final String key = database.unique("key");
 
 	@Test
-	void invokeThatNamesTheQueueOfItsTypeKeepsItsKeyAndWarnsOnce() {
+	void invokeThatNamesTheQueueOfItsTypeKeepsItsKey() {
 		Conductor conductor = this.caller.conductor();
 		UUID plain = conductor.invoke("crm.sync", new Sync(1), InvokeOptions.latest(this.key));
 		InvokeOptions named = InvokeOptions.latest(this.key).queue("crm");
 		UUID other = conductor.invoke("crm.sync", new Sync(2), named);
 		assertThat(conductor.invoke("crm.sync", new Sync(3), named)).isEqualTo(other).isNotEqualTo(plain);
-		assertThat(this.logs.warnings()).singleElement().asString().contains("'crm.sync'", "'crm'", "Remove queue(..)");
-	}
-
-	@Test
-	void slotThatNamesTheQueueOfItsTypeWarnsToo() {
-		this.caller.conductor().invoke("crm.sync", new Sync(1), InvokeOptions.debounce(MINUTE, this.key).queue("crm"));
-		assertThat(this.logs.warnings()).singleElement().asString().contains("Remove queue(..)");
-	}
-
-	@Test
-	void queueThatSplitsNoKeyByAccidentIsNotWarnedOf() {
-		Conductor conductor = this.caller.conductor();
-		conductor.invoke("crm.sync", new Sync(1), InvokeOptions.latest(this.key).queue("urgent"));
-		conductor.invoke("crm.sync", new Sync(1), InvokeOptions.defaults().queue("crm"));
-		conductor.invoke("plain", 1, InvokeOptions.latest(this.key).queue("default"));
-		conductor.invoke("crm.unresolved", new Unresolved(1), InvokeOptions.latest(this.key).queue("crm"));
-		this.caller.queue().enqueue("crm.sync", new Sync(1), EnqueueOptions.idempotencyKey(this.key).queue("crm"));
 		assertThat(this.logs.warnings()).isEmpty();
 	}
 
@@ -138,10 +121,6 @@ class KeyAdviceIntegrationTests {
 
 	@JobType(value = "crm.sync", queue = "crm")
 	record Sync(int version) {
-	}
-
-	@JobType(value = "crm.unresolved", queue = "${crm.queue}")
-	record Unresolved(int version) {
 	}
 
 }

@@ -20,6 +20,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.maintenance.Maintenance;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.schema.DatabaseWarnings;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.SchemaName;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.DeadLetterGroup;
@@ -97,13 +98,13 @@ class PlatformIntegrationTests {
 				alter table guarded.job enable row level security;
 				create policy everything on guarded.job using (true)
 				""");
-		new DatabaseWarnings(database.dataSource(), "guarded").log();
+		new DatabaseWarnings(database.dataSource(), "guarded", new SetupWarnings()).log();
 		assertThat(this.logs.warnings()).isEmpty();
 		new DatabaseWarnings(
 				database.database()
 					.newDataSource((config) -> config
 						.setConnectionInitSql("set session_replication_role = replica; set role pg_read_all_data")),
-				"guarded")
+				"guarded", new SetupWarnings())
 			.log();
 		assertThat(this.logs.containing("the tables [job_run] of schema 'guarded'")).hasSize(1);
 		assertThat(this.logs.containing("session_replication_role")).hasSize(1);

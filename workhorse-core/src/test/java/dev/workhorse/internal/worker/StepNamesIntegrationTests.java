@@ -91,11 +91,9 @@ class StepNamesIntegrationTests {
 			return null;
 		};
 		run(job, polling);
-		try (Logs logs = new Logs()) {
-			assertThat(run(job, polling).error()).isInstanceOf(StepMismatchException.class)
-				.hasMessageContainingAll("'again' 11 times", "the loop's counter");
-			assertThat(logs.containing("reached the sleep 'again' again")).hasSize(1);
-		}
+
+		assertThat(run(job, polling).error()).isInstanceOf(StepMismatchException.class)
+			.hasMessageContainingAll("'again' 11 times", "the loop's counter");
 	}
 
 	@Test

@@ -39,7 +39,6 @@ public final class WorkhorseWebAutoConfiguration {
 			@Override
 			public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
 				problems.ifAvailable((advice) -> IdempotencyProblemResolver.insert(advice, resolvers));
-				resolvers.add(new UnhandledConflicts());
 			}
 
 		};

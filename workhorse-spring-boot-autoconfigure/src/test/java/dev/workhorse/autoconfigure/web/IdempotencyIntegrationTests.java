@@ -246,15 +246,12 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void conflictThatBecomesA500NamesTheCureOnce(CapturedOutput output) {
+	void conflictOfTheApplicationsOwnKeyIsLeftToItsExceptionHandlers() {
 		application().run((context) -> {
 			job(post(context, "/orders", this.key, "tea", null));
 			assertThat(post(context, "/orders", this.key, "coffee", null)).hasStatus(422);
 			assertThat(post(context, "/imports", this.key, "tea", null)).hasStatusOk();
-			assertThat(output).doesNotContain("gets a 500");
 			assertThat(post(context, "/imports", this.key, "coffee", null)).hasFailed();
-			assertThat(post(context, "/imports", this.key, "milk", null)).hasFailed();
-			assertThat(output).containsOnlyOnce("Add an @ExceptionHandler for EnqueueIdempotencyConflictException");
 		});
 	}
 

@@ -14,6 +14,8 @@ import dev.workhorse.internal.schema.Distribution;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.schema.SchemaException;
 import dev.workhorse.internal.schema.ScriptConnections;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.DistributedSchemas;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -151,9 +153,10 @@ public final class CitusSupport implements DistributedSchemas {
 		for (String version : jdbc.queryForList("select extversion from pg_extension where extname = 'citus'",
 				String.class)) {
 			if (!version.startsWith(TESTED_VERSION + "-") && this.reportedVersions.add(version)) {
-				logger.warn(
-						"Workhorse was tested with Citus {}, not {}; run its cluster tests before you move a job store",
-						TESTED_VERSION, version);
+				SetupWarnings.shared()
+					.report(SetupWarning.UNSUPPORTED_VERSION,
+							"Workhorse was tested with Citus {}, not {}; run its cluster tests before you move a job store",
+							TESTED_VERSION, version);
 			}
 		}
 	}

@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 public final class WorkerConnections implements SmartLifecycle, AutoCloseable {
 
 	/** Whether HikariCP is on the class path. */
-	public static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+	static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			WorkerConnections.class.getClassLoader());
 
 	private final DataSource shared;

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.autoconfigure.internal.handler.DurableListener;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
@@ -15,8 +15,6 @@ import org.springframework.core.ResolvableType;
  * Warns about events that were published before listener methods were connected.
  */
 final class EarlyEvents implements ApplicationListener<PayloadApplicationEvent<?>> {
-
-	private static final Logger logger = LoggerFactory.getLogger(EarlyEvents.class);
 
 	private final Set<ResolvableType> types = ConcurrentHashMap.newKeySet();
 
@@ -38,10 +36,11 @@ final class EarlyEvents implements ApplicationListener<PayloadApplicationEvent<?
 		this.connected = true;
 		for (ResolvableType type : this.types) {
 			for (DurableListener listener : events.listenersFor(type)) {
-				logger.warn(
-						"Durable listener '{}' missed an event that was published while beans were being created. "
-								+ "Publish {} from a SmartInitializingSingleton or an ApplicationRunner",
-						listener.jobType(), listener.event());
+				SetupWarnings.shared()
+					.report(SetupWarning.MISSED_EVENT,
+							"Durable listener '{}' missed an event that was published while beans were being created. "
+									+ "Publish {} from a SmartInitializingSingleton or an ApplicationRunner",
+							listener.jobType(), listener.event());
 			}
 		}
 	}

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.InvalidRequestException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -26,8 +26,6 @@ import org.springframework.core.env.Environment;
  * Resolves placeholders and expressions in the texts of Workhorse's annotations.
  */
 public final class AnnotationValues {
-
-	private static final Logger logger = LoggerFactory.getLogger(AnnotationValues.class);
 
 	/** Job types and filters also work with a text that only looks like a placeholder. */
 	private static final Set<String> MAY_BE_LITERAL = Set.of("value", "id", "filter");
@@ -87,7 +85,9 @@ public final class AnnotationValues {
 			if (!MAY_BE_LITERAL.contains(attribute)) {
 				throw new InvalidRequestException(attribute, "resolvable", "'%s' (%s)".formatted(text, cause));
 			}
-			logger.warn("The annotation attribute {} = \"{}\" is used as written: {}", attribute, text, cause);
+			SetupWarnings.shared()
+				.report(SetupWarning.LITERAL_PLACEHOLDER, "The annotation attribute {} = \"{}\" is used as written: {}",
+						attribute, text, SetupWarnings.logOnly(cause));
 			return text;
 		}
 	}

@@ -5,6 +5,8 @@ import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,8 +53,10 @@ final class HiddenHandlers {
 			return beanFactory.getBean(beanName);
 		}
 		catch (BeansException ex) {
-			logger.warn("Could not create bean '{}' to find its handlers. Declare its class as the return type of {}",
-					beanName, factory, ex);
+			SetupWarnings.shared()
+				.report(SetupWarning.HIDDEN_HANDLER,
+						"Could not create bean '{}' to find its handlers. Declare its class as the return type of {}",
+						beanName, factory, ex);
 			return null;
 		}
 	}

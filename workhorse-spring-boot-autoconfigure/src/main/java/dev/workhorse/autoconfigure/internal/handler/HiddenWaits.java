@@ -7,11 +7,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 
 import dev.workhorse.autoconfigure.internal.legacy.AdviceKinds;
 import dev.workhorse.handler.SuspendExecution;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.aopalliance.aop.Advice;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import org.springframework.aop.aspectj.AbstractAspectJAdvice;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
@@ -56,9 +57,14 @@ final class HiddenWaits {
 	void reportUnusedNames(boolean allBeansExist) {
 		for (String choice : Objects.requireNonNullElse(this.chosen, List.<String>of())) {
 			if (this.found.stream().noneMatch((name) -> covers(choice, name))) {
-				logger.atLevel((allBeansExist) ? Level.WARN : Level.INFO)
-					.log("'{}' in workhorse.advice.hide-waits-from matches no advice on the handler beans that exist "
-							+ "at startup. Choose from {}", choice, this.found);
+				String message = "'%s' in workhorse.advice.hide-waits-from matches no advice on the handler beans that "
+					.formatted(choice) + "exist at startup. Choose from " + this.found;
+				if (allBeansExist) {
+					SetupWarnings.shared().report(SetupWarning.PROPERTIES, "{}", message);
+				}
+				else {
+					logger.info(message);
+				}
 			}
 		}
 	}

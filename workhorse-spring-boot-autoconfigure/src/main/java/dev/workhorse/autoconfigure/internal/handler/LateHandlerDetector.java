@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -17,8 +17,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * Warns about handlers that appear only when a bean is created after startup.
  */
 final class LateHandlerDetector implements BeanPostProcessor {
-
-	private static final Logger logger = LoggerFactory.getLogger(LateHandlerDetector.class);
 
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
@@ -43,12 +41,15 @@ final class LateHandlerDetector implements BeanPostProcessor {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
 		try {
 			if (JobHandlerBeans.handlerMethods(type).size() > registered.getOrDefault(name, 0)) {
-				logger.warn("Bean '{}' has handlers that will not run, because its class was not known at startup. "
-						+ "Declare it as {}, or make it an eager singleton", name, type.getName());
+				SetupWarnings.shared()
+					.report(SetupWarning.HIDDEN_HANDLER,
+							"Bean '{}' has handlers that will not run, because its class was not known at startup. "
+									+ "Declare it as {}, or make it an eager singleton",
+							name, type.getName());
 			}
 		}
 		catch (StartupException ex) {
-			logger.warn("Bean '{}': {}", name, ex.getMessage());
+			SetupWarnings.shared().report(SetupWarning.HIDDEN_HANDLER, "Bean '{}': {}", name, ex.getMessage());
 		}
 		return bean;
 	}

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -28,8 +28,6 @@ import org.springframework.util.StringUtils;
  * Checks the {@code @Transactional} of a handler method for what it will not do.
  */
 final class TransactionAttributes {
-
-	private static final Logger logger = LoggerFactory.getLogger(TransactionAttributes.class);
 
 	private static final Set<Integer> APART = Set.of(TransactionDefinition.PROPAGATION_REQUIRES_NEW,
 			TransactionDefinition.PROPAGATION_NOT_SUPPORTED, TransactionDefinition.PROPAGATION_NEVER);
@@ -77,11 +75,13 @@ final class TransactionAttributes {
 		}
 		List<String> ignored = ignoredAttributes(written);
 		if (!ignored.isEmpty()) {
-			logger
-				.warn("{} has transactional = true, so its @Transactional only joins the job's transaction, and {} has "
-						+ "no effect. That transaction is READ COMMITTED, ends with the executionTimeout, and rolls back "
-						+ "for every exception. Annotate the method with a plain @Transactional, or remove "
-						+ "transactional = true", this.handler, ignored);
+			SetupWarnings.shared()
+				.report(SetupWarning.IGNORED_TRANSACTION_SETTINGS,
+						"{} has transactional = true, so its @Transactional only joins the job's transaction, and {} has "
+								+ "no effect. That transaction is READ COMMITTED, ends with the executionTimeout, and rolls back "
+								+ "for every exception. Annotate the method with a plain @Transactional, or remove "
+								+ "transactional = true",
+						this.handler, ignored);
 		}
 	}
 
@@ -131,10 +131,12 @@ final class TransactionAttributes {
 	private void warnOfCommit(Stream<Class<?>> exceptions, String verb) {
 		List<String> names = exceptions.filter(this::commitsUnasked).map(Class::getName).toList();
 		if (!names.isEmpty() && this.warned.compareAndSet(false, true)) {
-			logger.warn("{} {} {}. Its @Transactional commits on a checked exception, so each retry repeats the writes "
-					+ "before it. Set rollbackFor = Exception.class, or transactional = true on the handler. If you "
-					+ "want the commit, set noRollbackFor. Jakarta's annotation calls these rollbackOn and dontRollbackOn",
-					this.handler, verb, String.join(", ", names));
+			SetupWarnings.shared()
+				.report(SetupWarning.COMMIT_ON_FAILURE,
+						"{} {} {}. Its @Transactional commits on a checked exception, so each retry repeats the writes "
+								+ "before it. Set rollbackFor = Exception.class, or transactional = true on the handler. If you "
+								+ "want the commit, set noRollbackFor. Jakarta's annotation calls these rollbackOn and dontRollbackOn",
+						this.handler, verb, String.join(", ", names));
 		}
 	}
 

@@ -11,8 +11,8 @@ import java.util.stream.StreamSupport;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.workhorse.payload.internal.CodecLog;
-import org.slf4j.event.Level;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JacksonModule;
@@ -36,7 +36,7 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 public final class Jackson3Ambiguities {
 
 	/** Each copy of a mapper meets a class again. */
-	private final CodecLog log = new CodecLog();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public JacksonModule module() {
 		return new SimpleModule("workhorse-ambiguities").setSerializerModifier(new Written())
@@ -44,7 +44,7 @@ public final class Jackson3Ambiguities {
 	}
 
 	private void warnOnce(String message) {
-		this.log.once(Level.WARN, "{}", message);
+		this.warnings.report(SetupWarning.JACKSON_AMBIGUITY, "{}", message);
 	}
 
 	private static boolean isNumberedMonth(BeanPropertyDefinition property) {

@@ -5,7 +5,6 @@ import java.lang.reflect.Modifier;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.workhorse.payload.internal.CodecLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
@@ -68,8 +67,7 @@ public final class Jackson3FinalFields extends ValueDeserializerModifier {
 				&& isStoredAs(initial, stored, property.getType())) {
 			return initial;
 		}
-		this.log.once(Level.INFO,
-				"Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
+		this.log.once("Set the final field {} to its stored value. To keep the constructor's, mark it @JsonIgnore",
 				property.getMember().getFullName());
 		return stored;
 	}

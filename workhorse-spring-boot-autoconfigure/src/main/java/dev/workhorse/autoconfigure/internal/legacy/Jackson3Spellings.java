@@ -12,10 +12,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.workhorse.internal.legacy.KnownNames;
 import dev.workhorse.internal.legacy.Spellings;
 import dev.workhorse.internal.legacy.ValueSpellings;
-import dev.workhorse.payload.PayloadCodec;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -40,8 +39,6 @@ import org.springframework.util.ReflectionUtils;
  * {@link ValueSpellings}.
  */
 public final class Jackson3Spellings extends DeserializationProblemHandler {
-
-	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
 
 	private final Spellings spellings;
 
@@ -133,10 +130,11 @@ public final class Jackson3Spellings extends DeserializationProblemHandler {
 	private static void reportOverlookedField(Class<?> type, String name) {
 		Field field = ReflectionUtils.findField(type, name);
 		if (field != null && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
-			logger.warn(
-					"Ignored the stored property '{}', because Jackson does not read that field of {}. "
-							+ "Add @JsonProperty or @JsonAlias with the stored name, or @JsonIgnore",
-					name, type.getName());
+			SetupWarnings.shared()
+				.report(SetupWarning.UNREAD_JSON,
+						"Ignored the stored property '{}', because Jackson does not read that field of {}. "
+								+ "Add @JsonProperty or @JsonAlias with the stored name, or @JsonIgnore",
+						name, type.getName());
 		}
 	}
 

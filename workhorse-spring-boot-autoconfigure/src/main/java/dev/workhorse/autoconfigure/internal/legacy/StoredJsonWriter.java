@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties.Mapper;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSummary;
@@ -15,7 +17,6 @@ import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -30,6 +31,10 @@ import org.springframework.context.SmartLifecycle;
 public final class StoredJsonWriter implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(PayloadCodec.class);
+
+	private static final String WRITING_WITH_JACKSON_3 = "Writing JSON with Jackson 3, although your application prefers "
+			+ "Jackson 2. In a new application, or beside nodes on Spring Boot 3.5, set "
+			+ "workhorse.payload.mapper=jackson2. If Workhorse already runs on Spring Boot 4, set it to jackson3";
 
 	private static final int MAX_JOBS = 1_000;
 
@@ -64,15 +69,16 @@ public final class StoredJsonWriter implements SmartLifecycle {
 		Evidence stored = examineLatestJobs(codec, payloads, namesDiffer);
 		if (stored.writer() == Mapper.JACKSON2) {
 			codec.writeWith(Mapper.JACKSON2);
-			logger.warn("Writing JSON with Jackson 2, because it wrote the latest jobs. Set "
-					+ "workhorse.payload.mapper=jackson2, or a node that starts without such jobs will use Jackson 3");
+			SetupWarnings.shared()
+				.report(SetupWarning.PAYLOAD_MAPPER,
+						"Writing JSON with Jackson 2, because it wrote the latest jobs. Set "
+								+ "workhorse.payload.mapper=jackson2, or a node that starts without such jobs will use Jackson 3");
+		}
+		else if (stored.writer() == null && (namesDiffer || stored.doubtful())) {
+			SetupWarnings.shared().report(SetupWarning.PAYLOAD_MAPPER, WRITING_WITH_JACKSON_3);
 		}
 		else {
-			boolean matters = stored.writer() == null && (namesDiffer || stored.doubtful());
-			logger.atLevel((matters) ? Level.WARN : Level.INFO)
-				.log("Writing JSON with Jackson 3, although your application prefers Jackson 2. In a new application, "
-						+ "or beside nodes on Spring Boot 3.5, set workhorse.payload.mapper=jackson2. "
-						+ "If Workhorse already runs on Spring Boot 4, set it to jackson3");
+			logger.info(WRITING_WITH_JACKSON_3);
 		}
 	}
 

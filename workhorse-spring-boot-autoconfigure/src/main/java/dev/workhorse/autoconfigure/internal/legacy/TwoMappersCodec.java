@@ -16,7 +16,6 @@ import dev.workhorse.payload.PayloadException;
 import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.internal.CodecLog;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /**
  * The codec of an application that has both Jacksons. One of them writes. It also reads,
@@ -130,11 +129,8 @@ public final class TwoMappersCodec implements PayloadCodec {
 		if (!isBetter(other, own)) {
 			return own.get();
 		}
-		this.log
-			.once(Level.INFO,
-					"Read {} with Jackson {}, because the stored JSON does not fit the mapper that writes. "
-							+ "Give all nodes the same workhorse.payload.mapper",
-					type.getTypeName(), other().version());
+		this.log.once("Read {} with Jackson {}, because the stored JSON does not fit the mapper that writes. "
+				+ "Give all nodes the same workhorse.payload.mapper", type.getTypeName(), other().version());
 		return other.get();
 	}
 

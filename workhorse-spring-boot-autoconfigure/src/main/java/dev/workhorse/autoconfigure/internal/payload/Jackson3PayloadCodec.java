@@ -18,6 +18,8 @@ import dev.workhorse.autoconfigure.internal.legacy.Jackson3FinalFields;
 import dev.workhorse.autoconfigure.internal.legacy.Jackson3Spellings;
 import dev.workhorse.internal.legacy.Spellings;
 import dev.workhorse.internal.legacy.ValueSpellings;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.payload.PayloadException;
@@ -25,10 +27,8 @@ import dev.workhorse.payload.PayloadMember;
 import dev.workhorse.payload.PayloadTooDeepException;
 import dev.workhorse.payload.TypeIds;
 import dev.workhorse.payload.internal.CodecFailures;
-import dev.workhorse.payload.internal.CodecLog;
 import dev.workhorse.payload.internal.ErasedTypes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -70,7 +70,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private final Spellings spellings = new Spellings();
 
-	private final CodecLog log = new CodecLog();
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	private final JsonMapper mapper;
 
@@ -248,10 +248,10 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		catch (PayloadException ex) {
 			throw failure;
 		}
-		this.log.once(Level.WARN,
+		this.warnings.reportOnce(SetupWarning.UNREAD_JSON, type.getTypeName(),
 				"Ignored the final fields in {}, because Jackson cannot read '{}'. "
 						+ "Mark final fields that the handler does not need @JsonIgnore",
-				type.getTypeName(), PrintableText.of(failure.path()));
+				type.getTypeName(), SetupWarnings.logOnly(PrintableText.of(failure.path())));
 		return value;
 	}
 

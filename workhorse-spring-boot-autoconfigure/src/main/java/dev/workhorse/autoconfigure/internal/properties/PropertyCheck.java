@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
 
 import dev.workhorse.autoconfigure.internal.PropertyWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -25,12 +23,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Warns about properties of Workhorse that have no effect, or that Spring Boot reads in a
+ * Finds properties of Workhorse that have no effect, or that Spring Boot reads in a
  * surprising way. The value of an unknown property is never shown: it may be a secret.
  */
 public final class PropertyCheck {
-
-	private static final Logger logger = LoggerFactory.getLogger(PropertyCheck.class);
 
 	/** Set by the test starter, or by Kubernetes for a service named workhorse. */
 	private static final Pattern FOREIGN = Pattern.compile("workhorse\\.(test\\.|(.*\\.)?(port\\b|service\\.host)).*");
@@ -67,7 +63,6 @@ public final class PropertyCheck {
 		}
 		this.known.durations().forEach(this::checkUnit);
 		this.warnings.addAll(new DependentProperties(this.binder).check(this.known.queues()));
-		this.warnings.forEach(logger::warn);
 		return new PropertyWarnings(List.copyOf(this.warnings));
 	}
 

@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,9 +62,12 @@ final class HibernateJsonCheck implements ApplicationListener<ApplicationStarted
 		if (!columns.isEmpty()
 				&& get(get(factory, "getNativeEntityManagerFactory"), "getProperties") instanceof Map<?, ?> settings
 				&& !settings.containsKey(SETTING)) {
-			logger.warn("Hibernate maps the JSON columns {} with Jackson 2, which Workhorse puts on the class path, "
-					+ "but their types rely on Jackson 3. Set spring.jpa.properties.{}=jackson3, "
-					+ "or =jackson if Jackson 2 has written your rows", columns, SETTING);
+			SetupWarnings.shared()
+				.report(SetupWarning.HIBERNATE_JSON,
+						"Hibernate maps the JSON columns {} with Jackson 2, which Workhorse puts on the class path, "
+								+ "but their types rely on Jackson 3. Set spring.jpa.properties.{}=jackson3, "
+								+ "or =jackson if Jackson 2 has written your rows",
+						columns, SETTING);
 		}
 	}
 

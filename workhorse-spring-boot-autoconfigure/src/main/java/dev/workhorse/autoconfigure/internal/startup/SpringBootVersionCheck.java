@@ -1,8 +1,8 @@
 package dev.workhorse.autoconfigure.internal.startup;
 
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -21,15 +21,13 @@ import org.springframework.core.annotation.Order;
 final class SpringBootVersionCheck
 		implements ApplicationContextInitializer<ConfigurableApplicationContext>, FailureAnalyzer {
 
-	private static final Logger logger = LoggerFactory.getLogger(SpringBootVersionCheck.class);
-
 	private static final String ACTION = "Upgrade the application to Spring Boot 3.5 or later.";
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
 		String problem = problem(SpringBootVersion.getVersion());
 		if (problem != null) {
-			logger.warn("{} {}", problem, ACTION);
+			SetupWarnings.shared().report(SetupWarning.UNSUPPORTED_VERSION, "{} {}", problem, ACTION);
 		}
 	}
 

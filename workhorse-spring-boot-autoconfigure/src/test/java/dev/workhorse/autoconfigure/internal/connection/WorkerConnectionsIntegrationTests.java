@@ -33,7 +33,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
@@ -247,20 +246,6 @@ class WorkerConnectionsIntegrationTests {
 				assertThat(TestJobStore.awaitFinished(context, id)).returns(JobState.SUCCEEDED, JobDetails::state)
 					.returns(1, JobDetails::attempt);
 			});
-	}
-
-	@Test
-	void slotsThatExceedThePoolOfTheHandlersAreWarnedOf(CapturedOutput output) {
-		ApplicationContextRunner application = TestJobStore.application(database)
-			.withPropertyValues("workhorse.worker.queues.default.concurrency=3",
-					"workhorse.worker.queues.billing.concurrency=2")
-			.withUserConfiguration(Handler.class);
-		application.withPropertyValues("spring.datasource.hikari.maximum-pool-size=5")
-			.run((context) -> assertThat(output).doesNotContain("jobs at once"));
-		application.withPropertyValues("spring.datasource.hikari.maximum-pool-size=4")
-			.run((context) -> assertThat(output).contains("This node runs up to 5 jobs at once")
-				.contains("share has 4 connections")
-				.contains("Set spring.datasource.hikari.maximum-pool-size to 5 or more"));
 	}
 
 	@Test

@@ -1,0 +1,4 @@
+--liquibase formatted sql
+
+--changeset shop:orders
+create table orders (id bigint primary key);
