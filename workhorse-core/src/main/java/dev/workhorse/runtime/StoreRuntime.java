@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import dev.workhorse.Queue;
@@ -44,6 +45,7 @@ import dev.workhorse.internal.link.LinkQueries;
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.maintenance.Maintenance;
+import dev.workhorse.internal.maintenance.SetupReport;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
@@ -55,6 +57,7 @@ import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.schema.DatabaseWarnings;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.setup.NodeSetup;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
@@ -105,6 +108,8 @@ final class StoreRuntime {
 	private final SchemaMode schemaMode;
 
 	private final DatabaseWarnings warnings;
+
+	private final SetupReport setup;
 
 	private final boolean workerEnabled;
 
@@ -184,7 +189,12 @@ final class StoreRuntime {
 		this.schema = new JobSchema(new OwnConnections(database.dataSource), schema,
 				declared != null && declared.sharesSchema());
 		this.schemaMode = configuration.schemaMode;
-		this.warnings = new DatabaseWarnings(new OwnConnections(database.dataSource), schema, new SetupWarnings());
+		SetupWarnings warnings = new SetupWarnings();
+		warnings.include(configuration.warnings);
+		this.setup = new SetupReport(workerJdbc,
+				new SetupReport.Node(configuration.worker.name(), configuration.workerEnabled, configuration.retention),
+				warnings, this.maintenanceInterval.multipliedBy((declared != null) ? StoreLoops.IDLE_FACTOR : 1));
+		this.warnings = new DatabaseWarnings(new OwnConnections(database.dataSource), schema, warnings);
 		this.workerEnabled = configuration.workerEnabled;
 		this.manual = configuration.manual;
 		this.keySecret = new KeySecret(transaction, configuration.pepper);
@@ -209,14 +219,15 @@ final class StoreRuntime {
 
 		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
-		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners, () -> {
-			database.guard.prepare();
-			this.keySecret.forgetIfReplaced();
-			if (this.workerEnabled) {
-				this.failureHandlers.review(this.handlers.values());
-			}
-			unhandled.run();
-		});
+		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners,
+				this.setup::update, () -> {
+					database.guard.prepare();
+					this.keySecret.forgetIfReplaced();
+					if (this.workerEnabled) {
+						this.failureHandlers.review(this.handlers.values());
+					}
+					unhandled.run();
+				});
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
 				new Children(transaction, requests, acceptance, listeners), events, new StepSupport(new StepWarnings(),
@@ -281,6 +292,10 @@ final class StoreRuntime {
 		return this.workflows;
 	}
 
+	List<NodeSetup> setups() {
+		return this.setup.listAll(this.callerTransaction);
+	}
+
 	void start(NodeWorker node) {
 		// A database that is down delays the start by one timeout, not two.
 		boolean reachable = this.schema.validateIfPresent();
@@ -304,6 +319,9 @@ final class StoreRuntime {
 		if (this.manual) {
 			started.startManually();
 			return;
+		}
+		if (reachable) {
+			this.setup.update();
 		}
 		if (this.name != null) {
 			shareThreads(new StoreLoops(this.name, this.idleness), started);
@@ -390,10 +408,12 @@ final class StoreRuntime {
 	 * Stop what is left after {@link #stopWorker}.
 	 */
 	void signOff(long deadline) {
+		CompletableFuture<Void> withdrawn = this.setup.withdraw();
 		this.activity.stop();
 		endWaits(deadline);
 		this.activity.stop(deadline);
 		this.database.notifications.remove(this.schemaName, this.wakeUps);
+		withdrawn.completeOnTimeout(null, deadline - System.nanoTime(), TimeUnit.NANOSECONDS).join();
 	}
 
 	void endWaits(long deadline) {

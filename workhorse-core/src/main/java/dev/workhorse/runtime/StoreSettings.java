@@ -16,6 +16,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
+import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.WorkerSettings;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
@@ -67,6 +68,8 @@ final class StoreSettings {
 	final boolean workerEnabled;
 
 	final boolean manual;
+
+	final SetupWarnings warnings = new SetupWarnings();
 
 	private final String schema;
 

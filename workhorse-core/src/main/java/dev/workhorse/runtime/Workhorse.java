@@ -19,6 +19,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.schema.JobSchema;
+import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.internal.worker.NodeParts;
 import dev.workhorse.internal.worker.NodeWorker;
@@ -42,7 +43,13 @@ public final class Workhorse {
 
 	private static final Logger logger = LoggerFactory.getLogger(Workhorse.class);
 
+	static {
+		NodeSetups.register((workhorse) -> ((Workhorse) workhorse).setups);
+	}
+
 	private final Stores stores;
+
+	private final NodeSetups setups;
 
 	private final Queue queue;
 
@@ -74,6 +81,7 @@ public final class Workhorse {
 		StoreSettings settings = new StoreSettings(configuration);
 		this.stores = (settings.stores != null) ? new DeclaredStores(settings.stores, settings)
 				: new SingleStore(settings);
+		this.setups = new NodeSetups(settings.warnings, () -> this.stores.current().setups());
 		this.worker = configuration.workerSettingsForHandlers();
 		this.handlers = configuration.knownHandlers();
 		this.allHandlers = configuration.allHandlers();

@@ -24,6 +24,7 @@ import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.PropertyCheck;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.conductor.Conductor;
+import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.internal.setup.SetupWarning;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.observation.WorkhorseInterceptor;
@@ -155,12 +156,13 @@ public final class WorkhorseAutoConfiguration {
 	@Bean
 	@ConditionalOnBean(value = Workhorse.class, search = SearchStrategy.CURRENT)
 	@DependsOnDatabaseInitialization
-	WorkhorseLifecycle workhorseLifecycle(Workhorse workhorse, WorkhorseProperties properties) {
+	WorkhorseLifecycle workhorseLifecycle(Workhorse workhorse, WorkhorseProperties properties, SetupWarnings warnings) {
 		Duration grace = properties.worker().shutdownGrace();
 		if (grace.isNegative()) {
 			throw PropertyBounds.violation("workhorse.worker.shutdown-grace", grace, "0 seconds or more");
 		}
 
+		NodeSetups.of(workhorse).include(warnings);
 		return new WorkhorseLifecycle(workhorse, grace);
 	}
 

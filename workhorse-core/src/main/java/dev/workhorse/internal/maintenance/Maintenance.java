@@ -56,6 +56,8 @@ public final class Maintenance extends Loop {
 
 	private final Listeners listeners;
 
+	private final Runnable report;
+
 	private final Runnable check;
 
 	private final OrphanedRows orphanedSignals = OrphanedRows.signals();
@@ -70,6 +72,7 @@ public final class Maintenance extends Loop {
 
 	public Maintenance(DataSource dataSource, String schema, RetentionSettings settings) {
 		this(dataSource, schema, settings, new Listeners(List.of()), () -> {
+		}, () -> {
 		});
 	}
 
@@ -79,15 +82,18 @@ public final class Maintenance extends Loop {
 	 * @param schema the schema
 	 * @param settings how long to keep what has ended, and how often to look
 	 * @param listeners told how much was cleaned up
+	 * @param report runs before each scheduled clean-up, because a set-up warning may
+	 * explain why that fails
 	 * @param check runs after each scheduled clean-up
 	 */
 	public Maintenance(DataSource dataSource, String schema, RetentionSettings settings, Listeners listeners,
-			Runnable check) {
+			Runnable report, Runnable check) {
 		super("maintenance");
 		this.jdbc = new SchemaJdbc(dataSource, schema);
 		this.settings = settings;
 		this.finishedJobs = new FinishedJobs(this.jdbc, settings);
 		this.listeners = listeners;
+		this.report = report;
 		this.check = check;
 	}
 
@@ -112,6 +118,7 @@ public final class Maintenance extends Loop {
 
 	@Override
 	protected Duration round() {
+		this.report.run();
 		run();
 		this.check.run();
 		return this.settings.interval();

@@ -5,7 +5,9 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -33,6 +35,8 @@ public final class SetupWarnings {
 	private static final Map<Entry, Long> sharedEntries = new ConcurrentHashMap<>();
 
 	private final Map<SetupWarning, Map<String, String>> texts = new EnumMap<>(SetupWarning.class);
+
+	private final Set<SetupWarnings> included = new CopyOnWriteArraySet<>();
 
 	private final long created = sequence.get();
 
@@ -104,21 +108,38 @@ public final class SetupWarnings {
 	}
 
 	/**
-	 * List the first texts of each warning, and say how many more there are.
+	 * List the warnings of another source too, including those that it reports later.
 	 */
-	public synchronized List<Entry> list() {
+	public void include(SetupWarnings other) {
+		this.included.add(other);
+	}
+
+	/**
+	 * List the first texts of each warning that is not silenced, and say how many more
+	 * there are.
+	 */
+	public List<Entry> list() {
 		List<Entry> entries = new ArrayList<>();
 		for (SetupWarning warning : SetupWarning.values()) {
-			List<String> all = Stream
-				.concat(this.texts.getOrDefault(warning, Map.of()).values().stream(), sharedTexts(warning))
-				.distinct()
-				.toList();
+			if (!LoggerFactory.getLogger(warning.loggerName()).isWarnEnabled()) {
+				continue;
+			}
+			List<String> all = texts(warning).distinct().toList();
 			all.stream().limit(MAX_LISTED).forEach((text) -> entries.add(new Entry(warning.label(), text)));
 			if (all.size() > MAX_LISTED) {
 				entries.add(new Entry(warning.label(), "The log has " + (all.size() - MAX_LISTED) + " more."));
 			}
 		}
 		return entries;
+	}
+
+	private Stream<String> texts(SetupWarning warning) {
+		return Stream.concat(Stream.concat(ownTexts(warning).stream(), sharedTexts(warning)),
+				this.included.stream().flatMap((other) -> other.texts(warning)));
+	}
+
+	private synchronized List<String> ownTexts(SetupWarning warning) {
+		return List.copyOf(this.texts.getOrDefault(warning, Map.of()).values());
 	}
 
 	private Stream<String> sharedTexts(SetupWarning warning) {

@@ -20,6 +20,7 @@ import dev.workhorse.autoconfigure.internal.endpoint.workflow.LinkRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.RecurringJobRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.SignalRoutes;
 import dev.workhorse.autoconfigure.internal.endpoint.workflow.WorkflowRoutes;
+import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 
@@ -41,10 +42,11 @@ final class RoutesConfiguration {
 	@Bean
 	RouteTable workhorseRouteTable(Workhorse workhorse, Jobs jobs, OutcomeCounts counts) {
 		return new RouteTable(Stream.of(new StoreRoutes(workhorse, jobs, counts).routes(),
-				new HistoryRoutes(jobs).routes(), new NodeRoutes(jobs).routes(), new JobRoutes(jobs).routes(),
-				new KeyRoutes(jobs).routes(), new SearchRoutes(jobs).routes(), new BulkRoutes(jobs).routes(),
-				new DeadLetterRoutes(jobs).routes(), new RecoveryRoutes(jobs).routes(), new QueueRoutes(jobs).routes(),
-				new LimitRoutes(jobs).routes(), new WorkflowRoutes(workhorse.workflows(), jobs).routes(),
+				new HistoryRoutes(jobs).routes(), new NodeRoutes(jobs, NodeSetups.of(workhorse)).routes(),
+				new JobRoutes(jobs).routes(), new KeyRoutes(jobs).routes(), new SearchRoutes(jobs).routes(),
+				new BulkRoutes(jobs).routes(), new DeadLetterRoutes(jobs).routes(), new RecoveryRoutes(jobs).routes(),
+				new QueueRoutes(jobs).routes(), new LimitRoutes(jobs).routes(),
+				new WorkflowRoutes(workhorse.workflows(), jobs).routes(),
 				new LinkRoutes(jobs, workhorse.workflows()).routes(), new SignalRoutes(workhorse.workflows()).routes(),
 				new RecurringJobRoutes(jobs, workhorse.recurringJobs()).routes())
 			.flatMap(List::stream)

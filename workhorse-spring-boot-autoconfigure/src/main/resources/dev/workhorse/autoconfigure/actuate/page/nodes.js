@@ -1,9 +1,10 @@
-// The nodes that run jobs, the living first.
+// The nodes that run jobs, the living first, and the set-up of all nodes.
 
 import { html } from './preact.js';
 import { get } from './api.js';
 import { number } from './format.js';
 import { Table, Time } from './parts.js';
+import { Setups } from './setups.js';
 
 export const title = () => 'Nodes';
 
@@ -20,7 +21,8 @@ const columns = [
   { name: 'alive until', kind: 'number wide', cell: ({ aliveUntil }) => html`<${Time} at=${aliveUntil} />` },
 ];
 
-export const View = ({ data: { items } }) => html`
+export const View = ({ data: { items, setups } }) => html`
   <h1>Nodes</h1>
   <${Table} label="Nodes" columns=${columns} rows=${items.map((node) => ({ key: node.id, ...node }))}
-    empty="No nodes are running jobs. New jobs wait until one starts." />`;
+    empty="No nodes are running jobs. New jobs wait until one starts." />
+  <${Setups} setups=${setups} />`;

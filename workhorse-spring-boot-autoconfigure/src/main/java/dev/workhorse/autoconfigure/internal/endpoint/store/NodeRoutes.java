@@ -11,18 +11,22 @@ import dev.workhorse.autoconfigure.internal.endpoint.response.Outcomes;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Extended;
 import dev.workhorse.autoconfigure.internal.endpoint.route.Route;
 import dev.workhorse.autoconfigure.internal.endpoint.route.RouteRequest;
+import dev.workhorse.internal.setup.NodeSetups;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.WorkerNode;
 
 /**
- * Lists nodes and their lingering handlers, and releases such handlers.
+ * Lists nodes, their set-ups and their lingering handlers, and releases such handlers.
  */
 public final class NodeRoutes {
 
 	private final Jobs jobs;
 
-	public NodeRoutes(Jobs jobs) {
+	private final NodeSetups setups;
+
+	public NodeRoutes(Jobs jobs, NodeSetups setups) {
 		this.jobs = jobs;
+		this.setups = setups;
 	}
 
 	public List<Route> routes() {
@@ -31,11 +35,12 @@ public final class NodeRoutes {
 				Route.action("lingering-handlers/{id}", "release").lenient().to(this::release));
 	}
 
-	private PageDescriptor<Extended> nodes() {
+	private Extended nodes() {
 		List<WorkerNode> nodes = this.jobs.workers();
 		Map<UUID, String> versions = this.jobs.workerVersions();
-		return Descriptors.onlyPage(
-				nodes.stream().map((node) -> new Extended(node).with("version", versions.get(node.id()))).toList());
+		return new Extended(Descriptors.onlyPage(
+				nodes.stream().map((node) -> new Extended(node).with("version", versions.get(node.id()))).toList()))
+			.with("setups", this.setups.list());
 	}
 
 	private PageDescriptor<LingeringHandlerDescriptor> lingeringHandlers() {

@@ -1,0 +1,33 @@
+package dev.workhorse.internal.setup;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * What a running node has reported about its set-up. The endpoint returns it as JSON, so
+ * released components keep their names.
+ *
+ * @param id identifies the report, not the node's worker
+ * @param name the name of the node
+ * @param runsJobs whether its worker is enabled
+ * @param reportedAt when it last reported
+ * @param retentionMillis how long it keeps what has ended
+ * @param warnings its warnings since it started
+ */
+public record NodeSetup(UUID id, String name, boolean runsJobs, Instant reportedAt, Retention retentionMillis,
+		List<SetupWarnings.Entry> warnings) {
+
+	/**
+	 * Retention times in milliseconds.
+	 *
+	 * @param succeeded of succeeded jobs
+	 * @param failed of dead letters
+	 * @param cancelled of cancelled jobs
+	 * @param events of dispatched events
+	 */
+	public record Retention(long succeeded, long failed, long cancelled, long events) {
+
+	}
+
+}

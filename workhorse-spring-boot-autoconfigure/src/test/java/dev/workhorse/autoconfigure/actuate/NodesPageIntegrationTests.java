@@ -1,0 +1,60 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The set-up of all nodes on the page.
+ */
+@Tag(Kind.BROWSER)
+class NodesPageIntegrationTests {
+
+	@RegisterExtension
+	static final PageFixture page = new PageFixture(Shop.class, "workhorse.worker.name=worker-1",
+			"workhorse.retention.failed=30d");
+
+	private final ApplicationContextRunner webNode = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(WorkhorseAutoConfiguration.class))
+		.withBean(DataSource.class, () -> new DelegatingDataSource(page.bean(DataSource.class)))
+		.withPropertyValues("workhorse.worker.name=web-1", "workhorse.worker.enabled=false",
+				"workhorse.worker.connections=0");
+
+	@Test
+	void nodeWithoutAWorkerIsNamedWithItsWarningAndItsRetention() {
+		this.webNode.withPropertyValues("workhorse.retention.faild=30d", "workhorse.retention.cancelled=25h")
+			.run((context) -> {
+				assertThat(page.open("nodes").awaitText("Nodes disagree about the retention of dead letters"))
+					.contains("workhorse.retention.failed", "14 d on web-1", "30 d on worker-1", "25 h on web-1")
+					.containsSubsequence("properties on web-1", "Unknown property 'workhorse.retention.faild'")
+					.doesNotContain("retention of succeeded jobs");
+				page.inspect("node-setups");
+			});
+	}
+
+	@Test
+	void nodesThatAgreeAreOnlyListed() {
+		this.webNode.withPropertyValues("workhorse.retention.failed=30d")
+			.run((context) -> assertThat(page.open("nodes").awaitText("web-1")).doesNotContain("disagree", "faild",
+					"anonymous-access' is ignored"));
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Shop {
+
+	}
+
+}
