@@ -317,7 +317,7 @@ final class StoreRuntime {
 		}
 		this.pool = started;
 		if (this.manual) {
-			started.startManually();
+			started.startManually(this.database.sharedPool());
 			return;
 		}
 		if (reachable) {

@@ -384,8 +384,9 @@ public final class WorkhorseBuilder {
 	}
 
 	/**
-	 * Start no threads: jobs run on the thread that calls {@link Workhorse#runNext()},
-	 * and in no other way. For tests and for programs that do their work and end.
+	 * Start no worker: jobs run on the thread that calls {@link Workhorse#runNext()}, and
+	 * in no other way. For tests and for programs that do their work and end. A job keeps
+	 * its lease while it runs, and a later run recovers it if the program is killed.
 	 * @return this builder
 	 */
 	public WorkhorseBuilder manual() {

@@ -20,6 +20,9 @@ final class Claims {
 		for (SteppedWorker.Held held : attempts) {
 			Job job = world.jobs.get(held.context().jobId());
 			Order.checkClaimable(world, job, held.isProbe());
+			if (job.crashes > 0) {
+				world.store.markRecoveredAsBegun(job.id);
+			}
 			job.claims++;
 			job.dueAt = Math.min(job.dueAt, world.now);
 			job.attempts += (job.suspended) ? 0 : 1;

@@ -131,6 +131,11 @@ final class Store implements AutoCloseable {
 		}
 	}
 
+	/** Do what a dispatcher does when a job gets its turn after a crash. */
+	void markRecoveredAsBegun(UUID job) {
+		this.jdbc.update("update workhorse.job_run set ahead = false where job_id = ? and crashes > 0", job);
+	}
+
 	Set<String> pausedQueues() {
 		return Set.copyOf(this.jdbc.queryForList("select queue from workhorse.queue_control", String.class));
 	}

@@ -14,6 +14,7 @@ import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.claim.BatchClaims;
 import dev.workhorse.internal.worker.claim.PostgresClaims;
 import dev.workhorse.internal.worker.claim.QueueSettings;
+import dev.workhorse.internal.worker.lease.ManualLeases;
 import dev.workhorse.internal.worker.pause.QueuePauses;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,10 @@ public final class ManualRuns {
 	 * @return its attempt, or nothing if there is none to run
 	 */
 	public Optional<Attempt> run(@Nullable UUID jobId) {
+		return this.loops.leases().during(() -> pollAndRun(jobId));
+	}
+
+	private Optional<Attempt> pollAndRun(@Nullable UUID jobId) {
 		// an outage may have left a result and its effect unstored
 		finish(this.loops.recorder());
 		// before the promoter: a job may have waited for an event
@@ -58,6 +63,7 @@ public final class ManualRuns {
 		finish(this.loops.promoter());
 		this.loops.recurring().runAsked();
 		return claim(jobId).map((claimed) -> {
+			this.loops.leases().begin(claimed);
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeOpening(attempt.queue());
 			finish(this.loops.recorder());
@@ -101,8 +107,9 @@ public final class ManualRuns {
 	 * @param promoter makes due jobs ready
 	 * @param recurring turns schedules into jobs
 	 * @param recorder stores results
+	 * @param leases keeps leases
 	 */
-	record Loops(Loop events, Loop promoter, RecurringDispatcher recurring, Loop recorder) {
+	record Loops(Loop events, Loop promoter, RecurringDispatcher recurring, Loop recorder, ManualLeases leases) {
 
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueSlots;
+import dev.workhorse.internal.worker.lease.CrashTurns;
 
 /**
  * The part of a worker that all job stores of a node share: handlers, slots and a timer.
@@ -23,6 +24,8 @@ public final class NodeWorker {
 	private final ScheduledExecutorService timer;
 
 	private final Map<String, QueueSlots> slots = new HashMap<>();
+
+	private final CrashTurns crashTurns = new CrashTurns();
 
 	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers,
 			ScheduledExecutorService timer) {
@@ -45,6 +48,10 @@ public final class NodeWorker {
 
 	ScheduledExecutorService timer() {
 		return this.timer;
+	}
+
+	CrashTurns crashTurns() {
+		return this.crashTurns;
 	}
 
 	QueueSlots slots(String queue) {

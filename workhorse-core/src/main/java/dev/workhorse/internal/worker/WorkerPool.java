@@ -12,6 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
+import javax.sql.DataSource;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.link.LinkChecker;
@@ -35,6 +37,7 @@ import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.dispatch.SlotLender;
 import dev.workhorse.internal.worker.lease.Heartbeat;
 import dev.workhorse.internal.worker.lease.LeaseRecoverer;
+import dev.workhorse.internal.worker.lease.ManualLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases;
 import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
 import dev.workhorse.internal.worker.pause.QueuePauses;
@@ -102,6 +105,8 @@ public final class WorkerPool {
 
 	private final WatchedEnds watchedEnds;
 
+	private final ManualLeases manualLeases;
+
 	private final ManualRuns manualRuns;
 
 	private final List<WakeUps.Listener> woken;
@@ -143,6 +148,7 @@ public final class WorkerPool {
 				this.recorder, listeners, node.timer(), settings.name(), pauses);
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
+		runner.admitBy((attempt) -> node.crashTurns().admit(attempt, leases));
 		Map<String, JsonNode> configured = new LinkedHashMap<>();
 		settings.queues().forEach((queue, limits) -> configured.put(queue, limits.toJson()));
 		this.heartbeat = new Heartbeat(new Node(id, settings.name(), configured, settings.slots(), handlers),
@@ -163,8 +169,9 @@ public final class WorkerPool {
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
 				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, pauses, wakeUps),
 				new LeaseRecoverer(leases, this.heartbeat, store.listeners()), links, snapshot);
+		this.manualLeases = new ManualLeases(this.heartbeat, leases, this.held);
 		this.manualRuns = new ManualRuns(node, claims, pauses, runner,
-				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder));
+				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder, this.manualLeases));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
 		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
@@ -240,9 +247,11 @@ public final class WorkerPool {
 	}
 
 	/**
-	 * Start no threads, but run jobs on those of the caller.
+	 * Start no loops, but run jobs on the threads of the caller.
+	 * @param sharedPool the source of the worker's connections, if handlers use it too
 	 */
-	public void startManually() {
+	public void startManually(@Nullable DataSource sharedPool) {
+		this.manualLeases.prepare(sharedPool);
 		this.wakeUps.addListener(this.held);
 	}
 
@@ -286,7 +295,7 @@ public final class WorkerPool {
 		await(this::areResultsRecorded, deadline + PATIENCE.toNanos());
 		this.dispatchers.values().forEach(QueueDispatcher::interrupt);
 		await(() -> inFlight().values().stream().allMatch((jobs) -> jobs == 0), afterAtMost(SIGN_OFF, end));
-		List<Loop> loops = List.of(this.promoter, this.watchedEnds, this.progress, this.recorder);
+		List<Loop> loops = List.of(this.promoter, this.watchedEnds, this.progress, this.recorder, this.manualLeases);
 		loops.forEach(Loop::stop);
 		long stopped = afterAtMost(SIGN_OFF, end);
 		loops.forEach((loop) -> loop.stop(stopped));

@@ -2,6 +2,7 @@
 -- A fence is at least the time in microseconds. It thus differs from the fences of claims that were lost in a failover
 -- to an asynchronous standby, whose handlers may still run.
 -- A claim ahead of free slots names :ahead_types. It leaves out jobs that have only one attempt or whose node has died.
+-- A job whose node has died is marked as ahead by any claim, because it may have to wait for its turn (CrashTurns).
 --
 -- Expects claiming (row_id, job_id, at, ordered), with one row for each run, which the statement has locked. A run
 -- that changed after the statement began is left for the next claim. at is the time of the claim. ordered tells whether
@@ -13,7 +14,7 @@ update workhorse.job_run
 set state = 'running',
     attempt = job_run.attempt + case when job_run.suspended then 0 else 1 end,
     fence = greatest(job_run.fence + 1, cast(date_part('epoch', claiming.at) * 1000000 as bigint)),
-    ahead = cast(:ahead_types as text[]) is not null,
+    ahead = cast(:ahead_types as text[]) is not null or job_run.crashes > 0,
     holds_key = case
       when claiming.ordered is null then job_run.holds_key
       else claiming.ordered and job_run.concurrency_key is not null

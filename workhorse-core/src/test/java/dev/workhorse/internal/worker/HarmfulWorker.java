@@ -45,6 +45,10 @@ public final class HarmfulWorker {
 				}
 				return null;
 			}))
+			.handler(HandlerDefinition.of("kill", Integer.class, (payload, context) -> {
+				Runtime.getRuntime().halt(1);
+				return null;
+			}))
 			.build();
 		node.start();
 		filled.await();

@@ -180,6 +180,17 @@ class NodeDeathIntegrationTests {
 			.startsWith("The node died 3 times while it had this job");
 	}
 
+	@Test
+	void recoveredJobThatWaitsForItsTurnIsNotBlamedForAFurtherCrash() {
+		UUID job = enqueue("work", EnqueueOptions.defaults());
+		forFreeSlots();
+		die();
+		assertThat(claim(null)).hasSize(1);
+		die();
+		assertThat(crashes(job)).isOne();
+		assertThat(this.nodes.job(job).attempt()).isOne();
+	}
+
 	private static UUID enqueue(String type, EnqueueOptions options) {
 		return database.queue().enqueue(type, "x", options);
 	}
@@ -189,7 +200,9 @@ class NodeDeathIntegrationTests {
 	}
 
 	private List<UUID> forFreeSlots() {
-		return claim(null).stream().map((job) -> job.lease().jobId()).toList();
+		List<ClaimedJob> jobs = claim(null);
+		jobs.forEach((job) -> this.leases.tryBegin(job.lease()));
+		return jobs.stream().map((job) -> job.lease().jobId()).toList();
 	}
 
 	private List<ClaimedJob> claim(@Nullable Collection<String> ahead) {

@@ -68,6 +68,10 @@ public final class Attempt extends StepContext {
 	private Runnable onHandlerCall = () -> {
 	};
 
+	private volatile boolean settled;
+
+	private volatile @Nullable Runnable onSettled;
+
 	private volatile @Nullable Throwable error;
 
 	private volatile @Nullable Throwable dropCause;
@@ -254,6 +258,25 @@ public final class Attempt extends StepContext {
 	 */
 	public @Nullable Throwable dropCause() {
 		return this.dropCause;
+	}
+
+	/**
+	 * Note that the node is done with this attempt: its result is stored, or its lease lost.
+	 */
+	public void settle() {
+		this.settled = true;
+		Runnable action = this.onSettled;
+		if (action != null) {
+			action.run();
+		}
+	}
+
+	public boolean isSettled() {
+		return this.settled;
+	}
+
+	public void onSettled(Runnable action) {
+		this.onSettled = action;
 	}
 
 	/**

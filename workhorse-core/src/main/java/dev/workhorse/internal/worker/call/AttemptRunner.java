@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.DurableExecution;
@@ -39,6 +40,8 @@ public final class AttemptRunner {
 
 	private final String node;
 
+	private Predicate<Attempt> admission = (attempt) -> true;
+
 	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
 			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
 			String node, QueuePauses pauses) {
@@ -50,6 +53,20 @@ public final class AttemptRunner {
 		this.held = held;
 		this.recorder = recorder;
 		this.listeners = listeners;
+	}
+
+	/**
+	 * Set what decides whether an attempt may begin. Call it before the first claim.
+	 */
+	public void admitBy(Predicate<Attempt> admission) {
+		this.admission = admission;
+	}
+
+	/**
+	 * Whether an attempt may begin now. If not, it is released in due course.
+	 */
+	public boolean admits(Attempt attempt) {
+		return this.admission.test(attempt);
 	}
 
 	/**

@@ -146,7 +146,10 @@ final class DispatchedJobs {
 				task.release();
 			}
 			this.dispatcher.watchStarts(task.attempts, task.sentAt);
-			call(task);
+			// a job that has been through a crash is alone in its batch
+			if (this.runner.admits(task.attempt)) {
+				call(task);
+			}
 		}
 		catch (Throwable ex) {
 			task.drop(ex);

@@ -66,6 +66,14 @@ public final class Heartbeat extends Loop {
 		this.steadySince = this.last - this.lease.toNanos();
 	}
 
+	void assumeBeat() {
+		this.last = NodeClock.nanos();
+	}
+
+	void assumeOutage() {
+		this.steadySince = NodeClock.nanos();
+	}
+
 	@Override
 	protected void last() {
 		this.leases.removeWorker(this.node.id());

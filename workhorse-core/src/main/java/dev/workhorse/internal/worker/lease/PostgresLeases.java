@@ -121,8 +121,27 @@ public final class PostgresLeases {
 	 * @return what became of those that were renewed
 	 */
 	public Map<Lease, Renewal> renew(Collection<Attempt> attempts) {
-		MapSqlParameterSource values = Lease.values(attempts.stream().map(Attempt::lease).toList())
-			.addValue("begun", SqlArrays.bool(attempts.stream().map((each) -> each.stage().hasBegun()).toList()))
+		return renew(attempts.stream().map(Attempt::lease).toList(),
+				attempts.stream().map((each) -> each.stage().hasBegun()).toList());
+	}
+
+	/**
+	 * Store that an attempt is about to begin.
+	 * @return whether that is stored; the lease may be lost, its run locked, or the database away
+	 */
+	public boolean tryBegin(Lease lease) {
+		try {
+			return !renew(List.of(lease), List.of(true)).isEmpty();
+		}
+		catch (DataAccessException ex) {
+			logger.debug("Could not store the beginning of an attempt", ex);
+			return false;
+		}
+	}
+
+	private Map<Lease, Renewal> renew(List<Lease> leases, List<Boolean> begun) {
+		MapSqlParameterSource values = Lease.values(leases)
+			.addValue("begun", SqlArrays.bool(begun))
 			.addValue("lease_ms", this.leaseMillis);
 		Map<Lease, Renewal> renewed = new HashMap<>();
 		this.jdbc.forEachRow(RENEW_LEASES, values, (row) -> renewed.put(Lease.of(row, 0),

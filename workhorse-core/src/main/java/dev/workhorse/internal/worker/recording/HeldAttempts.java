@@ -107,6 +107,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 			this.lingering.add(attempt);
 		}
 		this.attempts.remove(attempt.lease());
+		attempt.settle();
 		wake(attempt, result);
 		int number = (result.outcome() == AttemptOutcome.FAILED) ? result.countedAttempts() : attempt.attempt();
 		AttemptEnded ended = new AttemptEnded(attempt.jobId(), attempt.queue(), attempt.type(), number,
@@ -199,6 +200,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 		boolean news = attempt.loseLease(superseded);
 		this.lingering.add(attempt);
 		this.attempts.remove(attempt.lease());
+		attempt.settle();
 		if (news) {
 			logger.info("{}, further writes are refused: {}", (superseded) ? "Superseded" : "Lease lost", attempt);
 			if (!superseded) {

@@ -1,7 +1,8 @@
 -- Takes back jobs whose lease has expired, and returns them, with the queue of those that are ready again and the
 -- type of those that had begun. Raises their fence, so the old attempt can write nothing more.
 -- A job that was claimed ahead and has not begun, as far as heartbeats and steps show, gets its attempt back. If the
--- node has died, the job counts a crash. If the node is live, its handler counts as lingering until it returns.
+-- node has died, the job counts a crash, unless it has one already and has not begun: its node stores that beginning at
+-- once, so it cannot be at fault. If the node is live, its handler counts as lingering until it returns.
 -- A job ends instead if it is overruled, or as cancelled if it was purged and has not begun.
 -- Locks: the runs, in the order of their ids; skips locked ones. Checks the lease again under the lock.
 -- Indexes: job_run_pk, checkpoint_pk, worker_pk, job_pk.
@@ -60,7 +61,7 @@ recovered as (
   \ir ../../state/put-back.part.sql,
       fence = job_run.fence + 1,
       crashes = case when putting_back.advanced then 0 else job_run.crashes end
-        + case when putting_back.node_died then 1 else 0 end
+        + case when putting_back.node_died and not (putting_back.unbegun and job_run.crashes > 0) then 1 else 0 end
   from putting_back
   where job_run.ctid = putting_back.row_id
   returning job_run.job_id, job_run.queue

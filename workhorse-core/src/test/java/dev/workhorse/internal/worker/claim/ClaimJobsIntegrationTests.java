@@ -43,12 +43,12 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 	@Test
 	void claimAheadLeavesOutJobsThatMustNotGoBackUncounted() {
 		UUID any = job();
-		job("crashes = 1");
+		UUID crashed = job("crashes = 1");
 		job("type = 'once'");
 		setJob(job(), "options = '{\"maxAttempts\": \"1\"}'");
 		assertThat(claim().with("ahead_types", List.of("work")).run().column("job_id")).containsExactly(any);
 		assertThat(claim().run().count()).isEqualTo(3);
-		assertThat(select("select job_id from workhorse.job_run where ahead").column()).containsExactly(any);
+		assertThat(select("select job_id from workhorse.job_run where ahead").column()).containsExactlyInAnyOrder(any, crashed);
 	}
 
 	@Test

@@ -1,0 +1,85 @@
+package dev.workhorse.internal.worker.lease;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+
+/**
+ * Keeps a job that kills its JVM from taking others along. A job that one more crash
+ * would fail runs apart from all other jobs of this node that have been through a crash.
+ * Before that last chance, jobs run together, because most nodes die for other reasons.
+ * <p>
+ * A job that waits for its turn keeps its lease, but no slot. It is then released and
+ * claimed again, so that all limits apply. Heartbeats release it too, for other nodes.
+ */
+public final class CrashTurns {
+
+	/** A job that has run for so long holds nobody back. */
+	static final Duration MAX_TURN = Duration.ofMinutes(10);
+
+	/** A turn lasts until the result is stored, since a crash would lose it. */
+	private final List<Attempt> running = new ArrayList<>();
+
+	private final List<Attempt> waiting = new ArrayList<>();
+
+	/**
+	 * Whether an attempt may begin now. If it has been through a crash, the database
+	 * learns of its beginning first, and counts a further crash only from then on.
+	 */
+	public boolean admit(Attempt attempt, PostgresLeases leases) {
+		if (!isSuspect(attempt)) {
+			return true;
+		}
+		if (!takeTurn(attempt)) {
+			return false;
+		}
+		if (leases.tryBegin(attempt.lease())) {
+			return true;
+		}
+		attempt.release();
+		return false;
+	}
+
+	// A job that is beyond its last chance fails without a call of its handler.
+	private static boolean isSuspect(Attempt attempt) {
+		int crashes = attempt.job().crashes();
+		return crashes > 0 && crashes < ClaimedJob.MAX_CRASHES && attempt.attempt() <= attempt.maxAttempts();
+	}
+
+	private static boolean isLastChance(Attempt attempt) {
+		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1 || attempt.attempt() == attempt.maxAttempts();
+	}
+
+	private synchronized boolean takeTurn(Attempt attempt) {
+		forgetEnded();
+		boolean free = (isLastChance(attempt)) ? this.running.isEmpty()
+				: this.running.stream().noneMatch(CrashTurns::isLastChance);
+		if (free) {
+			attempt.onSettled(() -> next().forEach(Attempt::release));
+			this.running.add(attempt);
+		}
+		else {
+			this.waiting.add(attempt);
+		}
+		return free;
+	}
+
+	private synchronized List<Attempt> next() {
+		forgetEnded();
+		if (!this.running.isEmpty() || this.waiting.isEmpty()) {
+			return List.of();
+		}
+		Attempt first = this.waiting.get(0);
+		return (isLastChance(first)) ? List.of(first)
+				: this.waiting.stream().filter((attempt) -> !isLastChance(attempt)).toList();
+	}
+
+	private void forgetEnded() {
+		this.running.removeIf((attempt) -> attempt.isSettled() || attempt.sinceClaim().compareTo(MAX_TURN) > 0);
+		this.waiting.removeIf((attempt) -> attempt.stage().hasEnded());
+	}
+
+}

@@ -1,0 +1,129 @@
+package dev.workhorse.internal.worker.lease;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.recording.HeldAttempts;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/**
+ * Does the work of the heartbeat for a manual node, which other nodes do not know of: it
+ * renews the leases of long handlers, and lets polls recover expired ones. Its thread
+ * ends when no job runs.
+ */
+public final class ManualLeases extends Loop {
+
+	private final Heartbeat heartbeat;
+
+	private final PostgresLeases leases;
+
+	private final HeldAttempts held;
+
+	private @Nullable DataSource sharedPool;
+
+	/** The runs that are under way; guarded by this object's monitor. */
+	private int runs;
+
+	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, HeldAttempts held) {
+		super("lease-renewer");
+		this.heartbeat = heartbeat;
+		this.leases = leases;
+		this.held = held;
+	}
+
+	/**
+	 * Prepare for the first run.
+	 * @param sharedPool the source of the worker's connections, if handlers use it too
+	 */
+	public void prepare(@Nullable DataSource sharedPool) {
+		this.sharedPool = sharedPool;
+		this.heartbeat.assumeSteady();
+	}
+
+	/**
+	 * Poll, claim and run a job while its lease is kept.
+	 */
+	public <T> T during(Supplier<T> run) {
+		boolean othersRun = beginRun();
+		try {
+			if (othersRun) {
+				// a test may have moved the clock, and the poll must not take their jobs
+				renew(Duration.ZERO);
+			}
+			this.heartbeat.assumeBeat();
+			return run.get();
+		}
+		catch (DataAccessException ex) {
+			this.heartbeat.assumeOutage();
+			throw ex;
+		}
+		finally {
+			endRun();
+		}
+	}
+
+	/**
+	 * Store that a job which has been through a crash begins, so that a further one counts.
+	 */
+	public void begin(Attempt attempt) {
+		if (attempt.job().crashes() > 0) {
+			this.leases.tryBegin(attempt.lease());
+		}
+	}
+
+	private synchronized boolean beginRun() {
+		if (!isRunning()) {
+			start(this.heartbeat.interval());
+		}
+		return this.runs++ > 0;
+	}
+
+	private synchronized void endRun() {
+		this.runs--;
+	}
+
+	private synchronized boolean stopIfIdle() {
+		if (this.runs == 0) {
+			stop();
+		}
+		return this.runs == 0;
+	}
+
+	@Override
+	protected Duration round() {
+		if (!stopIfIdle() && !hasOneConnection()) {
+			renew(this.heartbeat.interval());
+		}
+		return this.heartbeat.interval();
+	}
+
+	// A renewal from this thread would end up in the handler's transaction.
+	private boolean hasOneConnection() {
+		try {
+			return this.sharedPool != null && this.sharedPool.isWrapperFor(SingleConnectionDataSource.class);
+		}
+		catch (SQLException | RuntimeException ex) {
+			return false;
+		}
+	}
+
+	private void renew(Duration minAge) {
+		List<Attempt> running = this.held.all()
+			.stream()
+			.filter((attempt) -> attempt.thread().isEntered() && attempt.sinceClaim().compareTo(minAge) >= 0)
+			.toList();
+		if (!running.isEmpty()) {
+			this.leases.renew(running);
+		}
+	}
+
+}

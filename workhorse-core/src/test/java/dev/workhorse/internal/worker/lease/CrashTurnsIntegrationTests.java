@@ -1,0 +1,76 @@
+package dev.workhorse.internal.worker.lease;
+
+import java.util.List;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.AbstractPartsTests;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link CrashTurns}.
+ */
+class CrashTurnsIntegrationTests extends AbstractPartsTests {
+
+	private CrashTurns turns;
+
+	@BeforeEach
+	void createTurns() {
+		this.turns = new CrashTurns();
+	}
+
+	@Test
+	void jobsRunTogetherBeforeTheirLastChance() {
+		assertThat(hold(3, "crashes = 1")).allMatch(this::admit);
+		assertThat(hold(1, "crashes = 2")).noneMatch(this::admit);
+	}
+
+	@Test
+	void lastChanceHoldsBackOnlyRecoveredJobsThatWillRun() {
+		assertThat(hold(1, "crashes = 1, attempt = 4")).allMatch(this::admit);
+		assertThat(hold(1, "crashes = 1")).noneMatch(this::admit);
+		assertThat(hold(1, "crashes = 0")).allMatch(this::admit);
+		assertThat(hold(1, "crashes = 3")).allMatch(this::admit);
+		assertThat(hold(1, "crashes = 1, attempt = 5")).allMatch(this::admit);
+	}
+
+	@Test
+	void nextJobIsReleasedOnceTheResultIsStored() {
+		List<Attempt> attempts = hold(3, "crashes = 2");
+		assertThat(attempts).map(this::admit).containsExactly(true, false, false);
+		this.runner.run(attempts.get(0));
+		assertThat(attempts.get(1).stage().hasEnded()).isFalse();
+		this.recorder.runOnce();
+		assertThat(attempts).map((attempt) -> attempt.stage().hasEnded()).containsExactly(true, true, false);
+	}
+
+	@Test
+	void longJobHoldsNobodyBack() {
+		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
+		NodeClock.advance(CrashTurns.MAX_TURN);
+		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
+	}
+
+	@Test
+	void jobWhoseBeginningCannotBeStoredIsReleased() {
+		Attempt attempt = hold(1, "crashes = 1").get(0);
+		execute("update workhorse.job_run set fence = fence + 1");
+		assertThat(admit(attempt)).isFalse();
+		assertThat(attempt.stage().hasEnded()).isTrue();
+	}
+
+	private List<Attempt> hold(int count, String assignments) {
+		jobs(count, assignments);
+		List<Attempt> attempts = holdAll();
+		assertThat(attempts).hasSize(count);
+		return attempts;
+	}
+
+	private boolean admit(Attempt attempt) {
+		return this.turns.admit(attempt, new PostgresLeases(this.jdbc, LEASE));
+	}
+
+}
