@@ -183,6 +183,7 @@ final class StoreRuntime {
 		List<WorkhorseListener> told = new ArrayList<>(configuration.listenersOf(declared));
 		told.add(this.activity);
 		told.add(history);
+		told.add(configuration.failures);
 		this.awaited = new AwaitedJobs(workerJdbc, this.wakeUps);
 		told.add(this.awaited);
 		Listeners listeners = new Listeners(told);
@@ -247,7 +248,8 @@ final class StoreRuntime {
 			RecurringDispatcher dispatcher = new RecurringDispatcher(workerJdbc, recurring.read(handlers.values()),
 					occurrences, listeners);
 			return new WorkerPool(node,
-					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners, this.awaited::isAwaited,
+					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners, configuration.failures,
+							this.awaited::isAwaited,
 							List.of(this.maintenance, this.activity, database.notifications,
 									database.notifications.notifier())),
 					new HandlerSupport(transactions, codec, durable,

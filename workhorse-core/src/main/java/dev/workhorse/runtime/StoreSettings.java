@@ -18,6 +18,7 @@ import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.WorkerSettings;
+import dev.workhorse.internal.worker.recording.FailureLog;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.payload.PayloadCodec;
@@ -70,6 +71,9 @@ final class StoreSettings {
 	final boolean manual;
 
 	final SetupWarnings warnings = new SetupWarnings();
+
+	/** One for all stores, so that its bounds hold for the node. */
+	final FailureLog failures = new FailureLog();
 
 	private final String schema;
 

@@ -76,6 +76,9 @@ public enum SetupWarning {
 	/** Declared job stores have the same name or location. */
 	STORE_CONFLICT("store-conflict"),
 
+	/** The database user may not end the transactions of lost attempts. */
+	UNENDED_TRANSACTIONS("unended-transactions"),
+
 	/** An interceptor does not apply to batch handlers. */
 	UNINTERCEPTED_BATCHES("unintercepted-batches"),
 

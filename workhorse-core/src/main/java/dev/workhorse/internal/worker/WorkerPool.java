@@ -131,7 +131,7 @@ public final class WorkerPool {
 		SchemaJdbc jdbc = store.jdbc();
 		UUID id = UUID.randomUUID();
 
-		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners);
+		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners, store.failures());
 		this.progress = new ProgressWriter(jdbc, this.held);
 		PostgresAttempts attempts = new PostgresAttempts(jdbc, this.progress, settings.maxPostponement());
 		this.recorder = new ResultRecorder(attempts, this.held, listeners, store.awaited());
@@ -170,8 +170,8 @@ public final class WorkerPool {
 				new StoreDispatchers(this.dispatchers, this.eventDispatcher, this.recurringDispatcher, pauses, wakeUps),
 				new LeaseRecoverer(leases, this.heartbeat, store.listeners()), links, snapshot);
 		this.manualLeases = new ManualLeases(this.heartbeat, leases, this.held);
-		this.manualRuns = new ManualRuns(node, claims, pauses, runner,
-				new ManualRuns.Loops(this.eventDispatcher, this.promoter, this.recurringDispatcher, this.recorder, this.manualLeases));
+		this.manualRuns = new ManualRuns(node, claims, pauses, runner, new ManualRuns.Loops(this.eventDispatcher,
+				this.promoter, this.recurringDispatcher, this.recorder, this.manualLeases));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
 		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
@@ -300,6 +300,7 @@ public final class WorkerPool {
 		long stopped = afterAtMost(SIGN_OFF, end);
 		loops.forEach((loop) -> loop.stop(stopped));
 		this.heartbeat.stop(afterAtMost(SIGN_OFF, end));
+		this.held.failures().summarize(true);
 	}
 
 	private static long afterAtMost(Duration time, long limit) {

@@ -9,6 +9,7 @@ import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.recording.FailureLog;
 
 /**
  * The job store that a worker serves.
@@ -17,9 +18,10 @@ import dev.workhorse.internal.wakeup.WakeUps;
  * @param recurring creates the jobs of recurring jobs
  * @param wakeUps announces new work
  * @param listeners notified of what happens
+ * @param failures logs what fails
  * @param awaited whether a caller on this node waits for the result of a job
  * @param loops the store's loops that do not belong to the worker
  */
 public record WorkerStore(SchemaJdbc jdbc, RecurringDispatcher recurring, WakeUps wakeUps, Listeners listeners,
-		Predicate<UUID> awaited, List<Loop> loops) {
+		FailureLog failures, Predicate<UUID> awaited, List<Loop> loops) {
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
@@ -40,29 +39,6 @@ class DefaultsAdviceIntegrationTests {
 	private final List<UUID> givenUp = new ArrayList<>();
 
 	private final String type = database.unique("type");
-
-	@Test
-	void fifthFailureWarnsOnceOfThreeWeeks() {
-		Workhorse node = manual(failing());
-		UUID job = node.queue().enqueue(this.type, 1);
-		fail(node, job, 4);
-		assertThat(this.logs.warnings()).isEmpty();
-		fail(node, job, 2);
-		assertThat(this.logs.warnings()).singleElement().asString().contains(this.type, "three weeks", "maxAttempts");
-	}
-
-	@Test
-	void chosenAttemptsAreNotWarnedOf() {
-		Workhorse node = manual(failing());
-		EnqueueOptions plain = EnqueueOptions.defaults();
-		for (EnqueueOptions chosen : List.of(plain.maxAttempts(25), plain.retryPolicy(RetryPolicy.polynomial()),
-				plain.deadline(Instant.parse("2031-01-01T00:00:00Z")))) {
-			fail(node, node.queue().enqueue(this.type, 1, chosen), 5);
-		}
-		fail(manual(failing().maxAttempts(25)), node.queue().enqueue(this.type, 1), 5);
-		fail(node, database.builder().maxAttempts(10).build().queue().enqueue(this.type, 1), 5);
-		assertThat(this.logs.warnings()).isEmpty();
-	}
 
 	@Test
 	void scheduleThatWouldNeverReachItsFailureHandlerIsWarnedOfAtTheStart() {
@@ -131,13 +107,6 @@ class DefaultsAdviceIntegrationTests {
 	private HandlerDefinition givingUp() {
 		return Nodes.handling(this.type, Integer.class, (payload, job) -> this.givenUp.add(job.jobId()))
 			.asFailureHandler();
-	}
-
-	private static void fail(Workhorse node, UUID job, int times) {
-		for (int i = 0; i < times; i++) {
-			node.jobs().runNow(job, AUDIT);
-			assertThat(node.run(job).orElseThrow().error()).hasMessage("down");
-		}
 	}
 
 }

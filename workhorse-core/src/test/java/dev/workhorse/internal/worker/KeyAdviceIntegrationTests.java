@@ -1,9 +1,7 @@
 package dev.workhorse.internal.worker;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.Debounce;
@@ -14,7 +12,6 @@ import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
-import dev.workhorse.runtime.WorkhorseBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -80,43 +77,12 @@ class KeyAdviceIntegrationTests {
 	}
 
 	@Test
-	void workerWarnsOnceOfAConcurrencyKeyWithoutALimit() {
-		runKeyedJobs((builder) -> builder.limitTotal("default", 5));
-		assertThat(this.logs.warnings()).singleElement()
-			.asString()
-			.contains("workhorse.worker.queues.default.concurrency-per-key");
-	}
-
-	@Test
-	void manualNodeWarnsOfItToo() {
-		Workhorse node = this.nodes.start((builder) -> builder.manual()
-			.handler(Nodes.handling(this.key, Integer.class, (payload, job) -> "done")));
-		node.queue().enqueue(this.key, 1);
-		Nodes.runDue(node);
+	void concurrencyKeyWithoutALimitIsNoMistake() {
+		Workhorse node = this.nodes
+			.start((builder) -> builder.handler(Nodes.handling(this.key, Integer.class, (payload, job) -> "done")));
+		this.nodes.await(node.queue().enqueue(this.key, 1, EnqueueOptions.defaults().concurrencyKey("ada")),
+				JobState.SUCCEEDED);
 		assertThat(this.logs.warnings()).isEmpty();
-		node.queue().enqueue(this.key, 1, EnqueueOptions.defaults().concurrencyKey("ada"));
-		Nodes.runDue(node);
-		assertThat(this.logs.warnings()).singleElement().asString().contains("limits nothing in queue 'default'");
-	}
-
-	@Test
-	void anyLimitForEachKeyIsEnough() {
-		List<UnaryOperator<WorkhorseBuilder>> limits = List.of((builder) -> builder.limitPerKey("default", 2),
-				(builder) -> builder.ordered("default"), (builder) -> builder.limitRatePerKey("default", 9, MINUTE));
-		for (UnaryOperator<WorkhorseBuilder> limit : limits) {
-			runKeyedJobs(limit);
-			this.nodes.close();
-		}
-		assertThat(this.logs.containing("limits nothing")).isEmpty();
-	}
-
-	private void runKeyedJobs(UnaryOperator<WorkhorseBuilder> limit) {
-		Workhorse node = this.nodes.start((builder) -> limit.apply(builder.workOn("default", 2))
-			.handler(Nodes.handling(this.key, Integer.class, (payload, job) -> "done")));
-		for (int i = 0; i < 2; i++) {
-			this.nodes.await(node.queue().enqueue(this.key, i, EnqueueOptions.defaults().concurrencyKey("ada")),
-					JobState.SUCCEEDED);
-		}
 	}
 
 	@JobType(value = "crm.sync", queue = "crm")

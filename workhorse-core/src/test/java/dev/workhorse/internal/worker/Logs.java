@@ -62,7 +62,7 @@ public final class Logs implements AutoCloseable {
 	/**
 	 * What was logged with a stack trace, or in several lines.
 	 */
-	List<String> traces() {
+	public List<String> traces() {
 		return this.events.stream()
 			.filter((event) -> event.getThrowableProxy() != null || event.getFormattedMessage().contains("\n"))
 			.map((event) -> event.getLoggerName() + ": " + event.getFormattedMessage())

@@ -69,7 +69,8 @@ class PoisonIntegrationTests {
 			assertThat(node.workerStatus().unreadable()).isEmpty();
 			UUID job = node.queue().enqueue("renamed", "text", EnqueueOptions.defaults().queue("poison"));
 			assertThat(this.nodes.await(job, JobState.SCHEDULED).attempt()).isOne();
-			assertThat(logs.containing("The payload cannot be read: attempt 1 of job " + job)).singleElement()
+			Polling.await("the warning").until(() -> !logs.warnings().isEmpty());
+			assertThat(logs.containing("attempt 1 of job " + job)).singleElement()
 				.asString()
 				.startsWith("WARN")
 				.contains("Cannot read the payload as java.lang.Integer");

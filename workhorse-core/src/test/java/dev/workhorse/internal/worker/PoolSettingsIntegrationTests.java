@@ -74,7 +74,10 @@ class PoolSettingsIntegrationTests {
 			}
 			assertThat(this.runs).containsExactlyInAnyOrder("plain 1", "plain 1", "plain 1", "again 1", "again 2",
 					"transactional 1", "parent 1", "child 1", "event 1");
-			assertThat(logs.warnings()).isEmpty();
+			assertThat(logs.warnings()).singleElement()
+				.asString()
+				.startsWith("Failed, next attempt")
+				.contains("(again)");
 			if (setting != Pool.OF_ONE) {
 				assertThat(logs.containing("instead of listening")).isEmpty();
 			}

@@ -69,11 +69,7 @@ class RetryIntegrationTests {
 						EnqueueOptions.defaults().retryPolicy(RetryPolicy.fixed(Duration.ofMillis(1))));
 			this.nodes.await(job, JobState.SUCCEEDED);
 			assertThat(logs.traces()).singleElement().asString().contains("attempt 1 of job " + job);
-			assertThat(logs.containing("Failed, next attempt in")).hasSize(3)
-				.last()
-				.asString()
-				.endsWith("attempt 3 of job " + job
-						+ " (repeats): java.lang.IllegalStateException: attempt 3 (stack trace logged 2 failures ago)");
+			assertThat(logs.containing("Failed, next attempt in")).singleElement().asString().startsWith("WARN");
 		}
 	}
 

@@ -261,7 +261,8 @@ public final class Attempt extends StepContext {
 	}
 
 	/**
-	 * Note that the node is done with this attempt: its result is stored, or its lease lost.
+	 * Note that the node is done with this attempt: its result is stored, or its lease
+	 * lost.
 	 */
 	public void settle() {
 		this.settled = true;

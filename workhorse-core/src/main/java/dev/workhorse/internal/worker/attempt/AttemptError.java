@@ -78,16 +78,18 @@ public final class AttemptError {
 	}
 
 	/**
-	 * Tells where an error comes from: the same for the same code, whatever the messages.
+	 * Tells where an error comes from, whatever its messages: the classes of its causes,
+	 * and the line that threw it. Deeper frames change as the JVM optimizes the code.
 	 */
-	static String origin(Throwable error) {
+	public static String origin(Throwable error) {
 		StringBuilder origin = new StringBuilder();
-		Throwable current = error;
-		for (int i = 0; current != null && i < MOST_CAUSES; i++) {
-			origin.append(current.getClass().getName()).append(Arrays.hashCode(current.getStackTrace()));
-			current = current.getCause();
+		Causes.of(error).stream().limit(MOST_CAUSES).forEach((cause) -> origin.append(cause.getClass().getName()));
+		try {
+			return origin + Arrays.stream(error.getStackTrace()).findFirst().map(String::valueOf).orElse("");
 		}
-		return origin.toString();
+		catch (Throwable ex) {
+			return origin.toString();
+		}
 	}
 
 	// an exception's own methods are application code and may throw

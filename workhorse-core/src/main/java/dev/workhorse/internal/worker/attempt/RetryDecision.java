@@ -9,27 +9,17 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 
-import dev.workhorse.PrintableText;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.SwallowedSuspensionException;
 import dev.workhorse.internal.observation.Causes;
-import dev.workhorse.internal.observation.Repeats;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Decides whether, and when, another attempt follows a failed one.
  */
 public final class RetryDecision {
-
-	private static final Logger logger = LoggerFactory.getLogger(RetryDecision.class);
-
-	/** Of the whole process, as its log is. */
-	private static final Repeats repeats = new Repeats();
 
 	private static final Set<Class<?>> WRAPPERS = Set.of(CompletionException.class, ExecutionException.class,
 			InvocationTargetException.class, UndeclaredThrowableException.class);
@@ -40,29 +30,14 @@ public final class RetryDecision {
 	public static AttemptResult after(Throwable error, Attempt attempt, Duration duration) {
 		Throwable decisive = decisive(error);
 		attempt.fail((decisive instanceof RetryLaterException) ? decisive : error);
-		String json = AttemptError.json(error, attempt);
 		if (isPermanent(error, decisive, attempt)) {
-			log(Level.WARN, "Failed permanently", error, attempt);
-			return AttemptResult.failed(attempt, json, duration);
+			return AttemptResult.failed(attempt, AttemptError.json(error, attempt), duration);
 		}
 		notePause(error, attempt);
 		Setback setback = setback(decisive, attempt);
 		Duration delay = delay(decisive, attempt);
-		boolean last = attempt.attempt() >= attempt.maxAttempts();
-		boolean retried = !last && !attempt.isOverdueIn(delay);
-		if (setback != null && setback.postponement() != null) {
-			log(Level.INFO, "Postponing for " + setback.postponement(), error, attempt);
-		}
-		else if (retried) {
-			log(Level.INFO, "Failed, next attempt in " + delay, error, attempt);
-			if (!(decisive instanceof RetryLaterException)) {
-				LongRetries.check(attempt);
-			}
-		}
-		else {
-			log(Level.WARN, "Failed permanently" + ((last) ? "" : ", because the next attempt would miss the deadline"),
-					error, attempt);
-		}
+		String json = AttemptError.json(error, attempt);
+		boolean retried = attempt.attempt() < attempt.maxAttempts() && !attempt.isOverdueIn(delay);
 		return ((retried) ? AttemptResult.retried(attempt, json, delay, duration)
 				: AttemptResult.failed(attempt, json, duration))
 			.with(setback);
@@ -126,25 +101,8 @@ public final class RetryDecision {
 			return attempt.retryPolicy().delay(attempt.attempt(), ThreadLocalRandom.current());
 		}
 		catch (RuntimeException ex) {
-			logger.warn("The retry policy is unusable, so the default applies: {}", attempt, ex);
+			attempt.log("The retry policy is unusable, so the default applies: " + ex.getMessage());
 			return RetryPolicy.polynomial().delay(attempt.attempt(), ThreadLocalRandom.current());
-		}
-	}
-
-	// a logging library asks the exception for its message, which may throw
-	private static void log(Level level, String decision, Throwable error, Attempt attempt) {
-		try {
-			int times = (level == Level.INFO) ? repeats.count(AttemptError.origin(error)) : 0;
-			if (times == 0) {
-				logger.atLevel(level).setCause(error).log("{}: {}", decision, attempt);
-			}
-			else {
-				logger.info("{}: {}: {} (stack trace logged {} failures ago)", decision, attempt,
-						PrintableText.of(AttemptError.summary(error)), times);
-			}
-		}
-		catch (Throwable ex) {
-			logger.warn("{}: {} with {}, which cannot be logged", decision, attempt, error.getClass().getName());
 		}
 	}
 

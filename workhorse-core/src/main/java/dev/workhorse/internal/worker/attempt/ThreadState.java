@@ -57,8 +57,9 @@ public final class ThreadState {
 	 * Run an action on another thread than the handler's, with the handler's MDC.
 	 */
 	public static void logAs(Attempt attempt, Runnable action) {
-		LogScope scope = logWith(attempt.notes().logContext());
+		LogScope scope = logWith(logContext(attempt));
 		try {
+			attempt.notes().logContext().forEach(MDC::put);
 			action.run();
 		}
 		finally {
@@ -109,7 +110,8 @@ public final class ThreadState {
 			connection.rollback();
 		}
 		catch (SQLException | RuntimeException ex) {
-			logger.warn("Could not roll back a transaction that a handler left open", ex);
+			// its attempt fails, and says why
+			logger.debug("Could not roll back a transaction that a handler left open", ex);
 		}
 	}
 

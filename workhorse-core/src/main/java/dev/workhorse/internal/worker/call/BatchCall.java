@@ -20,15 +20,11 @@ import dev.workhorse.internal.worker.attempt.ThreadState;
 import dev.workhorse.internal.worker.recording.AttemptsRollback;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One call of a batch handler. Decides the result of each item from how the call ended.
  */
 final class BatchCall implements HandlerCalls.Call {
-
-	private static final Logger logger = LoggerFactory.getLogger(BatchCall.class);
 
 	private final List<BatchItem> all;
 
@@ -140,14 +136,18 @@ final class BatchCall implements HandlerCalls.Call {
 		}
 		if (hasFailedItem() && !this.definition.transactional() && Rollbacks.isConsequence(error)) {
 			this.rolledBackByItem = true;
-			logger.info("A failed item has rolled back the transaction of '{}'; the other items run again",
-					this.definition.type());
+			this.results.failures()
+				.note(this.attempts.get(0), "rolled back their batches",
+						"A failed item has rolled back the transaction of '{}'; the other items run again",
+						this.definition.type());
 			return;
 		}
 		if (hasFailedItem() && this.definition.transactional()) {
 			// An item's failed statement aborts the transaction, so the next one throws.
-			logger.warn("The handler of '{}' threw after an item had failed; the other items run again: {}",
-					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+			this.results.failures()
+				.note(this.attempts.get(0), "rolled back their batches",
+						"The handler of '{}' threw after an item had failed; the other items run again: {}",
+						this.definition.type(), PrintableText.of(AttemptError.summary(error)));
 			return;
 		}
 		List<BatchItem> failing = this.items.stream().filter((item) -> !item.isDecided()).toList();
@@ -156,8 +156,9 @@ final class BatchCall implements HandlerCalls.Call {
 		}
 		failing.forEach((item) -> item.overrule(error));
 		if (failing.isEmpty()) {
-			logger.warn("The handler of '{}' threw after every item had a result; the results stand: {}",
-					this.definition.type(), PrintableText.of(AttemptError.summary(error)));
+			this.results.failures()
+				.failed(this.attempts.get(0), "The handler threw after every item had a result; the results stand",
+						error);
 		}
 	}
 

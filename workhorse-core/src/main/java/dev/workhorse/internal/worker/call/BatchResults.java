@@ -7,6 +7,7 @@ import dev.workhorse.InvalidRequestException;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.recording.FailureLog;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 
 /**
@@ -76,6 +77,10 @@ final class BatchResults {
 		if (this.keptResults > 0) {
 			this.budget.resultsFitted(this.keptResults, this.keptBytes);
 		}
+	}
+
+	FailureLog failures() {
+		return this.recorder.failures();
 	}
 
 	/**

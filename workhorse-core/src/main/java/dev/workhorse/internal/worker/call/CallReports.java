@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 import dev.workhorse.PrintableText;
+import dev.workhorse.internal.observation.Repeats;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
@@ -27,6 +28,8 @@ final class CallReports {
 	private static final Logger logger = LoggerFactory.getLogger(CallReports.class);
 
 	private final QueuePauses pauses;
+
+	private final Repeats failures = new Repeats();
 
 	CallReports(QueuePauses pauses) {
 		this.pauses = pauses;
@@ -62,8 +65,11 @@ final class CallReports {
 			}
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Could not update the pause of queue '{}'; the next job tries again: {}",
-					PrintableText.of(first.queue()), DatabaseFailure.cause(ex));
+			// if the database is away, the recorder warns
+			if (this.failures.count(first.queue()) == 0) {
+				logger.info("Could not update the pause of queue '{}'; the next job tries again: {}",
+						PrintableText.of(first.queue()), DatabaseFailure.cause(ex));
+			}
 		}
 	}
 

@@ -18,8 +18,6 @@ import dev.workhorse.internal.worker.recording.HeldAttempts;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 import dev.workhorse.observation.WorkhorseListener.AttemptStarted;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The course of one call of a handler, for a single attempt and a batch alike: it starts,
@@ -27,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * handler that times out keeps its thread until it returns.
  */
 final class HandlerCalls {
-
-	private static final Logger logger = LoggerFactory.getLogger(HandlerCalls.class);
 
 	/** How long a handler that has timed out has to heed its interrupt. */
 	private static final Duration INTERRUPTED = Duration.ofSeconds(1);
@@ -140,13 +136,15 @@ final class HandlerCalls {
 		this.reports.countFailure(results);
 		this.recorder.recordTogether(results);
 		first.thread().interrupt();
-		Future<?> unused = after(INTERRUPTED, () -> ThreadState.logAs(first, () -> {
+		Future<?> unused = after(INTERRUPTED, () -> {
 			if (first.thread().isEntered()) {
 				attempts.forEach(this.held.lingering()::blocked);
-				logger.warn("The {} ignored its interrupt and keeps its slot in queue '{}' until it returns: {}",
-						handler, first.queue(), first);
+				this.held.failures()
+					.note(first, "ignored their interrupts",
+							"The {} ignored its interrupt and keeps its slot in queue '{}' until it returns: {}",
+							handler, first.queue(), first);
 			}
-		}));
+		});
 	}
 
 	private Future<?> after(Duration delay, Runnable action) {
@@ -157,13 +155,17 @@ final class HandlerCalls {
 		// the recorder tells the database that the handler no longer lingers
 		this.recorder.wake();
 		if (timeout == null || !attempt.stage().hasTimedOut()) {
-			logger.info("The handler returned after {}, when its attempt had already ended; result discarded: {}",
-					duration, attempt);
+			this.held.failures()
+				.note(attempt, "returned late",
+						"The handler returned after {}, when its attempt had already ended; result discarded: {}",
+						duration, attempt);
 			return;
 		}
 		Duration late = duration.minus(timeout);
-		logger.info("The handler returned {} after its timeout and freed its slot; result discarded: {}", late,
-				attempt);
+		this.held.failures()
+			.note(attempt, "returned late",
+					"The handler returned {} after its timeout and freed its slot; result discarded: {}", late,
+					attempt);
 		this.listeners
 			.tell((listener) -> listener.onLateReturn(attempt.jobId(), attempt.queue(), attempt.type(), late));
 	}

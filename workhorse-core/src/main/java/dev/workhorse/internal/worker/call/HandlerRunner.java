@@ -22,16 +22,12 @@ import dev.workhorse.internal.worker.recording.PostgresAttempts;
 import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.payload.PayloadCodec;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls the handler of an attempt. Nothing a handler throws, not even an {@code Error},
  * gets past this class.
  */
 public final class HandlerRunner {
-
-	private static final Logger logger = LoggerFactory.getLogger(HandlerRunner.class);
 
 	private final PayloadCodec codec;
 
@@ -109,7 +105,6 @@ public final class HandlerRunner {
 	}
 
 	private static AttemptResult notRun(Attempt attempt, String type, String message) {
-		logger.warn("Failed permanently: job {} ({}): {}", attempt.jobId(), attempt.type(), message);
 		return AttemptResult.failed(attempt, AttemptError.json(type, message, null), null);
 	}
 
@@ -150,8 +145,6 @@ public final class HandlerRunner {
 			return this.codec.read(ReceivedTimes.note(attempt.takePayload()), attempt.definition().payloadType());
 		}
 		catch (RuntimeException ex) {
-			// logged at the first attempt: only another version of the handler can help
-			logger.warn("The payload cannot be read: {}: {}", attempt, ex.getMessage());
 			attempt.markPayloadAsUnreadable();
 			this.unreadable.put(attempt.type(), attempt.jobId());
 			throw ex;

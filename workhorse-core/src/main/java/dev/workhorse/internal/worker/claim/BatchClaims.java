@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.observation.Repeats;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
@@ -38,6 +39,8 @@ public final class BatchClaims {
 	private final Map<String, BatchBudget> budgets = new HashMap<>();
 
 	private final Map<String, LimitedClaims> limited = new HashMap<>();
+
+	private final Repeats failures = new Repeats();
 
 	public BatchClaims(String queue, QueueSettings settings, PostgresClaims claims, Set<String> types) {
 		this.queue = queue;
@@ -81,8 +84,11 @@ public final class BatchClaims {
 			}
 		}
 		catch (DataAccessException ex) {
-			logger.warn("Could not fill a batch in queue '{}'; running it as it is: {}", this.queue,
-					DatabaseFailure.cause(ex));
+			// if the database is away, the next claim warns
+			if (this.failures.count("fill") == 0) {
+				logger.info("Could not fill a batch in queue '{}'; running it as it is: {}", this.queue,
+						DatabaseFailure.cause(ex));
+			}
 		}
 		return batches;
 	}

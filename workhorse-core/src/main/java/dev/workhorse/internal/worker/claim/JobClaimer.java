@@ -40,8 +40,6 @@ public final class JobClaimer {
 
 	private final String queue;
 
-	private final QueueSettings settings;
-
 	private final PostgresClaims claims;
 
 	private final @Nullable LimitedClaims limited;
@@ -73,7 +71,6 @@ public final class JobClaimer {
 		this.snapshot = snapshot;
 		this.lookback = new Lookback(snapshot);
 		this.queue = queue;
-		this.settings = settings;
 		this.claims = claims;
 		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
 		this.countsStarts = settings.hasRate();
@@ -186,7 +183,6 @@ public final class JobClaimer {
 				: new SlotClaim((fromStart) ? this.claims.claimFromStart(request) : claimAndAdvance(request).jobs(),
 						SlotClaim.UNTIL_WOKEN);
 		List<ClaimedJob> jobs = claimed.jobs();
-		jobs.forEach((job) -> this.claims.unlimitedKeys().check(job, this.settings));
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
 		return claimable.adjust(claimed);
 	}

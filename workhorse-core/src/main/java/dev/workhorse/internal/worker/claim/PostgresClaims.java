@@ -60,8 +60,6 @@ public final class PostgresClaims {
 
 	private final int longestPayload;
 
-	private final UnlimitedKeys unlimitedKeys = new UnlimitedKeys();
-
 	/**
 	 * Create the statement of a node.
 	 * @param longestPayload how many bytes of a payload come with its claim
@@ -79,10 +77,6 @@ public final class PostgresClaims {
 
 	DirectClaims direct() {
 		return new DirectClaims(this.jdbc, this.worker, this.lease);
-	}
-
-	UnlimitedKeys unlimitedKeys() {
-		return this.unlimitedKeys;
 	}
 
 	PostgresClaims withLongestPayload(int bytes) {
@@ -136,8 +130,6 @@ public final class PostgresClaims {
 			return new ClaimRequest(row.getString("queue"), types, null, 1,
 					List.of(new ClaimCursor(row.getInt("rank"), SqlValues.instant(row, "run_at"), before)));
 		}).stream().flatMap((request) -> claim(request).jobs().stream()).findFirst();
-		claimed.ifPresent(
-				(job) -> this.unlimitedKeys.check(job, queues.getOrDefault(job.queue(), QueueSettings.DEFAULTS)));
 		claimed.filter((job) -> ordered.contains(job.queue()))
 			.ifPresent((job) -> this.jdbc.update(HOLD_KEY, new MapSqlParameterSource("job_id", job.lease().jobId())));
 		return claimed;

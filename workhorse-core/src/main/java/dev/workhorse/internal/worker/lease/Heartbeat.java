@@ -99,6 +99,7 @@ public final class Heartbeat extends Loop {
 	@Override
 	protected Duration round() {
 		long start = NodeClock.nanos();
+		this.held.failures().summarize(false);
 		List<String> paused = this.leases.recordHeartbeat(this.node, this.held.known());
 		this.held.forgetOldRequests();
 		this.held.all().forEach(this::giveUpIfDropped);

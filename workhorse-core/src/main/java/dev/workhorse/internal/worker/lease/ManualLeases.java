@@ -72,7 +72,8 @@ public final class ManualLeases extends Loop {
 	}
 
 	/**
-	 * Store that a job which has been through a crash begins, so that a further one counts.
+	 * Store that a job which has been through a crash begins, so that a further one
+	 * counts.
 	 */
 	public void begin(Attempt attempt) {
 		if (attempt.job().crashes() > 0) {

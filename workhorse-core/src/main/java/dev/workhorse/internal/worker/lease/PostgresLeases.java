@@ -1,6 +1,5 @@
 package dev.workhorse.internal.worker.lease;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import dev.workhorse.handler.Batching;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.release.Release;
-import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -37,8 +35,6 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 public final class PostgresLeases {
 
 	private static final Logger logger = LoggerFactory.getLogger(PostgresLeases.class);
-
-	private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
 	private static final SqlStatement RECORD_HEARTBEAT = SqlStatement.load(PostgresLeases.class,
 			"record-heartbeat.sql");
@@ -60,8 +56,6 @@ public final class PostgresLeases {
 	private final long leaseMillis;
 
 	private final AttemptTransactions transactions;
-
-	private volatile boolean warned;
 
 	public PostgresLeases(SchemaJdbc jdbc, Duration lease) {
 		this.jdbc = jdbc;
@@ -127,7 +121,8 @@ public final class PostgresLeases {
 
 	/**
 	 * Store that an attempt is about to begin.
-	 * @return whether that is stored; the lease may be lost, its run locked, or the database away
+	 * @return whether that is stored; the lease may be lost, its run locked, or the
+	 * database away
 	 */
 	public boolean tryBegin(Lease lease) {
 		try {
@@ -170,7 +165,7 @@ public final class PostgresLeases {
 	 * @return the queue of each that has not ended instead
 	 */
 	public List<String> recover(Collection<Lease> leases, Consumer<String> lost) {
-		endTransactions(leases);
+		this.transactions.end(leases);
 		return this.jdbc.query(RECOVER_LEASES, Lease.values(leases), (row, index) -> {
 			Optional.ofNullable(row.getString("lost_type")).ifPresent(lost);
 			return row.getString("queue");
@@ -180,26 +175,6 @@ public final class PostgresLeases {
 	public List<String> recover(Collection<Lease> leases) {
 		return recover(leases, (type) -> {
 		});
-	}
-
-	// Most attempts have no transaction, so a missing right must not stop their recovery.
-	private void endTransactions(Collection<Lease> leases) {
-		try {
-			this.transactions.end(leases);
-		}
-		catch (DataAccessException ex) {
-			if (!(ex.getRootCause() instanceof SQLException cause)
-					|| !INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState())) {
-				throw ex;
-			}
-			if (!this.warned) {
-				this.warned = true;
-				logger.warn(
-						"Could not look for open transactions of attempts that lost their lease, so their locks may "
-								+ "block the next attempts; grant the database user what it lacks: {}",
-						DatabaseFailure.cause(ex));
-			}
-		}
 	}
 
 	/**

@@ -1,16 +1,23 @@
 package dev.workhorse.internal.worker.recording;
 
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.internal.durable.Lease;
+import dev.workhorse.internal.setup.SetupWarning;
+import dev.workhorse.internal.setup.SetupWarnings;
+import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
 
 /**
  * Marks the transactions of attempts, and ends those that a frozen node or a blocked
@@ -29,9 +36,11 @@ public final class AttemptTransactions {
 	private static final SqlStatement END_TRANSACTIONS = SqlStatement.load(AttemptTransactions.class,
 			"end-transactions.sql");
 
+	private static final String INSUFFICIENT_PRIVILEGE = "42501";
+
 	private final SchemaJdbc jdbc;
 
-	private volatile boolean warned;
+	private final SetupWarnings warnings = SetupWarnings.shared();
 
 	public AttemptTransactions(SchemaJdbc jdbc) {
 		this.jdbc = jdbc;
@@ -59,19 +68,36 @@ public final class AttemptTransactions {
 	 * End the database sessions in which these attempts have an open transaction.
 	 */
 	public void end(Collection<Lease> leases) {
-		if (leases.isEmpty()) {
-			return;
+		String cure = (leases.isEmpty()) ? null : tryToEnd(leases);
+		if (cure != null) {
+			this.warnings.report(SetupWarning.UNENDED_TRANSACTIONS,
+					"Could not end the open transactions of attempts "
+							+ "that timed out or lost their lease, so their locks may block the next attempts; {}",
+					cure);
 		}
-		List<Boolean> ended = this.jdbc.query(END_TRANSACTIONS, Lease.values(leases),
-				(row, index) -> row.getBoolean("ended"));
-		if (ended.contains(true)) {
-			logger.info("Rolled back {} open transactions of attempts that timed out or lost their lease",
-					Collections.frequency(ended, true));
+	}
+
+	/**
+	 * End the sessions, as far as the database user may.
+	 * @return how to grant a missing right, {@code null} if none is missing
+	 */
+	private @Nullable String tryToEnd(Collection<Lease> leases) {
+		try {
+			List<Boolean> ended = this.jdbc.query(END_TRANSACTIONS, Lease.values(leases),
+					(row, index) -> row.getBoolean("ended"));
+			if (ended.contains(true)) {
+				logger.info("Rolled back {} open transactions of attempts that timed out or lost their lease",
+						Collections.frequency(ended, true));
+			}
+			return (ended.contains(false)) ? "use one database user on all nodes, or grant pg_signal_backend" : null;
 		}
-		if (ended.contains(false) && !this.warned) {
-			this.warned = true;
-			logger.warn("Could not end the open transaction of an attempt that timed out or lost its lease, so its "
-					+ "locks may block the next attempt; use one database user on all nodes, or grant pg_signal_backend");
+		catch (DataAccessException ex) {
+			// Most attempts have no transaction, so a missing right must not stop the
+			// caller.
+			if (ex.getRootCause() instanceof SQLException cause && INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState())) {
+				return "grant the database user what it lacks: " + DatabaseFailure.cause(ex);
+			}
+			throw ex;
 		}
 	}
 

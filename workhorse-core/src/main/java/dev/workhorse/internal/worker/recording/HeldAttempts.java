@@ -36,6 +36,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 
 	private final Listeners listeners;
 
+	private final FailureLog failures;
+
 	private final Map<Lease, Attempt> attempts = new ConcurrentHashMap<>();
 
 	private final LingeringHandlers lingering = new LingeringHandlers();
@@ -46,11 +48,16 @@ public final class HeldAttempts implements WakeUps.Listener {
 	 */
 	private final Map<UUID, Request> requests = new ConcurrentHashMap<>();
 
+	public HeldAttempts(Duration remembered, WakeUps wakeUps, Listeners listeners) {
+		this(remembered, wakeUps, listeners, new FailureLog());
+	}
+
 	/**
 	 * Hold no attempts yet.
 	 * @param remembered how long requests are remembered; heartbeats find the rest
 	 */
-	public HeldAttempts(Duration remembered, WakeUps wakeUps, Listeners listeners) {
+	public HeldAttempts(Duration remembered, WakeUps wakeUps, Listeners listeners, FailureLog failures) {
+		this.failures = failures;
 		this.remembered = remembered;
 		this.wakeUps = wakeUps;
 		this.listeners = listeners;
@@ -58,6 +65,10 @@ public final class HeldAttempts implements WakeUps.Listener {
 
 	public List<Attempt> all() {
 		return List.copyOf(this.attempts.values());
+	}
+
+	public FailureLog failures() {
+		return this.failures;
 	}
 
 	public LingeringHandlers lingering() {
@@ -138,7 +149,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 			this.wakeUps.scheduled(result.delay());
 		}
 		if (outcome == AttemptOutcome.SUPERSEDED) {
-			logger.info("Not retrying, because a newer job is waiting to run: {}", attempt);
+			this.failures.note(attempt, "gave way to newer ones",
+					"Not retrying, because a newer job is waiting to run: {}", attempt);
 		}
 		boolean endsChild = attempt.job().origin().parentId() != null && !runsAgain
 				&& outcome != AttemptOutcome.SUSPENDED;

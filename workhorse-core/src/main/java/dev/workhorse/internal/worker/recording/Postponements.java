@@ -13,7 +13,6 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.observation.AttemptOutcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,8 +67,7 @@ final class Postponements {
 				left.add(result);
 			}
 			if (row.getBoolean("exhausted")) {
-				logger.warn("Counting the attempt, because the job has been postponed for {}; {}: {}", this.max,
-						(result.outcome() == AttemptOutcome.FAILED) ? "failed permanently" : "another one follows",
+				logger.debug("Counting the attempt, because the job has been postponed for {}: {}", this.max,
 						result.attempt());
 			}
 		});

@@ -80,8 +80,16 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 		held.lingering().onChange(this::wake);
 	}
 
+	public FailureLog failures() {
+		return this.held.failures();
+	}
+
 	public void record(AttemptResult result) {
-		Pending pending = new Pending(result, (long) Character.BYTES * result.length());
+		record(result, result.attempt().error());
+	}
+
+	private void record(AttemptResult result, @Nullable Throwable error) {
+		Pending pending = new Pending(result, error, (long) Character.BYTES * result.length());
 		// counted once it is there, since adding needs memory
 		this.waiting.add(pending);
 		int count = this.unrecorded.incrementAndGet();
@@ -217,15 +225,14 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 			if (!endings.isEmpty()) {
 				this.listeners.tell((listener) -> listener.onResultsRecorded(endings.size()));
 			}
-			endings.forEach(
-					(lease, ending) -> settle(lease, left, (result) -> this.held.recorded(result.recordedAs(ending))));
+			endings.forEach((lease, ending) -> settle(lease, left, (pending) -> recorded(pending, ending)));
 		}
 		catch (DataAccessException ex) {
 			if (!DatabaseFailure.isRefusal(ex)) {
 				throw ex;
 			}
 			if (part.size() == 1) {
-				settle(part.get(0).attempt().lease(), left, (result) -> fail(result, ex));
+				settle(part.get(0).attempt().lease(), left, (pending) -> fail(pending.result(), ex));
 			}
 			else {
 				part.forEach((result) -> record(List.of(result), left));
@@ -233,12 +240,17 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 		}
 	}
 
+	private void recorded(Pending pending, String ending) {
+		failures().recorded(pending.result(), ending, pending.error());
+		this.held.recorded(pending.result().recordedAs(ending));
+	}
+
 	/**
 	 * Take a result out of the batch, unless the action throws.
 	 */
-	private void settle(Lease lease, Map<Lease, Pending> left, Consumer<AttemptResult> action) {
+	private void settle(Lease lease, Map<Lease, Pending> left, Consumer<Pending> action) {
 		Pending pending = Objects.requireNonNull(left.get(lease));
-		action.accept(pending.result());
+		action.accept(pending);
 		left.remove(lease);
 		this.unrecorded.decrementAndGet();
 		this.unrecordedBytes.addAndGet(-pending.bytes());
@@ -251,7 +263,8 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	private void explain(Map<Lease, Pending> left) {
 		Map<Lease, String> endings = this.attempts
 			.endings(left.values().stream().map(Pending::result).map(AttemptResult::attempt).toList());
-		endings.forEach((lease, ending) -> settle(lease, left, (result) -> {
+		endings.forEach((lease, ending) -> settle(lease, left, (pending) -> {
+			AttemptResult result = pending.result();
 			boolean superseded = ending.equals(AttemptOutcome.SUPERSEDED.label());
 			if (ending.equals(PostgresAttempts.ERASED)) {
 				this.held.erased(result.attempt());
@@ -261,7 +274,7 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 			}
 			else {
 				this.logger.info("The result was recorded, but its confirmation was lost: {}", result.attempt());
-				this.held.recorded(result.recordedAs(ending));
+				recorded(pending, ending);
 			}
 		}));
 	}
@@ -270,13 +283,13 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	 * Let an attempt fail whose result the database refuses.
 	 */
 	private void fail(AttemptResult refused, DataAccessException ex) {
-		this.logger.warn("The result of {} cannot be stored", refused.attempt(), ex);
 		String error = AttemptError.unstorable(ex);
 		if (error.equals(refused.error())) {
 			this.held.lost(refused.attempt(), false);
+			failures().failed(refused.attempt(), "Could not store the failure, so the job runs again", ex);
 		}
 		else {
-			record(AttemptResult.failed(refused.attempt(), error, refused.duration()));
+			record(AttemptResult.failed(refused.attempt(), error, refused.duration()), ex);
 		}
 	}
 
@@ -284,9 +297,10 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 	 * A result that waits to be recorded.
 	 *
 	 * @param result the result
+	 * @param error its exception, {@code null} for none
 	 * @param bytes its size when it arrived; the progress of its attempt may change later
 	 */
-	private record Pending(AttemptResult result, long bytes) {
+	private record Pending(AttemptResult result, @Nullable Throwable error, long bytes) {
 	}
 
 }

@@ -48,7 +48,8 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		setJob(job(), "options = '{\"maxAttempts\": \"1\"}'");
 		assertThat(claim().with("ahead_types", List.of("work")).run().column("job_id")).containsExactly(any);
 		assertThat(claim().run().count()).isEqualTo(3);
-		assertThat(select("select job_id from workhorse.job_run where ahead").column()).containsExactlyInAnyOrder(any, crashed);
+		assertThat(select("select job_id from workhorse.job_run where ahead").column()).containsExactlyInAnyOrder(any,
+				crashed);
 	}
 
 	@Test

@@ -1,0 +1,150 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.PrintableText;
+import dev.workhorse.handler.RetryLaterException;
+import dev.workhorse.internal.json.JsonText;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptError;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.ThreadState;
+import dev.workhorse.observation.AttemptOutcome;
+import dev.workhorse.observation.DependentOutcome;
+import dev.workhorse.observation.WorkhorseListener;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the failures and dead letters of a node, in a bounded number of lines. It goes by
+ * what the database has stored, so the error of a job that was cancelled or has lost its
+ * lease raises no alarm.
+ */
+public final class FailureLog implements WorkhorseListener {
+
+	static final int LINES_PER_TOPIC = 10;
+
+	private static final Logger logger = LoggerFactory.getLogger("dev.workhorse.failures");
+
+	private final LogBudget errors = new LogBudget(LINES_PER_TOPIC, LogBudget.WINDOW);
+
+	private final LogBudget warnings = new LogBudget(1, Duration.ofHours(1));
+
+	private final LogBudget notes = new LogBudget(LINES_PER_TOPIC, LogBudget.WINDOW);
+
+	/**
+	 * Log a result that was stored, if it is a failure.
+	 * @param ending how the database has ended the attempt
+	 * @param error its exception, {@code null} if there is none
+	 */
+	void recorded(AttemptResult result, String ending, @Nullable Throwable error) {
+		if (result.error() == null) {
+			return;
+		}
+		if (ending.equals(AttemptOutcome.FAILED.label())) {
+			deadLetter(result, error);
+		}
+		else if (error != null && ending.equals(AttemptResult.POSTPONED)) {
+			failed(result.attempt(), "Postponing for " + result.postponement(), error);
+		}
+		else if (error != null && ending.equals(AttemptOutcome.RETRIED.label())) {
+			failed(result.attempt(), "Failed, next attempt in " + result.delay(), error);
+		}
+		else if (error != null && ending.equals(AttemptOutcome.SUPERSEDED.label())) {
+			failed(result.attempt(), "Failed, and a newer job takes over", error);
+		}
+	}
+
+	private void deadLetter(AttemptResult result, @Nullable Throwable error) {
+		Attempt attempt = result.attempt();
+		JsonNode stored = JsonText.read(Objects.requireNonNull(result.error()));
+		String type = stored.path("type").asText();
+		if (admit(this.errors, topic(attempt.type(), "failed permanently with " + type), error)) {
+			boolean overdue = result.setback() != null && attempt.attempt() < attempt.maxAttempts();
+			String line = "Failed permanently%s: %s: %s".formatted(
+					(overdue) ? ", because the next attempt would miss the deadline" : "",
+					(result.duration() != null) ? attempt : "job %s (%s)".formatted(attempt.jobId(), attempt.type()),
+					PrintableText.of(type + ": " + stored.path("message").asText()));
+			write(attempt, logger::error, line, error);
+		}
+	}
+
+	@Override
+	public void onDependentDecided(UUID jobId, String queue, String type, DependentOutcome outcome) {
+		if (outcome == DependentOutcome.FAILED
+				&& admit(this.errors, topic(type, "failed permanently while waiting"), null)) {
+			logger.error(
+					"Failed permanently: job {} ({}): a prerequisite failed or was removed, or its deadline passed",
+					jobId, PrintableText.of(type));
+		}
+	}
+
+	/**
+	 * Log an exception of a handler that makes no dead letter.
+	 * @param consequence what happens now
+	 */
+	public void failed(Attempt attempt, String consequence, Throwable error) {
+		if (error instanceof RetryLaterException) {
+			note(attempt, "asked to run later", "{}: {}: {}", consequence, attempt, summary(error));
+		}
+		else if (admit(this.warnings, topic(attempt.type(), "failed with " + error.getClass().getName()), error)) {
+			write(attempt, logger::warn, "%s: %s: %s".formatted(consequence, attempt, summary(error)), error);
+		}
+		else if (logger.isDebugEnabled()) {
+			write(attempt, logger::debug, "%s: %s".formatted(consequence, attempt), error);
+		}
+	}
+
+	/**
+	 * Log at INFO what can happen to every job of an outage.
+	 * @param event what jobs did, for the summary
+	 * @param format a format of SLF4J
+	 */
+	public void note(Attempt attempt, String event, String format, @Nullable Object... arguments) {
+		if (admit(this.notes, topic(attempt.type(), event), null)) {
+			ThreadState.logAs(attempt, () -> logger.info(format, arguments));
+		}
+	}
+
+	/**
+	 * Log the counts of the lines that were left out, once a minute.
+	 * @param now whether to do so at once, because the node stops
+	 */
+	public void summarize(boolean now) {
+		this.errors.endWindow(now).forEach(logger::error);
+		this.warnings.endWindow(now).forEach(logger::warn);
+		this.notes.endWindow(now).forEach(logger::info);
+	}
+
+	private boolean admit(LogBudget budget, String topic, @Nullable Throwable error) {
+		summarize(false);
+		return budget.admit(topic, (error != null) ? AttemptError.origin(error) : "");
+	}
+
+	private static String topic(String type, String event) {
+		return "Jobs of type '%s' %s".formatted(PrintableText.of(type), event);
+	}
+
+	private static String summary(Throwable error) {
+		return PrintableText.of(AttemptError.summary(error));
+	}
+
+	private static void write(Attempt attempt, BiConsumer<String, @Nullable Throwable> level, String line,
+			@Nullable Throwable error) {
+		ThreadState.logAs(attempt, () -> {
+			try {
+				level.accept(line, error);
+			}
+			catch (Throwable ex) {
+				// a logging library asks the exception for its message, which may throw
+				level.accept(line, null);
+			}
+		});
+	}
+
+}

@@ -1,0 +1,108 @@
+package dev.workhorse.internal.worker.recording;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.internal.loop.NodeClock;
+
+/**
+ * Bounds the lines of one log level, for each topic and in total, and counts those that
+ * it refuses.
+ */
+final class LogBudget {
+
+	static final Duration WINDOW = Duration.ofMinutes(1);
+
+	static final int MAX_LINES = 30;
+
+	static final int MAX_SUMMARIES = 10;
+
+	private static final int MAX_TOPICS = 1_000;
+
+	private final int linesPerTopic;
+
+	private final Duration period;
+
+	private final Map<String, Usage> usages = new LinkedHashMap<>() {
+
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<String, Usage> eldest) {
+			return size() > MAX_TOPICS;
+		}
+
+	};
+
+	private final Map<String, Long> refused = new HashMap<>();
+
+	private long totalRefused;
+
+	private int lines;
+
+	private long windowStart = NodeClock.nanos();
+
+	LogBudget(int linesPerTopic, Duration period) {
+		this.linesPerTopic = linesPerTopic;
+		this.period = period;
+	}
+
+	/**
+	 * Ask for a line.
+	 * @param topic what happened, as a summary says it
+	 * @param variant tells cases of the topic apart that each deserve their lines
+	 */
+	synchronized boolean admit(String topic, String variant) {
+		long now = NodeClock.nanos();
+		Usage usage = this.usages.get(topic + variant);
+		if (usage == null || now - usage.since() >= this.period.toNanos()) {
+			usage = new Usage(now, 0);
+		}
+		if (this.lines < MAX_LINES && usage.lines() < this.linesPerTopic) {
+			this.lines++;
+			this.usages.put(topic + variant, new Usage(usage.since(), usage.lines() + 1));
+			return true;
+		}
+		this.totalRefused++;
+		if (this.refused.size() < MAX_TOPICS || this.refused.containsKey(topic)) {
+			this.refused.merge(topic, 1L, Long::sum);
+		}
+		return false;
+	}
+
+	/**
+	 * Begin a new window if the current one is over.
+	 * @param early whether to do so in any case
+	 * @return the summaries of what it has refused, the most frequent first
+	 */
+	synchronized List<String> endWindow(boolean early) {
+		long now = NodeClock.nanos();
+		if (!early && now - this.windowStart < WINDOW.toNanos()) {
+			return List.of();
+		}
+		long seconds = Math.max(1, Duration.ofNanos(now - this.windowStart).toSeconds());
+		List<Map.Entry<String, Long>> frequent = this.refused.entrySet()
+			.stream()
+			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+			.limit(MAX_SUMMARIES)
+			.toList();
+		List<String> summaries = new ArrayList<>();
+		frequent
+			.forEach((each) -> summaries.add("%s: %d more in %d s".formatted(each.getKey(), each.getValue(), seconds)));
+		long others = this.totalRefused - frequent.stream().mapToLong(Map.Entry::getValue).sum();
+		if (others > 0) {
+			summaries.add("Other job types and errors: %d more in %d s".formatted(others, seconds));
+		}
+		this.refused.clear();
+		this.totalRefused = 0;
+		this.lines = 0;
+		this.windowStart = now;
+		return summaries;
+	}
+
+	private record Usage(long since, int lines) {
+	}
+
+}
