@@ -11,6 +11,7 @@ import java.util.function.Function;
 import dev.workhorse.PayloadType;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobDetails;
 import dev.workhorse.recurring.RecurringJob;
 import dev.workhorse.runtime.JobRun;
 import dev.workhorse.runtime.Workhorse;
@@ -235,12 +236,19 @@ public final class JobTester implements AssertProvider<JobsAssert> {
 	}
 
 	/**
-	 * The jobs of the test, one on each line.
+	 * The jobs of the test, one on each line, and the signals that they never read.
 	 */
 	@Override
 	public String toString() {
-		return String.join("\n", this.stores.inCurrentOrEach(this.workhorse,
-				() -> StoredJobs.describe(StoredJobs.read(this.workhorse.jobs()))));
+		return String.join("\n", this.stores.inCurrentOrEach(this.workhorse, this::describeStore));
+	}
+
+	private String describeStore() {
+		List<JobDetails> jobs = StoredJobs.read(this.workhorse.jobs());
+		StringBuilder text = new StringBuilder(StoredJobs.describe(jobs));
+		jobs.forEach((job) -> UnreadSignals.describe(this.workhorse, job.id())
+			.ifPresent((unread) -> text.append("%n  %s".formatted(unread))));
+		return text.toString();
 	}
 
 }

@@ -70,6 +70,7 @@ final class ManualRuns {
 			JobRun run = this.workhorse.runNext().orElse(null);
 			if (run != null) {
 				this.queues.findDifference(run.jobId()).filter(reported::add).ifPresent(this.differences::report);
+				warnOfUnreadSignals(run);
 				check.accept(run);
 				runs++;
 				if (runs >= MAX_RUNS) {
@@ -87,6 +88,12 @@ final class ManualRuns {
 		}
 	}
 
+	// Also in a strict test, because a worker does the same.
+	private void warnOfUnreadSignals(JobRun run) {
+		UnreadSignals.describe(this.workhorse, run.jobId())
+			.ifPresent((unread) -> logger.warn("{}; a signal that comes after the last wait is still accepted", unread));
+	}
+
 	private void warnOfUnhandledJobs() {
 		Set<String> handled = this.workhorse.workerStatus().types();
 		this.workhorse.jobs()
@@ -99,6 +106,7 @@ final class ManualRuns {
 
 	JobRun run(UUID jobId) {
 		JobRun run = runNow(jobId);
+		warnOfUnreadSignals(run);
 		this.queues.findDifference(jobId).ifPresent(this.differences::report);
 		return run;
 	}
@@ -114,6 +122,7 @@ final class ManualRuns {
 				this.stores.current().admitEarlierEvents(jobId);
 			}
 			JobRun run = runNow(jobId);
+			warnOfUnreadSignals(run);
 			check.accept(run);
 			boolean failed = run.error() != null && !(run.error() instanceof RetryLaterException);
 			if (!failed && details(jobId).finishedAt() == null) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Idempotency;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobContext;
@@ -29,8 +30,10 @@ class Refunds {
 	}
 
 	UUID request(Customer customer, String orderId, BigDecimal amount, String complaint) {
+		// the key must outlast the wait for the review
+		Idempotency once = Idempotency.key(orderId + "/refund").ttl(Duration.ofDays(7));
 		return this.queue.enqueue(new Refund(orderId, amount, complaint, customer.email()),
-				EnqueueOptions.idempotencyKey(orderId + "/refund").tags(customer.tag()));
+				EnqueueOptions.idempotency(once).tags(customer.tag()));
 	}
 
 	@JobHandler

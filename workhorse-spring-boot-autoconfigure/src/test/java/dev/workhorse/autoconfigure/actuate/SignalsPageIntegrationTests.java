@@ -88,6 +88,11 @@ class SignalsPageIntegrationTests {
 			.handler(HandlerDefinition.of("expense.approve", Object.class,
 					(expense, job) -> job.awaitSignal("manager", "review", Decision.class, DAYS).amount() + " and "
 							+ job.awaitSignal("finance", "review", Decision.class, DAYS).amount()))
+			.handler(HandlerDefinition.of("late", Object.class, (request, job) -> {
+				String review = job.awaitSignal("review", String.class, DAYS);
+				page.bean(Workflows.class).signal(job.jobId(), "withdraw", "too late");
+				return review;
+			}))
 			.handler(HandlerDefinition.of("verdict", Object.class,
 					(request, job) -> job.awaitSignal("review", Verdict.class, DAYS).name()))
 			.handler(HandlerDefinition.of("visit", Object.class,
@@ -99,6 +104,16 @@ class SignalsPageIntegrationTests {
 	@AfterAll
 	static void stopTheNodeWithTheHandlers() {
 		worker.stop(Duration.ZERO);
+	}
+
+	@Test
+	void signalAfterTheLastWaitIsNamedOnceTheJobHasSucceeded() throws Exception {
+		UUID job = page.bean(Queue.class).enqueue("late", "request");
+		this.workflows.signal(job, "review", "first");
+		this.workflows.await(job, String.class, Polling.TIMEOUT);
+		assertThat(page.open("job/" + job).awaitText("The job ended without reading 1 signal: withdraw."))
+			.contains("Signal review answered step review", "Signal withdraw sent, and not read");
+		page.inspect("unread-signal");
 	}
 
 	@AfterEach

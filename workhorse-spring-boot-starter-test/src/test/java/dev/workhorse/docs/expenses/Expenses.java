@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.Idempotency;
 import dev.workhorse.JobType;
 import dev.workhorse.Queue;
 import dev.workhorse.handler.JobContext;
@@ -40,7 +41,9 @@ class Expenses {
 
 	// tag::await[]
 	Decision submit(Expense expense, String requestKey) {
-		UUID jobId = this.queue.enqueue(expense, EnqueueOptions.idempotencyKey(requestKey));
+		// the key must outlast the job, which can wait three days for a review
+		Idempotency once = Idempotency.key(requestKey).ttl(Duration.ofDays(7));
+		UUID jobId = this.queue.enqueue(expense, EnqueueOptions.idempotency(once));
 		return this.workflows.await(jobId, Decision.class, Duration.ofSeconds(10));
 	}
 	// end::await[]

@@ -19,9 +19,12 @@ import dev.workhorse.workflow.JobNotSucceededException;
 import dev.workhorse.workflow.SignalOptions;
 import dev.workhorse.workflow.Workflows;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -63,6 +66,30 @@ class ExpensesIntegrationTests {
 			.isThrownBy(() -> this.workflows.await(job, Decision.class, HOUR));
 		this.expenses.decide(job, Decision.REJECTED, new Audit("manager", "over budget"));
 		assertThat(this.workflows.awaitAsync(job, Decision.class, HOUR)).isCompletedWithValue(Decision.REJECTED);
+	}
+
+	@Test
+	void repeatAtTheEndOfTheWaitStartsNoSecondReview() {
+		for (int i = 0; i < 2; i++) {
+			assertThatExceptionOfType(AwaitTimeoutException.class)
+				.isThrownBy(() -> this.expenses.submit(new Expense(500), "large"));
+			this.jobs.advance(Duration.ofHours(35));
+		}
+		assertThat(this.workflows.signalWaits(null, 10).items()).hasSize(1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void signalThatTheJobNeverReadsIsNamed(CapturedOutput output) {
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.workflows.signal(job, "withdraw", "by mistake");
+		this.jobs.runDue();
+		assertThat(output + this.jobs.toString()).as("while it can still read it").doesNotContain("without reading");
+		this.workflows.signal(job, "review", Decision.REJECTED);
+		this.jobs.runDue();
+		String unread = "(%s) succeeded without reading its signals [withdraw]".formatted(job);
+		assertThat(output).containsOnlyOnce(unread);
+		assertThat(this.jobs.toString()).contains(unread);
 	}
 
 	@Test

@@ -19,7 +19,7 @@ import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
 import { Links, WorkflowLink, withLinks } from './links.js';
 import { Dismiss, RunAgain, StartOver } from './recover.js';
-import { SignalWait, withSignalWait } from './signals.js';
+import { SignalWait, UnreadSignals, withSignalWait } from './signals.js';
 import { Timeline } from './timeline.js';
 import { Waterfall } from './waterfall.js';
 
@@ -36,6 +36,7 @@ export const View = ({ data: job }) => html`
   <${Failure} job=${job} />
   <${Concerns} items=${job.lingering} />
   <${SignalWait} wait=${job.signalWait} />
+  <${UnreadSignals} job=${job} />
   <${ReportedProgress} value=${job.progress} />
   <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />

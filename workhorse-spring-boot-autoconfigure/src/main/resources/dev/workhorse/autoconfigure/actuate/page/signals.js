@@ -2,6 +2,7 @@
 import { html } from './preact.js';
 import { Answer } from './answer.js';
 import { get } from './api.js';
+import { many } from './format.js';
 import { JobLink, Table, Tags, Time } from './parts.js';
 import { HowToAct } from './question.js';
 import { link } from './route.js';
@@ -81,6 +82,19 @@ export async function withSignalWait(job) {
     job.timeline.some(({ kind }) => kind === 'signal') ? get(`signals/${job.id}`, { size: MAX_SIGNALS }) : null,
   ]);
   return { ...job, signalWait: waits?.items[0], signals: sent?.items };
+}
+
+/**
+ * A job that has succeeded never reads the signals that came after its last wait, although their senders were told that they were accepted.
+ * @param {{ job: { state: string, signals?: { signal: string, step?: string, discarded?: boolean }[] } }} props
+ */
+export function UnreadSignals({ job: { state, signals = [] } }) {
+  const unread = signals.filter(({ step, discarded }) => !step && !discarded);
+  return state === 'succeeded' && unread.length > 0 && html`
+    <p class="warning">
+      The job ended without reading ${many(unread.length, 'signal')}: <code>${[...new Set(unread.map(({ signal }) => signal))].join(', ')}</code>.
+      ${' '}Check under “What happened” whether somebody expects an effect.
+    </p>`;
 }
 
 /** @param {{ wait?: Wait }} props */

@@ -1,0 +1,50 @@
+package dev.workhorse.test;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Page;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.workflow.SentSignal;
+
+/**
+ * Finds the signals that were accepted for a job, and that it has left unread for good.
+ */
+final class UnreadSignals {
+
+	private static final int PAGE = 100;
+
+	private UnreadSignals() {
+	}
+
+	static Optional<String> describe(Workhorse workhorse, UUID jobId) {
+		List<String> names = names(workhorse, jobId);
+		if (names.isEmpty()) {
+			return Optional.empty();
+		}
+		return workhorse.jobs()
+			.find(jobId)
+			.filter((job) -> job.state() == JobState.SUCCEEDED)
+			.map((job) -> "Job '%s' (%s) succeeded without reading its signals %s".formatted(job.type(), jobId, names));
+	}
+
+	private static List<String> names(Workhorse workhorse, UUID jobId) {
+		Set<String> names = new TreeSet<>();
+		String next = null;
+		do {
+			Page<SentSignal> page = workhorse.workflows().sentSignals(jobId, next, PAGE);
+			page.items()
+				.stream()
+				.filter((sent) -> sent.step() == null && !sent.isDiscarded())
+				.forEach((sent) -> names.add(sent.signal()));
+			next = page.next();
+		}
+		while (next != null);
+		return List.copyOf(names);
+	}
+
+}
