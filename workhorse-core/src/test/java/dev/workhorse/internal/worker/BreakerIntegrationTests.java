@@ -160,6 +160,65 @@ class BreakerIntegrationTests {
 	}
 
 	@Test
+	void goodJobProbesOnTheOnlyNodeThatHandlesItsType() {
+		Workhorse first = start(WorkhorseBuilder::manual);
+		enqueue(10);
+		Nodes.runDue(first);
+		String type = this.queue + ".good";
+		Workhorse second = this.nodes.start((node) -> node.manual()
+			.workOn(this.queue, 1)
+			.handler(Nodes.handling(type, Integer.class, (payload, job) -> payload)));
+		addLiveNode(type);
+		advanceToProbe();
+		assertThat(Nodes.runDue(first)).as("probes while the other type has no job").isOne();
+
+		UUID good = database.queue().enqueue(type, 1, options());
+		advanceToProbe();
+		database.clock().advance(MINUTE);
+		assertThat(Nodes.runDue(first)).as("probes of the faster node, even after a slow probe").isZero();
+		assertThat(Nodes.runDue(second)).isOne();
+		assertThat(this.nodes.job(good).state()).isEqualTo(JobState.SUCCEEDED);
+	}
+
+	@Test
+	void nodesTakeTurnsAndNoneWaitsLongForAnother() {
+		Workhorse first = start(WorkhorseBuilder::manual);
+		enqueue(10);
+		Nodes.runDue(first);
+		String type = this.queue + ".bad";
+		Workhorse second = this.nodes.start((node) -> node.manual()
+			.workOn(this.queue, 1)
+			.handler(Nodes.handling(type, Integer.class, this.provider)));
+		addLiveNode(this.queue);
+		addLiveNode(type);
+		database.queue().enqueue(type, 1, options());
+		for (int i = 0; i < 2; i++) {
+			advanceToProbe();
+			assertThat(List.of(Nodes.runDue(first), Nodes.runDue(second))).containsExactly(0L, 1L);
+			advanceToProbe();
+			assertThat(List.of(Nodes.runDue(second), Nodes.runDue(first))).containsExactly(0L, 1L);
+		}
+		advanceToProbe();
+		assertThat(Nodes.runDue(first)).isZero();
+		database.clock().advance(Duration.ofSeconds(10));
+		assertThat(Nodes.runDue(first)).isOne();
+	}
+
+	/**
+	 * Store the heartbeat of a node, so that a test decides who asks for a probe first.
+	 */
+	private void addLiveNode(String type) {
+		database.jdbc().update("""
+				insert into workhorse.worker (
+				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until
+				)
+				values (
+				  gen_random_uuid(), 'other', array[?], array[?], '{}', '{}', 1, workhorse.clock(),
+				  workhorse.clock() + interval '1 hour'
+				)""", this.queue, type);
+	}
+
+	@Test
 	void probeNeverOvertakesInAnOrderedKey() {
 		start((node) -> node.ordered(this.queue));
 		open();

@@ -2,6 +2,9 @@ package dev.workhorse.internal.worker.claim;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -25,6 +28,11 @@ final class Probes {
 	/** How many keys a probe visits. The next one continues from there. */
 	static final int MAX_KEYS = 200;
 
+	/** How long a probe is left to a node with other job types, which may be busy. */
+	private static final Duration HEAD_START = Duration.ofSeconds(10);
+
+	private static final SqlStatement FIND_OTHER_PROBER = SqlStatement.load(Probes.class, "find-other-prober.sql");
+
 	private static final SqlStatement LOCK_PROBE = SqlStatement.load(Probes.class, "lock-probe.sql");
 
 	private static final SqlStatement CLAIM_PROBE = SqlStatement.load(Probes.class, "claim-probe.sql");
@@ -46,13 +54,16 @@ final class Probes {
 	}
 
 	/**
-	 * Claim a probe, unless another node has been faster.
+	 * Claim a probe, unless another node has been faster or has its turn.
 	 */
 	Optional<ClaimedJob> claim(Breaker breaker) {
 		breaker.onProbeTaken();
 		SchemaJdbc jdbc = this.claims.jdbc();
 		MapSqlParameterSource values = this.claims.values(this.request, this.settings, this.turn)
 			.addValue("max_keys", MAX_KEYS);
+		if (jdbc.query(FIND_OTHER_PROBER, values, (row, index) -> givesWay(breaker, row)).contains(true)) {
+			return Optional.empty();
+		}
 		return jdbc.inTransaction(() -> {
 			boolean locked = jdbc.extract(LOCK_PROBE, values, ResultSet::next);
 			Optional<ClaimedJob> job = (locked) ? jdbc.queryOne(CLAIM_PROBE, values, (row, index) -> read(row))
@@ -60,6 +71,12 @@ final class Probes {
 			job.ifPresent((probe) -> jdbc.update(START_PROBE, probe.lease().values().addValue("queue", probe.queue())));
 			return job;
 		});
+	}
+
+	private static boolean givesWay(Breaker breaker, ResultSet row) throws SQLException {
+		Instant planned = row.getObject("probe_at", OffsetDateTime.class).toInstant();
+		Instant now = row.getObject("at", OffsetDateTime.class).toInstant();
+		return now.isBefore(breaker.givingWaySince(planned, now).plus(HEAD_START));
 	}
 
 	private Optional<ClaimedJob> read(ResultSet row) throws SQLException {

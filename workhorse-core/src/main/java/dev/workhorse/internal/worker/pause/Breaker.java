@@ -1,6 +1,7 @@
 package dev.workhorse.internal.worker.pause;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,8 @@ public final class Breaker {
 	private volatile boolean probeDue;
 
 	private volatile boolean recovering;
+
+	private volatile @Nullable LeftProbe left;
 
 	private volatile long closedAt = NodeClock.nanos();
 
@@ -163,6 +166,19 @@ public final class Breaker {
 	}
 
 	/**
+	 * Return when this node first left a probe to another node. That can be long after it
+	 * was planned, if the probe before it was slow.
+	 */
+	public Instant givingWaySince(Instant planned, Instant now) {
+		LeftProbe probe = this.left;
+		if (probe == null || !probe.planned().equals(planned)) {
+			probe = new LeftProbe(planned, now);
+			this.left = probe;
+		}
+		return probe.since();
+	}
+
+	/**
 	 * How many of the queue's slots this node may use.
 	 */
 	public int slots(int concurrency) {
@@ -178,6 +194,10 @@ public final class Breaker {
 
 	private Duration sinceClosing() {
 		return Duration.ofNanos(NodeClock.nanos() - this.closedAt);
+	}
+
+	private record LeftProbe(Instant planned, Instant since) {
+
 	}
 
 	/**

@@ -1,0 +1,47 @@
+-- Returns a row if the next probe of :queue should be left to another node: that node handles a type that this one
+-- does not, the type has a ready job, and it has not probed since this node's types last did.
+-- Without such a node, it reads no ready jobs.
+-- Locks: none.
+-- Indexes: queue_control_pk, job_run_pk, job_run_ready_idx; it scans worker, which is small.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+breaker as materialized (
+  select queue_control.probe_at, queue_control.probed
+  from workhorse.queue_control
+  where queue_control.queue = :queue
+    and queue_control.probe_at is not null
+),
+earlier as materialized (
+  select probe.place, run.type
+  from breaker
+  cross join unnest(breaker.probed) with ordinality as probe (job_id, place)
+  cross join lateral (select job_run.type from workhorse.job_run where job_run.job_id = probe.job_id limit 1) as run
+),
+own as materialized (
+  select min(earlier.place) as place from earlier where earlier.type = any (cast(:types as text[]))
+),
+overdue as materialized (
+  select array_agg(distinct handled.type) as types
+  from workhorse.worker
+  cross join unnest(worker.types) as handled (type)
+  cross join moment
+  cross join own
+  where cast(:queue as text) = any (worker.queues)
+    and worker.alive_until > moment.at
+    and own.place is not null
+    and handled.type <> all (cast(:types as text[]))
+    and handled.type not in (select earlier.type from earlier where earlier.place < own.place)
+)
+select breaker.probe_at, moment.at
+from breaker
+cross join moment
+cross join overdue
+where case when overdue.types is not null then (
+  select true
+  from workhorse.job_run
+  where job_run.queue = :queue
+    and job_run.state = 'ready'
+    and job_run.type = any (overdue.types)
+  limit 1
+) end
