@@ -216,7 +216,7 @@ final class StoreRuntime {
 				new LinkQueries(transaction, codec),
 				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)),
 				new OpenWorkflows(transaction, this.jobs::holds), new WorkflowGraphs(transaction, this.jobs::holds));
-		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue);
+		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue, this.maintenanceInterval.multipliedBy((this.name != null) ? StoreLoops.IDLE_FACTOR : 1));
 
 		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
@@ -224,6 +224,7 @@ final class StoreRuntime {
 				this.setup::update, () -> {
 					database.guard.prepare();
 					this.keySecret.forgetIfReplaced();
+					this.subscriptions.review(this.handlers.values(), this.workerEnabled);
 					if (this.workerEnabled) {
 						this.failureHandlers.review(this.handlers.values());
 					}

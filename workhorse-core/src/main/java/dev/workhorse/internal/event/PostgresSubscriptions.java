@@ -2,36 +2,57 @@ package dev.workhorse.internal.event;
 
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.workhorse.PrintableText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.job.EnqueueSettings;
 import dev.workhorse.internal.job.RunOptions;
 import dev.workhorse.internal.json.JsonText;
+import dev.workhorse.internal.release.Release;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Stores what handlers subscribe to, so that events reach them wherever they are emitted
- * and dispatched, and whichever node happens to be up.
+ * and dispatched, and whichever node happens to be up. The last node to start wins, and
+ * keeps its declaration by a lease that all nodes with the same declaration extend.
  */
 public final class PostgresSubscriptions {
 
+	private static final Logger logger = LoggerFactory.getLogger(PostgresSubscriptions.class);
+
+	private static final SqlStatement REVIEW_SUBSCRIPTION = SqlStatement.load(PostgresSubscriptions.class,
+			"review-subscription.sql");
+
 	private static final SqlStatement DECLARE_SUBSCRIPTION = SqlStatement.load(PostgresSubscriptions.class,
 			"declare-subscription.sql");
+
+	/** How late a review may be. */
+	private static final Duration SLACK = Duration.ofMinutes(1);
 
 	private final SchemaJdbc jdbc;
 
 	private final EnqueueSettings defaults;
 
-	public PostgresSubscriptions(SchemaJdbc jdbc, EnqueueSettings defaults) {
+	private final Duration lease;
+
+	/**
+	 * Create the subscriptions of a store.
+	 * @param reviewInterval the longest time between two calls of {@link #review}
+	 */
+	public PostgresSubscriptions(SchemaJdbc jdbc, EnqueueSettings defaults, Duration reviewInterval) {
+		this.lease = reviewInterval.plus(SLACK);
 		this.jdbc = jdbc;
 		this.defaults = defaults;
 	}
@@ -44,7 +65,8 @@ public final class PostgresSubscriptions {
 	public void declare(Collection<HandlerDefinition> handlers) {
 		try {
 			handlers.forEach(
-					(handler) -> handler.subscriptions().forEach((subscription) -> declare(handler, subscription)));
+					(handler) -> handler.subscriptions().forEach((subscription) -> this.jdbc.update(DECLARE_SUBSCRIPTION, values(handler, subscription))));
+			review(handlers, false);
 		}
 		catch (CannotGetJdbcConnectionException ex) {
 			// not retried in the background: events emitted meanwhile would be lost
@@ -53,17 +75,34 @@ public final class PostgresSubscriptions {
 		}
 	}
 
-	private void declare(HandlerDefinition handler, Subscription subscription) {
+	/**
+	 * Extend the leases of this node's subscriptions.
+	 * @param restoring whether to restore those that a node has changed which is now gone
+	 */
+	public void review(Collection<HandlerDefinition> handlers, boolean restoring) {
+		for (HandlerDefinition handler : handlers) {
+			for (Subscription subscription : handler.subscriptions()) {
+				MapSqlParameterSource values = values(handler, subscription).addValue("restoring", restoring)
+					.addValue("lease_s", this.lease.toSeconds())
+					.addValue("version", Release.VERSION, Types.VARCHAR);
+				if (this.jdbc.query(REVIEW_SUBSCRIPTION, values, (row, index) -> row.getBoolean("replaced")).contains(true)) {
+					logger.info("Restored the subscription of '{}' to event '{}', because the node that changed it is gone",
+							PrintableText.of(handler.type()), PrintableText.of(subscription.event()));
+				}
+			}
+		}
+	}
+
+	private MapSqlParameterSource values(HandlerDefinition handler, Subscription subscription) {
 		RunOptions options = RunOptions.of(
 				Objects.requireNonNullElse(handler.maxAttempts(), this.defaults.maxAttempts()),
 				Objects.requireNonNullElse(handler.retryPolicy(), this.defaults.retryPolicy()));
 		Map<String, String> filter = subscription.filter();
-		this.jdbc.update(DECLARE_SUBSCRIPTION,
-				new MapSqlParameterSource("event", subscription.event()).addValue("type", handler.type())
+		return new MapSqlParameterSource("event", subscription.event()).addValue("type", handler.type())
 					.addValue("queue", subscription.queue())
 					.addValue("filter", (!filter.isEmpty()) ? JsonText.object(filter) : null, Types.VARCHAR)
 					.addValue("payload_fields", SqlArrays.text(subscription.payloadFields()))
-					.addValue("options", options.json()));
+					.addValue("options", options.json());
 	}
 
 }

@@ -12,6 +12,7 @@ set queue = excluded.queue,
     payload_fields = excluded.payload_fields,
     options = excluded.options,
     declared_at = excluded.declared_at,
+    declared_until = null,
     ended_at = null,
     ended_by = null,
     end_reason = null

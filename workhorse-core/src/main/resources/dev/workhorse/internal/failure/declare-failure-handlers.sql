@@ -1,4 +1,5 @@
--- Stores the failure handlers of a node. While :starting, it replaces stored ones; later it only adds missing ones.
+-- Stores the failure handlers of a node. While :starting, it replaces stored ones; later it only adds missing ones,
+-- and replaces the options of those whose last declarer is gone: no live worker that has them has started since.
 -- Withdraws the failure handler of a type that this node handles without one, unless a node that has it started or was
 -- live within the last minute. During a rollout in either direction, the failure handler therefore stays.
 -- Returns a live node of schema version 2 or earlier that handles one of the types, and then stores nothing.
@@ -26,6 +27,18 @@ declared as (
   on conflict (type) do update
   set options = excluded.options, declared_at = excluded.declared_at
   where :starting
+    or (
+      failure_handler.options <> excluded.options
+      and failure_handler.declared_at < excluded.declared_at - interval '1 minute'
+      and (
+        select true
+        from workhorse.worker
+        where failure_handler.failure_type = any (worker.types)
+          and worker.started_at >= failure_handler.declared_at
+          and worker.alive_until > excluded.declared_at - interval '1 minute'
+        limit 1
+      ) is null
+    )
   returning type
 ),
 withdrawn as (

@@ -11,11 +11,14 @@ import dev.workhorse.RetryPolicy;
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeclaredSubscription;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.Race;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,75 @@ class SubscriptionsIntegrationTests {
 			.returns("other", DeclaredSubscription::queue)
 			.returns(null, DeclaredSubscription::filter)
 			.returns(List.of(), DeclaredSubscription::payloadFields);
+	}
+
+	@Test
+	void subscriptionReturnsOnceTheReleaseThatChangedItIsGone() {
+		PostgresSubscriptions node = declarations();
+		List<HandlerDefinition> blue = List.of(Emitters.subscriber("colours", Subscription.to("withdrawn")));
+		List<HandlerDefinition> green = List.of(Emitters.subscriber("colours", Subscription.to("withdrawn").where("/a = 1")));
+		node.declare(blue);
+		node.declare(green);
+		for (int i = 0; i < 5; i++) {
+			database.clock().advance(Duration.ofSeconds(90));
+			node.review(blue, true);
+			assertThat(filter("withdrawn")).as("while green lives, also without a worker").isNotNull();
+			node.review(green, false);
+		}
+		database.clock().advance(Duration.ofMinutes(3));
+		node.review(blue, false);
+		assertThat(filter("withdrawn")).as("after the review of a node without a worker").isNotNull();
+		node.review(blue, true);
+		assertThat(filter("withdrawn")).isNull();
+
+		this.jobs.endSubscription("withdrawn", "colours", new Audit("ann", "no longer needed"));
+		database.clock().advance(Duration.ofHours(1));
+		node.review(green, true);
+		node.review(blue, true);
+		assertThat(subscriptions("withdrawn").get(0).endedBy()).isEqualTo("ann");
+	}
+
+	@Test
+	void runningWorkerRestoresItsSubscription() {
+		this.emitters.start((blue) -> blue.maintenanceInterval(Duration.ofMillis(50))
+			.handler(Emitters.subscriber("restored", Subscription.to("restored"))));
+		declarations().declare(List.of(Emitters.subscriber("restored", Subscription.to("restored").where("/a = 1"))));
+		database.clock().advance(Duration.ofMinutes(3));
+		Polling.await("the subscription of blue").until(() -> filter("restored") == null);
+		this.emitters.events().emit("restored", "paid", EmitOptions.defaults());
+		this.emitters.awaitDispatch();
+		assertThat(this.emitters.payloads("restored")).containsExactly("\"paid\"");
+	}
+
+	@Test
+	void workerOfAnEarlierReleaseKeepsItsSubscriptionWithoutALease() {
+		PostgresSubscriptions node = declarations();
+		List<HandlerDefinition> own = List.of(Emitters.subscriber("mixed", Subscription.to("mixed")));
+		node.declare(own);
+		database.jdbc().execute("""
+				update workhorse.subscription set filter = '{"/a": 1}', declared_at = workhorse.clock() where type = 'mixed';
+				insert into workhorse.worker (
+				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, version
+				)
+				values (
+				  gen_random_uuid(), 'old', '{default}', '{mixed}', '{}', '{}', 1, workhorse.clock(),
+				  workhorse.clock() + interval '1 hour', '0.4.0'
+				)""");
+		database.clock().advance(Duration.ofMinutes(30));
+		node.review(own, true);
+		assertThat(filter("mixed")).isNotNull();
+		database.clock().advance(Duration.ofHours(1));
+		node.review(own, true);
+		assertThat(filter("mixed")).isNull();
+	}
+
+	private static PostgresSubscriptions declarations() {
+		return new PostgresSubscriptions(new SchemaJdbc(database.dataSource(), "workhorse"), EnqueueSettings.DEFAULTS,
+				Duration.ofMinutes(1));
+	}
+
+	private String filter(String event) {
+		return subscriptions(event).get(0).filter();
 	}
 
 	@Test

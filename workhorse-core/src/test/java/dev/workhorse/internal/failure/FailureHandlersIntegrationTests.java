@@ -9,6 +9,8 @@ import dev.workhorse.JobType;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.Subscription;
+import dev.workhorse.internal.job.EnqueueSettings;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +80,29 @@ class FailureHandlersIntegrationTests extends AbstractFailureTests {
 		finally {
 			worker.stop(Duration.ZERO);
 		}
+	}
+
+	@Test
+	void optionsReturnOnceTheReleaseThatChangedThemIsGone() {
+		FailureHandlers blue = new FailureHandlers(new SchemaJdbc(database.dataSource(), "workhorse"), EnqueueSettings.DEFAULTS);
+		List<HandlerDefinition> handlers = List.of(CALL, UNDO.maxAttempts(7));
+		blue.declare(handlers);
+		String own = options();
+		startAndStop(CALL, UNDO.maxAttempts(1));
+		blue.review(handlers);
+		assertThat(options()).as("before the first heartbeat").isNotEqualTo(own);
+		addNode("{}", "call", "call:failure");
+		database.clock().advance(Duration.ofSeconds(70));
+		blue.review(handlers);
+		assertThat(options()).isNotEqualTo(own);
+		database.clock().advance(Duration.ofMinutes(1));
+		blue.review(handlers);
+		assertThat(options()).isEqualTo(own);
+	}
+
+	private static String options() {
+		return database.jdbc()
+			.queryForObject("select options::text from workhorse.failure_handler where type = 'call'", String.class);
 	}
 
 	@Test
