@@ -216,7 +216,8 @@ final class StoreRuntime {
 				new LinkQueries(transaction, codec),
 				new PostgresWorkflows.Groups(this.queue, new BulkEngine(transaction, hasher, this.wakeUps)),
 				new OpenWorkflows(transaction, this.jobs::holds), new WorkflowGraphs(transaction, this.jobs::holds));
-		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue, this.maintenanceInterval.multipliedBy((this.name != null) ? StoreLoops.IDLE_FACTOR : 1));
+		this.subscriptions = new PostgresSubscriptions(workerJdbc, enqueue,
+				this.maintenanceInterval.multipliedBy((this.name != null) ? StoreLoops.IDLE_FACTOR : 1));
 
 		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);
 		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);

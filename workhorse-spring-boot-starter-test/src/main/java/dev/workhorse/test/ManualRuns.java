@@ -91,7 +91,8 @@ final class ManualRuns {
 	// Also in a strict test, because a worker does the same.
 	private void warnOfUnreadSignals(JobRun run) {
 		UnreadSignals.describe(this.workhorse, run.jobId())
-			.ifPresent((unread) -> logger.warn("{}; a signal that comes after the last wait is still accepted", unread));
+			.ifPresent(
+					(unread) -> logger.warn("{}; a signal that comes after the last wait is still accepted", unread));
 	}
 
 	private void warnOfUnhandledJobs() {

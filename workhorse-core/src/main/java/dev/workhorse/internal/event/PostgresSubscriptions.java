@@ -64,8 +64,8 @@ public final class PostgresSubscriptions {
 	 */
 	public void declare(Collection<HandlerDefinition> handlers) {
 		try {
-			handlers.forEach(
-					(handler) -> handler.subscriptions().forEach((subscription) -> this.jdbc.update(DECLARE_SUBSCRIPTION, values(handler, subscription))));
+			handlers.forEach((handler) -> handler.subscriptions()
+				.forEach((subscription) -> this.jdbc.update(DECLARE_SUBSCRIPTION, values(handler, subscription))));
 			review(handlers, false);
 		}
 		catch (CannotGetJdbcConnectionException ex) {
@@ -85,8 +85,10 @@ public final class PostgresSubscriptions {
 				MapSqlParameterSource values = values(handler, subscription).addValue("restoring", restoring)
 					.addValue("lease_s", this.lease.toSeconds())
 					.addValue("version", Release.VERSION, Types.VARCHAR);
-				if (this.jdbc.query(REVIEW_SUBSCRIPTION, values, (row, index) -> row.getBoolean("replaced")).contains(true)) {
-					logger.info("Restored the subscription of '{}' to event '{}', because the node that changed it is gone",
+				if (this.jdbc.query(REVIEW_SUBSCRIPTION, values, (row, index) -> row.getBoolean("replaced"))
+					.contains(true)) {
+					logger.info(
+							"Restored the subscription of '{}' to event '{}', because the node that changed it is gone",
 							PrintableText.of(handler.type()), PrintableText.of(subscription.event()));
 				}
 			}
@@ -99,10 +101,10 @@ public final class PostgresSubscriptions {
 				Objects.requireNonNullElse(handler.retryPolicy(), this.defaults.retryPolicy()));
 		Map<String, String> filter = subscription.filter();
 		return new MapSqlParameterSource("event", subscription.event()).addValue("type", handler.type())
-					.addValue("queue", subscription.queue())
-					.addValue("filter", (!filter.isEmpty()) ? JsonText.object(filter) : null, Types.VARCHAR)
-					.addValue("payload_fields", SqlArrays.text(subscription.payloadFields()))
-					.addValue("options", options.json());
+			.addValue("queue", subscription.queue())
+			.addValue("filter", (!filter.isEmpty()) ? JsonText.object(filter) : null, Types.VARCHAR)
+			.addValue("payload_fields", SqlArrays.text(subscription.payloadFields()))
+			.addValue("options", options.json());
 	}
 
 }

@@ -71,7 +71,8 @@ class SubscriptionsIntegrationTests {
 	void subscriptionReturnsOnceTheReleaseThatChangedItIsGone() {
 		PostgresSubscriptions node = declarations();
 		List<HandlerDefinition> blue = List.of(Emitters.subscriber("colours", Subscription.to("withdrawn")));
-		List<HandlerDefinition> green = List.of(Emitters.subscriber("colours", Subscription.to("withdrawn").where("/a = 1")));
+		List<HandlerDefinition> green = List
+			.of(Emitters.subscriber("colours", Subscription.to("withdrawn").where("/a = 1")));
 		node.declare(blue);
 		node.declare(green);
 		for (int i = 0; i < 5; i++) {
@@ -110,15 +111,17 @@ class SubscriptionsIntegrationTests {
 		PostgresSubscriptions node = declarations();
 		List<HandlerDefinition> own = List.of(Emitters.subscriber("mixed", Subscription.to("mixed")));
 		node.declare(own);
-		database.jdbc().execute("""
-				update workhorse.subscription set filter = '{"/a": 1}', declared_at = workhorse.clock() where type = 'mixed';
-				insert into workhorse.worker (
-				  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, version
-				)
-				values (
-				  gen_random_uuid(), 'old', '{default}', '{mixed}', '{}', '{}', 1, workhorse.clock(),
-				  workhorse.clock() + interval '1 hour', '0.4.0'
-				)""");
+		database.jdbc()
+			.execute(
+					"""
+							update workhorse.subscription set filter = '{"/a": 1}', declared_at = workhorse.clock() where type = 'mixed';
+							insert into workhorse.worker (
+							  id, name, queues, types, max_attempts, cancelled_retention_ms, slots, started_at, alive_until, version
+							)
+							values (
+							  gen_random_uuid(), 'old', '{default}', '{mixed}', '{}', '{}', 1, workhorse.clock(),
+							  workhorse.clock() + interval '1 hour', '0.4.0'
+							)""");
 		database.clock().advance(Duration.ofMinutes(30));
 		node.review(own, true);
 		assertThat(filter("mixed")).isNotNull();

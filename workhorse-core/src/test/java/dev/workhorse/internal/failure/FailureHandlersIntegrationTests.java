@@ -84,7 +84,8 @@ class FailureHandlersIntegrationTests extends AbstractFailureTests {
 
 	@Test
 	void optionsReturnOnceTheReleaseThatChangedThemIsGone() {
-		FailureHandlers blue = new FailureHandlers(new SchemaJdbc(database.dataSource(), "workhorse"), EnqueueSettings.DEFAULTS);
+		FailureHandlers blue = new FailureHandlers(new SchemaJdbc(database.dataSource(), "workhorse"),
+				EnqueueSettings.DEFAULTS);
 		List<HandlerDefinition> handlers = List.of(CALL, UNDO.maxAttempts(7));
 		blue.declare(handlers);
 		String own = options();
