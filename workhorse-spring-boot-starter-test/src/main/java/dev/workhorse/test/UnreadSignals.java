@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Page;
 import dev.workhorse.runtime.Workhorse;
@@ -22,14 +23,14 @@ final class UnreadSignals {
 	}
 
 	static Optional<String> describe(Workhorse workhorse, UUID jobId) {
-		List<String> names = names(workhorse, jobId);
-		if (names.isEmpty()) {
+		JobDetails job = workhorse.jobs().find(jobId).orElse(null);
+		// an erasure removes the steps that have read them
+		if (job == null || job.state() != JobState.SUCCEEDED || job.erasure() != null) {
 			return Optional.empty();
 		}
-		return workhorse.jobs()
-			.find(jobId)
-			.filter((job) -> job.state() == JobState.SUCCEEDED)
-			.map((job) -> "Job '%s' (%s) succeeded without reading its signals %s".formatted(job.type(), jobId, names));
+		List<String> names = names(workhorse, jobId);
+		return (names.isEmpty()) ? Optional.empty() : Optional
+			.of("Job '%s' (%s) succeeded without reading its signals %s".formatted(job.type(), jobId, names));
 	}
 
 	private static List<String> names(Workhorse workhorse, UUID jobId) {

@@ -11,6 +11,8 @@ import dev.workhorse.docs.expenses.Expenses.Email;
 import dev.workhorse.docs.expenses.Expenses.Expense;
 import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.test.AutoConfigureWorkhorse;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
@@ -90,6 +92,16 @@ class ExpensesIntegrationTests {
 		String unread = "(%s) succeeded without reading its signals [withdraw]".formatted(job);
 		assertThat(output).containsOnlyOnce(unread);
 		assertThat(this.jobs.toString()).contains(unread);
+	}
+
+	@Test
+	void signalsOfAnErasedJobAreNotTakenForUnread(@Autowired Jobs operations) {
+		Audit audit = new Audit("grace", "test");
+		UUID job = this.queue.enqueue(new Expense(500));
+		this.expenses.decide(job, Decision.REJECTED, audit);
+		this.jobs.runDue();
+		operations.erase(JobSearch.all().among(List.of(job)), audit);
+		assertThat(this.jobs.toString()).doesNotContain("without reading");
 	}
 
 	@Test

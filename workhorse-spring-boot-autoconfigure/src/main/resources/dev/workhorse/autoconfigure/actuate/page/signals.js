@@ -86,14 +86,15 @@ export async function withSignalWait(job) {
 
 /**
  * A job that has succeeded never reads the signals that came after its last wait, although their senders were told that they were accepted.
- * @param {{ job: { state: string, signals?: { signal: string, step?: string, discarded?: boolean }[] } }} props
+ * @param {{ job: { state: string, erasure?: object, signals?: { signal: string, step?: string, discarded?: boolean }[] } }} props
  */
-export function UnreadSignals({ job: { state, signals = [] } }) {
+export function UnreadSignals({ job: { state, erasure, signals = [] } }) {
   const unread = signals.filter(({ step, discarded }) => !step && !discarded);
-  return state === 'succeeded' && unread.length > 0 && html`
-    <p class="warning">
+  // An erasure removes the steps that have read them.
+  return state === 'succeeded' && !erasure && unread.length > 0 && html`
+    <p class="warning unread">
       The job ended without reading ${many(unread.length, 'signal')}: <code>${[...new Set(unread.map(({ signal }) => signal))].join(', ')}</code>.
-      ${' '}Check under “What happened” whether somebody expects an effect.
+      ${' '}Check whether the sender still expects an effect.
     </p>`;
 }
 
