@@ -143,7 +143,7 @@ class PreferredMapperIntegrationTests {
 	private static List<String> warnings(CapturedOutput output) {
 		return output.getAll()
 			.lines()
-			.filter((line) -> line.contains("WARN") && line.contains("PayloadCodec"))
+			.filter((line) -> line.contains("WARN") && line.contains("payload-mapper"))
 			.toList();
 	}
 
