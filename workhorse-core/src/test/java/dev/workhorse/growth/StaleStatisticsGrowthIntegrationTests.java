@@ -4,12 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import dev.workhorse.handler.ChildOptions;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +58,64 @@ class StaleStatisticsGrowthIntegrationTests extends AbstractGrowthTests {
 				sql("set enable_seqscan = off; set enable_bitmapscan = off");
 			}
 		});
+	}
+
+	@Test
+	void listsThatWerePlannedForFewJobsReadNoOthers() {
+		assertFlat("blocks of the lists of failed and live jobs", 2_000, (size) -> {
+			start((payload, job) -> {
+				throw new IllegalStateException("The provider is down");
+			});
+			this.node.run(this.node.queue().enqueue("work", ""));
+			this.node.queue().enqueue("work", "");
+			sql("vacuum analyze workhorse.job, workhorse.job_run, workhorse.job_outcome");
+			sql("set enable_seqscan = on; set enable_bitmapscan = on");
+			try {
+				Jobs jobs = this.node.jobs();
+				Runnable lists = () -> {
+					assertThat(jobs.deadLetters(DeadLetterFilter.all(), null, 10).items()).hasSize(1);
+					assertThat(jobs.list(JobFilter.all().in(JobState.READY), null, 10).items()).hasSize(1);
+				};
+				// The driver keeps a statement, and its plan, from the fifth call on.
+				IntStream.range(0, 6).forEach((call) -> lists.run());
+				seedJobs("other", size);
+				return blocks(lists);
+			}
+			finally {
+				sql("set enable_seqscan = off; set enable_bitmapscan = off");
+			}
+		});
+	}
+
+	@Test
+	void filteredListsOfTablesThatWereAnalyzedEmptyReadEachJobOnce() {
+		start((payload, job) -> payload);
+		seedFailedAndScheduledJobs(100);
+		sql("delete from workhorse.job_run; delete from workhorse.job_outcome; delete from workhorse.job");
+		sql("analyze workhorse.job, workhorse.job_run, workhorse.job_outcome");
+		seedFailedAndScheduledJobs(1_000);
+		Jobs jobs = this.node.jobs();
+		sql("set enable_seqscan = on; set enable_bitmapscan = on; set plan_cache_mode = auto");
+		try {
+			assertThat(blocks(() -> jobs.deadLetters(DeadLetterFilter.all().ofType("later"), null, 10)))
+				.isLessThan(10 * 1_000);
+			assertThat(blocks(() -> jobs.list(JobFilter.all().in(JobState.SCHEDULED).ofType("broken"), null, 10)))
+				.isLessThan(10 * 1_000);
+		}
+		finally {
+			sql("set enable_seqscan = off; set enable_bitmapscan = off; set plan_cache_mode = force_generic_plan");
+		}
+	}
+
+	private void seedFailedAndScheduledJobs(int each) {
+		seedJobs("broken", each);
+		seedJobs("later", each);
+		sql("""
+				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
+				select id, 'failed', 1, created_at, '{"type": "Down"}' from workhorse.job where type = 'broken'""");
+		sql("""
+				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
+				select id, queue, type, 'scheduled', 0, now() + interval '1 day' from workhorse.job where type = 'later'""");
 	}
 
 	private Map<String, Long> measure(int size) {

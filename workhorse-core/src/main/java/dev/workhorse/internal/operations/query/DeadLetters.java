@@ -45,7 +45,7 @@ public final class DeadLetters {
 
 	public Page<DeadLetter> list(DeadLetterFilter filter, @Nullable String after, int max) {
 		MapSqlParameterSource values = filtered(Listed.values(after, max), filter);
-		return Listed.page(this.transaction.query(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
+		return Listed.page(this.transaction.queryMany(LIST_DEAD_LETTERS, values, DeadLetters::listed), max);
 	}
 
 	public List<DeadLetterGroup> groups(DeadLetterFilter filter) {

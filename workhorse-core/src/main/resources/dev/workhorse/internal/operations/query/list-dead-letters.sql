@@ -27,7 +27,8 @@ judged as (
       and (cast(:type as text) is null or job.type = :type)
       and (cast(:error_type as text) is null or workhorse.error_matches(scanned.error, :error_type)) as passes
   from scanned
-  join workhorse.job on job.id = scanned.job_id
+  -- A join would compare all rows with all if the table was empty at its last analyze.
+  cross join lateral (select * from workhorse.job where job.id = scanned.job_id limit 1) as job
 )
 select
   judged.*,

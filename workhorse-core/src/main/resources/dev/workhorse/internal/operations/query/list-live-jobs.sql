@@ -20,7 +20,8 @@ judged as (
       and (cast(:tag as text) is null or :tag = any (job.tags))
       and scanned.state = :state as passes
   from scanned
-  join workhorse.job on job.id = scanned.job_id
+  -- A join would compare all rows with all if the table was empty at its last analyze.
+  cross join lateral (select * from workhorse.job where job.id = scanned.job_id limit 1) as job
 )
 select *
 from judged
