@@ -3,33 +3,34 @@
 groups:
   - name: workhorse
     rules:
-      - alert: WorkhorseJobsLate
-        expr: max by (queue) (workhorse_oldest_ready_seconds) > 60
-        for: 5m
+      - alert: WorkhorseWorkFails
+        expr: max by (kind) (workhorse_issues{severity="error"}) > 0
+        for: 2m
         labels:
-          severity: warning
+          severity: critical
         annotations:
-          summary: "A job in queue {{ $labels.queue }} has been due for {{ $value | humanizeDuration }}"
-          description: "Add nodes or slots. Check whether the queue is paused or limited, and whether a node handles the type."
+          summary: "Jobs fail or have stopped: {{ $value }} × {{ $labels.kind }}"
+          description: "/actuator/workhorse and the log name each issue and its next step."
 
-      - alert: WorkhorseFailuresRising
-        expr: |
-          sum by (type) (rate(workhorse_handler_seconds_count{outcome=~"retried|failed"}[10m]))
-            / sum by (type) (rate(workhorse_handler_seconds_count[10m])) > 0.5
-        for: 10m
+      # An operator's pause is intended, and vacuum has an alert of its own.
+      - alert: WorkhorseWorkIsSlow
+        expr: max by (kind) (workhorse_issues{severity="warning", kind!~"paused|vacuum"}) > 0
+        for: 4m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the attempts of {{ $labels.type }} fail"
-          description: "Look at the errors of its jobs at /actuator/workhorse. Jobs with attempts left are retried."
+          summary: "Jobs are late or do not end: {{ $value }} × {{ $labels.kind }}"
+          description: "/actuator/workhorse and the log name each issue and its next step."
 
-      - alert: WorkhorseJobsRetrying
-        expr: max by (type) (workhorse_retrying_jobs) >= 10
+      # A gauge that could not be updated is NaN, the only value that differs from itself.
+      - alert: WorkhorseDatabaseDown
+        expr: workhorse_nodes != workhorse_nodes or workhorse_stores_failing > 0
+        for: 1m
         labels:
-          severity: warning
+          severity: critical
         annotations:
-          summary: "{{ $value }} jobs of type {{ $labels.type }} are being retried"
-          description: "Repair the cause, then choose Retry all now at /actuator/workhorse."
+          summary: "{{ $labels.instance }} cannot read a job store"
+          description: "Check the database and the node's log. Jobs go on when the database is back."
 
       - alert: WorkhorseDeadLetters
         expr: sum by (type) (increase(workhorse_dead_letters_total[10m])) > 0

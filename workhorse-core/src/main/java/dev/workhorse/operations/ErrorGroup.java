@@ -98,7 +98,7 @@ public interface ErrorGroup {
 
 	/**
 	 * Count the failed attempts of these jobs in each of the last 60 minutes.
-	 * @return the counts, oldest first; empty for dead letters
+	 * @return the counts, oldest first; empty for dead letters and superseded jobs
 	 */
 	List<Long> failedAttempts();
 

@@ -21,9 +21,10 @@ public interface Issue {
 		.thenComparing(Issue::since, Comparator.nullsLast(Comparator.naturalOrder()));
 
 	/**
-	 * Return what is wrong: {@code failed}, {@code retrying}, {@code unhandled},
-	 * {@code paused}, {@code late}, {@code stuck-workflows}, {@code recurring},
-	 * {@code lingering-handler} or {@code vacuum}.
+	 * Return what is wrong: {@code failed}, {@code retrying}, {@code failing},
+	 * {@code hanging}, {@code unhandled}, {@code stalled}, {@code paused}, {@code late},
+	 * {@code stuck-workflows}, {@code recurring}, {@code lingering-handler} or
+	 * {@code vacuum}.
 	 * @return the kind; later releases may add others
 	 */
 	String kind();
@@ -39,6 +40,14 @@ public interface Issue {
 	 * @return a short phrase, whose wording may change
 	 */
 	String summary();
+
+	/**
+	 * Say what to do about the issue. The text contains no payload or error message.
+	 * @return one or more sentences, whose wording may change
+	 */
+	default String nextStep() {
+		return "";
+	}
 
 	/**
 	 * Count the affected jobs, or the stuck workflows.
@@ -73,7 +82,8 @@ public interface Issue {
 	/**
 	 * Return what the issue was derived from: an {@link ErrorGroup},
 	 * {@link UnhandledType}, {@link QueuePause}, {@link LingeringHandler},
-	 * {@link VacuumBlocker} or {@code RecurringJob}.
+	 * {@link VacuumBlocker} or {@code RecurringJob}. A recurring job whose runs fail has
+	 * an {@link ErrorGroup} as well.
 	 * @param <T> the type of the details
 	 * @param type the type of the details
 	 * @return the details, or nothing if the issue has none of this type

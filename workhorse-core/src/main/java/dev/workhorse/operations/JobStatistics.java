@@ -9,7 +9,8 @@ import java.util.Map;
  *
  * @param takenAt when they were taken
  * @param jobs live jobs by queue and state
- * @param oldestReady the due time of the oldest ready job, by queue
+ * @param oldestReady since when the oldest work that has not started is due, by queue: a
+ * ready job, or a delayed job, event or schedule that no node has made ready
  * @param keys keys that are held, by mode; an estimate from {@link Jobs#COUNT_LIMIT} on
  * @param unhandled due jobs that no live node handles
  * @param deadLetters dead letters that are left, by queue and type

@@ -45,6 +45,16 @@ public interface SearchHit extends JobSummary {
 	@Nullable String errorType();
 
 	/**
+	 * The last error of a job before a newer one superseded it. Its {@link #errorType()}
+	 * is {@code superseded}.
+	 * @return the class name, or {@code null} if the job had not failed or is in another
+	 * state
+	 */
+	default @Nullable String supersededAfter() {
+		return null;
+	}
+
+	/**
 	 * Whether an operator has dismissed this dead letter.
 	 * @return true if it needs no attention
 	 */

@@ -49,9 +49,9 @@ import dev.workhorse.internal.maintenance.SetupReport;
 import dev.workhorse.internal.observation.Interceptors;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.operations.PostgresJobs;
+import dev.workhorse.internal.operations.attention.IssueLog;
 import dev.workhorse.internal.operations.bulk.BulkEngine;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
-import dev.workhorse.internal.operations.query.UnhandledJobs;
 import dev.workhorse.internal.operations.query.WorkflowGraphs;
 import dev.workhorse.internal.recurring.PostgresRecurringJobs;
 import dev.workhorse.internal.recurring.RecurringDispatcher;
@@ -149,6 +149,8 @@ final class StoreRuntime {
 
 	private final PostgresActivity activity;
 
+	private final IssueLog issueLog;
+
 	private final Function<NodeWorker, WorkerPool> newPool;
 
 	private final String schemaName;
@@ -210,7 +212,11 @@ final class StoreRuntime {
 				hasher, this.wakeUps, listeners, interceptor);
 		this.conductor = new PostgresConductor(transaction, requests, acceptance, events, listeners);
 		this.jobs = new PostgresJobs(transaction, hasher, this.wakeUps, this.activity,
-				new PostgresHistory(transaction, history), (max) -> recurringJobs().findTroubled(max));
+				new PostgresHistory(transaction, history));
+		// A handler that hangs may hold the application's last connection.
+		CallerTransaction background = new CallerTransaction(workerConnections, schema);
+		this.issueLog = new IssueLog(new PostgresJobs(background, hasher, this.wakeUps, this.activity,
+				new PostgresHistory(background, history))::issues, this.name);
 		this.workflows = new PostgresWorkflows(new JobResults(transaction, this.awaited, codec, listeners),
 				new PostgresSignals(transaction, enqueue, codec, hasher, this.wakeUps, listeners),
 				new LinkQueries(transaction, codec),
@@ -220,7 +226,6 @@ final class StoreRuntime {
 				this.maintenanceInterval.multipliedBy((this.name != null) ? StoreLoops.IDLE_FACTOR : 1));
 
 		this.failureHandlers = new FailureHandlers(workerJdbc, enqueue);
-		UnhandledJobs unhandled = new UnhandledJobs(this.jobs);
 		this.maintenance = new Maintenance(workerConnections, schema, configuration.retention, listeners,
 				this.setup::update, () -> {
 					database.guard.prepare();
@@ -229,7 +234,6 @@ final class StoreRuntime {
 					if (this.workerEnabled) {
 						this.failureHandlers.review(this.handlers.values());
 					}
-					unhandled.run();
 				});
 		DurableExecution durable = new DurableExecution(transaction, codec,
 				new TypedAnswers(codec, configuration.answerValidator), configuration.maxPayloadBytes,
@@ -239,8 +243,7 @@ final class StoreRuntime {
 				configuration.recurringZone, this.wakeUps);
 		this.recurringJobs = recurring;
 		Occurrences occurrences = new Occurrences(requests,
-				new Acceptance(new CallerTransaction(workerConnections, schema), new KeyWait(null),
-						configuration.retention, this.wakeUps, interceptor),
+				new Acceptance(background, new KeyWait(null), configuration.retention, this.wakeUps, interceptor),
 				listeners);
 		this.slots = configuration.worker.slots();
 		this.newPool = (node) -> {
@@ -252,7 +255,7 @@ final class StoreRuntime {
 			return new WorkerPool(node,
 					new WorkerStore(workerJdbc, dispatcher, this.wakeUps, listeners, configuration.failures,
 							this.awaited::isAwaited,
-							List.of(this.maintenance, this.activity, database.notifications,
+							List.of(this.maintenance, this.activity, this.issueLog, database.notifications,
 									database.notifications.notifier())),
 					new HandlerSupport(transactions, codec, durable,
 							new Interceptors(interceptor, new ReceivedTimes(hasher))));
@@ -334,6 +337,7 @@ final class StoreRuntime {
 		this.database.startNotifications(this.workerEnabled);
 		this.maintenance.start();
 		this.activity.start();
+		this.issueLog.start();
 		if (this.workerEnabled) {
 			started.start();
 		}
@@ -347,6 +351,9 @@ final class StoreRuntime {
 		loops.host(this.activity, this.database.work);
 		loops.host(this.maintenance, this.database.maintenance);
 		loops.slowDown(this.maintenance, this.maintenanceInterval, StoreLoops.IDLE_FACTOR);
+		loops.host(this.issueLog, this.database.maintenance);
+		// Work can stall in an idle store too, and must be logged within five minutes.
+		loops.slowDown(this.issueLog, IssueLog.INTERVAL, 3);
 	}
 
 	// Not left to the background: a job that failed meanwhile would get no failure job.
@@ -390,6 +397,7 @@ final class StoreRuntime {
 		if (stopping == null) {
 			return;
 		}
+		this.issueLog.stop();
 		// in the background, so that its wait overlaps with those of the worker
 		CompletableFuture<Void> maintenance = CompletableFuture.runAsync(
 				() -> this.maintenance.stop(WorkerPool.MAX_STOP),
@@ -416,6 +424,7 @@ final class StoreRuntime {
 		this.activity.stop();
 		endWaits(deadline);
 		this.activity.stop(deadline);
+		this.issueLog.stop(deadline);
 		this.database.notifications.remove(this.schemaName, this.wakeUps);
 		withdrawn.completeOnTimeout(null, deadline - System.nanoTime(), TimeUnit.NANOSECONDS).join();
 	}
@@ -435,7 +444,7 @@ final class StoreRuntime {
 	}
 
 	Map<String, String> failingLoops() {
-		List<Loop> loops = new ArrayList<>(List.of(this.maintenance, this.activity));
+		List<Loop> loops = new ArrayList<>(List.of(this.maintenance, this.activity, this.issueLog));
 		WorkerPool current = this.pool;
 		if (current != null) {
 			loops.addAll(current.loops());

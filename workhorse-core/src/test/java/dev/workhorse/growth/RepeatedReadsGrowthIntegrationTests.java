@@ -67,6 +67,8 @@ class RepeatedReadsGrowthIntegrationTests extends AbstractGrowthTests {
 			scheduled jobs        | 0.1    | 0.1    | 0
 			finished jobs         | 0      | 0      | 0
 			replaced dead letters | 0      | 0      | 0
+			superseded jobs       | 0.1    | 0      | 0
+			running jobs          | 0.02   | 0.02   | 0
 			schedules             | 5      | 0      | 0
 			postponed jobs        | 17     | 9      | 0
 			open dead letters     | 17     | 14     | 14000
@@ -116,6 +118,8 @@ class RepeatedReadsGrowthIntegrationTests extends AbstractGrowthTests {
 			case "scheduled jobs" -> seedRuns("'scheduled', 0, 0, false");
 			case "finished jobs" -> seedOutcomes("succeeded");
 			case "replaced dead letters" -> seedReplacedLetters();
+			case "superseded jobs" -> seedOutcomes("superseded");
+			case "running jobs" -> seedRunningJobs();
 			case "schedules" -> seedSchedules();
 			case "postponed jobs" -> seedPostponements();
 			case "open dead letters" -> seedOutcomes("failed");
@@ -145,6 +149,16 @@ class RepeatedReadsGrowthIntegrationTests extends AbstractGrowthTests {
 				select id, given.state, 1, clock_timestamp(),
 				  case when given.state = 'failed' then cast('{"type": "Down", "message": "It is down"}' as jsonb) end
 				from workhorse.job, (select cast(? as text) as state) as given""", state);
+	}
+
+	private void seedRunningJobs() {
+		sql("""
+				insert into workhorse.job_run (
+				  job_id, queue, type, priority, run_at, state, attempt, fence, worker, started_at, lease_until
+				)
+				select job.id, queue, type, 0, created_at, 'running', 1, 1, worker.id, now(), now() + interval '1 hour'
+				from workhorse.job, workhorse.worker
+				limit ?""", SIZE / 10);
 	}
 
 	private void seedWaiters(int links) {

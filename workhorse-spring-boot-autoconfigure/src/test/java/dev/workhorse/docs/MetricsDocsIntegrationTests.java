@@ -85,7 +85,9 @@ class MetricsDocsIntegrationTests {
 			assertThat(scraped).isEqualTo(documented);
 			List<String> alerts = alerts();
 			assertThat(alerts).hasSize(7);
-			Polling.await("what the alerts ask for").until(() -> missing(alerts, registry.scrape()), List::isEmpty);
+			// Only an application with several stores has that gauge.
+			Polling.await("what the alerts ask for")
+				.until(() -> missing(alerts, registry.scrape()), List.of("workhorse_stores_failing[]")::equals);
 			List<String> queries = dashboard();
 			assertThat(queries).hasSizeGreaterThan(10);
 			Polling.await("what the dashboard asks for")

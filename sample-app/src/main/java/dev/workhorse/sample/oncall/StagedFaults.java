@@ -24,7 +24,7 @@ class StagedFaults {
 	}
 
 	void takeMailProviderDown(Duration outage) {
-		logger.info("Staged: the mail provider is down for {} s. Expect a warning that its queue pauses.",
+		logger.info("Staged: the mail provider is down for {} s. Expect an error that says its queue pauses.",
 				outage.toSeconds());
 		this.jdbc.sql("insert into staged_outages (ends_at) values (now() + make_interval(secs => ?))")
 			.param(outage.toSeconds())

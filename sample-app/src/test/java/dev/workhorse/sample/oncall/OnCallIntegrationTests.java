@@ -102,7 +102,7 @@ class OnCallIntegrationTests {
 		assertThat(states("shipment.label")).containsExactlyInAnyOrder(JobState.SUCCEEDED, JobState.FAILED,
 				JobState.SUCCEEDED);
 		assertThat(states("shipment.book")).containsExactly(JobState.FAILED);
-		assertThat(log).contains("The printer jammed").doesNotContain("ERROR", "\tat ");
+		assertThat(log).contains("ERROR", "The printer jammed").doesNotContain("\tat ");
 
 		find(JobFilter.all().ofType("shipment.label")).stream()
 			.filter((label) -> label.state() == JobState.FAILED)

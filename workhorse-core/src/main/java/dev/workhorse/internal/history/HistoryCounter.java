@@ -2,6 +2,7 @@ package dev.workhorse.internal.history;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +58,10 @@ public final class HistoryCounter implements LostAttemptListener {
 		count(ended.type(), (tally) -> {
 			if (ran) {
 				tally.runs.add(ended.duration());
+			}
+			if (outcome == AttemptOutcome.SUCCEEDED || outcome == AttemptOutcome.SUSPENDED) {
+				tally.longestMillis = Math.max(Objects.requireNonNullElse(tally.longestMillis, 0L),
+						ended.duration().toMillis());
 			}
 			if (outcome == AttemptOutcome.SUCCEEDED) {
 				tally.succeeded++;

@@ -64,6 +64,7 @@ public final class HistoryWriter {
 					.addValue("failed", SqlArrays.of("bigint", tallies, Tally::failed))
 					.addValue("failed_attempts", SqlArrays.of("bigint", tallies, Tally::failedAttempts))
 					.addValue("postponements", SqlArrays.of("bigint", tallies, Tally::postponements))
+					.addValue("longest_ms", SqlArrays.of("bigint", tallies, (tally) -> tally.longestMillis))
 					.addValue("waits", SqlArrays.of("text", tallies, (tally) -> tally.waits.digits()))
 					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits())));
 		this.unstored = Map.of();

@@ -24,6 +24,9 @@ final class Tally implements Internal.HistoryFigures {
 
 	long postponements;
 
+	/** The longest run that succeeded or began to wait; not part of the history. */
+	@Nullable Long longestMillis;
+
 	final Histogram waits = new Histogram();
 
 	final Histogram runs = new Histogram();

@@ -16,6 +16,8 @@ public final class Listeners {
 
 	private final List<WorkhorseListener> listeners;
 
+	private final Repeats failures = new Repeats();
+
 	public Listeners(List<WorkhorseListener> listeners) {
 		this.listeners = List.copyOf(listeners);
 	}
@@ -42,7 +44,10 @@ public final class Listeners {
 				if (ex instanceof InterruptedException) {
 					Thread.currentThread().interrupt();
 				}
-				logger.warn("A listener failed: {}", listener.getClass().getName(), ex);
+				String name = listener.getClass().getName();
+				if (this.failures.count(name + ex.getClass().getName()) == 0) {
+					logger.warn("A listener failed (logged once an hour): {}", name, ex);
+				}
 			}
 		}
 	}

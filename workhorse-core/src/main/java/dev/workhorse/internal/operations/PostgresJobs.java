@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.IntFunction;
 
 import dev.workhorse.Bounds;
 import dev.workhorse.EnqueueKey;
@@ -66,7 +65,6 @@ import dev.workhorse.operations.Retry;
 import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.UnhandledType;
 import dev.workhorse.operations.VacuumBlocker;
-import dev.workhorse.recurring.RecurringJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +113,7 @@ public final class PostgresJobs extends JobQueries {
 	private final JobHistory history;
 
 	public PostgresJobs(CallerTransaction transaction, KeyHasher hasher, WakeUps wakeUps, PostgresActivity activity,
-			JobHistory history, IntFunction<List<RecurringJob>> troubledRecurringJobs) {
+			JobHistory history) {
 		super(transaction);
 		this.jobControl = new JobControl(transaction, wakeUps);
 		this.queueControl = new QueueControl(transaction, wakeUps);
@@ -127,7 +125,7 @@ public final class PostgresJobs extends JobQueries {
 		this.retries = new Retries(transaction, hasher, wakeUps);
 		this.overrides = new QueueOverrides(transaction, wakeUps);
 		this.holds = new JobHolds(transaction, this.overrides::find);
-		this.issues = new Issues(transaction, this, troubledRecurringJobs);
+		this.issues = new Issues(transaction, this);
 		this.scanner = new JobScanner(transaction, hasher);
 		this.catalog = new PostgresCatalog(transaction, this.scanner);
 		this.bulk = new BulkEngine(transaction, hasher, wakeUps);

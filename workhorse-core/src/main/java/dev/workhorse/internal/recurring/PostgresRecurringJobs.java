@@ -83,8 +83,6 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 
 	private final ScheduleWarnings warnings = new ScheduleWarnings();
 
-	private volatile ReplacedRetries replacedRetries = new ReplacedRetries(List.of());
-
 	public PostgresRecurringJobs(CallerTransaction transaction, JobReader reader, @Nullable ZoneId defaultZone,
 			WakeUps wakeUps) {
 		this.transaction = transaction;
@@ -121,7 +119,6 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 	 * Read what handlers declare.
 	 */
 	public List<RecurringDefinition> read(Collection<HandlerDefinition> handlers) {
-		this.replacedRetries = new ReplacedRetries(handlers);
 		Map<String, RecurringDefinition> declared = new LinkedHashMap<>();
 		for (HandlerDefinition handler : handlers) {
 			handler.recurrences().forEach((name, recurrence) -> {
@@ -135,7 +132,6 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 							"Two handlers declare recurring job '%s'; give one of them another name".formatted(name));
 				}
 				this.warnings.check(name, definition.recurrence(), hasZone(recurrence));
-				this.replacedRetries.check(definition);
 			});
 		}
 		return List.copyOf(declared.values());
@@ -187,7 +183,6 @@ public final class PostgresRecurringJobs implements RecurringJobs {
 		}
 		RecurringDefinition definition = read(name, type, payload, recurrence);
 		this.warnings.checkUnlessRepeated(name, definition.recurrence(), hasZone(recurrence));
-		this.replacedRetries.check(definition);
 		boolean stored = this.transaction.write("put a recurring job", (session) -> {
 			session.begin();
 			return store(session.jdbc(), List.of(definition), null, false) == 1;

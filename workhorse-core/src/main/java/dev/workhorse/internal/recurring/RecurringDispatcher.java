@@ -77,6 +77,14 @@ public final class RecurringDispatcher extends Loop {
 	}
 
 	/**
+	 * The id under which this node declares. Its worker uses the same, so that others can
+	 * tell whether the declaring node is live.
+	 */
+	public UUID nodeId() {
+		return this.id;
+	}
+
+	/**
 	 * The names of the recurring jobs that this node declares.
 	 */
 	public List<String> declared() {

@@ -51,7 +51,8 @@ record Turn(@Nullable Instant planned, Duration late, @Nullable Instant next, @N
 	private static Turn afterDelay(ResultSet row, Recurrence recurrence, Duration delay) throws SQLException {
 		Instant now = SqlValues.instant(row, "at");
 		Instant ended = SqlValues.instantOrNull(row, "ended_at");
-		if (isAsked(row)) {
+		boolean replacesStranded = row.getObject("waiting_id") != null && PlannedTimes.includes(recurrence, now);
+		if (isAsked(row) || replacesStranded) {
 			return new Turn(now, Duration.ZERO, nextLook(now, now, delay), ended);
 		}
 		Instant due = SqlValues.instantOrNull(row, "delayed_due_at");

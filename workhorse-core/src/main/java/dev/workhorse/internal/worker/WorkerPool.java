@@ -129,7 +129,7 @@ public final class WorkerPool {
 		this.listeners = listeners;
 		this.wakeUps = wakeUps;
 		SchemaJdbc jdbc = store.jdbc();
-		UUID id = UUID.randomUUID();
+		UUID id = store.recurring().nodeId();
 
 		this.held = new HeldAttempts(settings.lease(), wakeUps, listeners, store.failures());
 		this.progress = new ProgressWriter(jdbc, this.held);

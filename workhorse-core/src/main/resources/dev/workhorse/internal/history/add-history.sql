@@ -1,7 +1,19 @@
 -- Adds a node's figures to those of one minute. The node took them :age_ms ago, just after a minute had ended, so their
 -- minute is that of 30 seconds earlier.
--- Locks: the rows of that minute, in index order.
--- Index: type_history_pk.
+-- Also keeps the longest run of each type.
+-- Locks: the rows of that minute, then the longest runs, each in index order.
+-- Indexes: type_history_pk, longest_run_pk.
+with longest as (
+  insert into workhorse.longest_run as known (type, run_ms, noted_at)
+  select type, run_ms, workhorse.clock()
+  from unnest(cast(:types as text[]), cast(:longest_ms as bigint[])) as counted (type, run_ms)
+  where run_ms is not null
+  order by type
+  on conflict (type) do update
+  set run_ms = greatest(excluded.run_ms, known.run_ms / 2),
+      noted_at = excluded.noted_at
+  where excluded.run_ms > known.run_ms or known.noted_at < excluded.noted_at - interval '35 days'
+)
 insert into workhorse.type_history as history (
   minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs
 )

@@ -6,8 +6,8 @@
 -- Unless occurrences may overlap, running tells whether an earlier one runs or its handler lingers. waiting_id names a
 -- last job that has not begun or waits for a retry, which the new job will supersede and whose previous time it takes.
 -- With a fixed delay, next_at only says when to look. Its run is due at delayed_due_at, and supersedes no job unless an
--- operator asked for it. earlier_one_runs tells whether a handler lingers, or a recovered occurrence is past its
--- backoff.
+-- operator asked for it, or the schedule has left that job behind in a queue or type that no live node serves.
+-- earlier_one_runs tells whether a handler lingers, or a recovered occurrence is past its backoff.
 -- Locks: the recurring jobs, then such last jobs and their runs, so that no claim begins them, and runs of recovered
 -- occurrences. Skips locked ones; a last job that is locked counts as running.
 -- Indexes: recurring_job_next_idx, job_run_pk, job_run_schedule_idx, job_pk, job_outcome_pk.
@@ -79,7 +79,21 @@ waiting as materialized (
     for update skip locked
   ) as run
   where not due.overlap
-    and (not due.fixed_delay or due.run_now is not null)
+    and (
+      not due.fixed_delay
+      or due.run_now is not null
+      or (
+        select (job_run.queue, job_run.type) <> (due.queue, due.type) and not exists (
+          select
+          from workhorse.worker
+          where worker.alive_until > (select moment.at from moment)
+            and job_run.queue = any (worker.queues)
+            and job_run.type = any (worker.types)
+        )
+        from workhorse.job_run
+        where job_run.job_id = due.last_job_id
+      )
+    )
 ),
 -- An earlier occurrence that was recovered and is in its backoff gives way too: it is held again.
 held as (

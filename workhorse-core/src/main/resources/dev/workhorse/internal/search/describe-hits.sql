@@ -16,7 +16,10 @@ select
   case
     when job.options -> 'erased' is not null then 'erased'
     else (select current.error ->> 'type' from workhorse.current_error(job.id) as current limit 1)
-  end as error_type
+  end as error_type,
+  case
+    when outcome.state = 'superseded' then (select error ->> 'type' from workhorse.last_setback(job.id))
+  end as superseded_after
 from unnest(cast(:ids as uuid[])) as given (id)
 cross join lateral (select * from workhorse.job where job.id = given.id limit 1) as job
 left join lateral (select * from workhorse.job_run where job_run.job_id = job.id limit 1) as run on true

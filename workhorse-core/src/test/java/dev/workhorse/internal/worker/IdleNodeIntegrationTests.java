@@ -10,6 +10,7 @@ import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.operations.attention.IssueLog;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -82,6 +83,8 @@ class IdleNodeIntegrationTests {
 			.maintenanceInterval(HOUR)
 			.handler(handler));
 		Polling.await("listening").until(() -> node.workerStatus().listening());
+		// Like maintenance, it runs once a minute. IssuesIntegrationTests has its budget.
+		Loops.of(node).loop(IssueLog.class).stop();
 		return Loops.of(node);
 	}
 

@@ -42,8 +42,7 @@ final class IssueDetails {
 				this.issues.stream().limit(MAX_ISSUES).map((each) -> withStore(each, describe(each.issue()))).toList());
 		details.accept("unhandledTypes", this.issues.stream().flatMap(IssueDetails::unhandled).toList());
 		details.accept("pausedQueues", texts(QueuePause.class, IssueDetails::describe).toList());
-		details.accept("recurringJobs",
-				texts(RecurringJob.class, IssueDetails::describe).limit(MAX_RECURRING_JOBS * stores()).toList());
+		details.accept("recurringJobs", recurringJobs().limit(MAX_RECURRING_JOBS * stores()).toList());
 		details.accept("vacuumHeldBackBy",
 				texts(VacuumBlocker.class, (blocker) -> blocker.description() + " since " + blocker.since()).toList());
 	}
@@ -55,6 +54,14 @@ final class IssueDetails {
 	private <T> Stream<String> texts(Class<T> type, Function<T, String> describe) {
 		return this.issues.stream()
 			.flatMap((each) -> each.issue().details(type).map(describe).map((text) -> withStore(each, text)).stream());
+	}
+
+	private Stream<String> recurringJobs() {
+		return this.issues.stream()
+			.flatMap((each) -> each.issue()
+				.details(RecurringJob.class)
+				.map((job) -> withStore(each, describe(job, each.issue())))
+				.stream());
 	}
 
 	private static String withStore(InStore found, String text) {
@@ -81,10 +88,12 @@ final class IssueDetails {
 				("operator".equals(pause.source())) ? "an operator" : "its " + pause.source(), end, probe);
 	}
 
-	private static String describe(RecurringJob job) {
-		return (job.unsuccessfulSince() != null)
-				? "%s has not succeeded since %s".formatted(job.name(), job.unsuccessfulSince())
-				: "%s is late; it was due at %s".formatted(job.name(), job.nextTimes().get(0));
+	private static String describe(RecurringJob job, Issue issue) {
+		if (issue.since() == null) {
+			return issue.summary();
+		}
+		return ((job.unsuccessfulSince() != null) ? "%s has not succeeded since %s" : "%s is late; it was due at %s")
+			.formatted(job.name(), issue.since());
 	}
 
 	private record UnhandledInStore(String store, String queue, String type, long jobs) {

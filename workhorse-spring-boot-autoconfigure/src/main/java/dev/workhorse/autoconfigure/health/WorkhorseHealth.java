@@ -51,6 +51,7 @@ final class WorkhorseHealth {
 		}
 		if (!status.enabled()) {
 			details.accept("worker", "disabled");
+			addIssues(details);
 			return "UP";
 		}
 		if (!this.workhorse.isRunning()) {
@@ -64,11 +65,14 @@ final class WorkhorseHealth {
 		details.accept("queues", new TreeMap<>(status.inFlight()));
 		details.accept("types", new TreeSet<>(status.types()));
 		details.accept("unreadablePayloads", new TreeMap<>(status.unreadable()));
-		if (!status.working()) {
-			return "DOWN";
+		addIssues(details);
+		return (status.working()) ? "UP" : "DOWN";
+	}
+
+	private void addIssues(BiConsumer<String, Object> details) {
+		if (this.workhorse.isRunning()) {
+			new IssueDetails(this.issues.get()).addTo(details);
 		}
-		new IssueDetails(this.issues.get()).addTo(details);
-		return "UP";
 	}
 
 	private static void addStores(BiConsumer<String, Object> details, List<StoreStatus> stores) {

@@ -35,6 +35,8 @@ final class JobGauges {
 	/** How many rows one gauge has at the most. */
 	private static final int MOST_ROWS = 1_000;
 
+	private static final Duration LONG_UNSUCCESSFUL = Duration.ofHours(1);
+
 	private final TagNames queues = new TagNames();
 
 	private final Gauge issues;
@@ -77,7 +79,7 @@ final class JobGauges {
 				MultiGauge.builder("workhorse.jobs").description("Live jobs, counted up to 100,000").baseUnit("jobs"),
 				registry);
 		this.oldest = new Gauge(MultiGauge.builder("workhorse.oldest.ready")
-			.description("How long the oldest ready job has waited")
+			.description("How long the oldest due work has waited to start")
 			.baseUnit("seconds"), registry);
 		this.unhandled = new Gauge(MultiGauge.builder("workhorse.unhandled")
 			.description("Due jobs that no live node handles")
@@ -190,7 +192,7 @@ final class JobGauges {
 		for (Count store : stores) {
 			for (RecurringJob job : store.details(RecurringJob.class)) {
 				Instant since = job.unsuccessfulSince();
-				if (since != null) {
+				if (since != null && since.isBefore(store.now().minus(LONG_UNSUCCESSFUL))) {
 					ages.merge(queue(store, job.queue()).and("type", job.type()),
 							(double) Duration.between(since, store.now()).toSeconds(), Math::max);
 				}

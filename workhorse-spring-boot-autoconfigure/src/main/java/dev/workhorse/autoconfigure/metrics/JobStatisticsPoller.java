@@ -108,12 +108,23 @@ final class JobStatisticsPoller implements SmartLifecycle {
 			}
 			this.failing = false;
 		}
-		catch (RuntimeException ex) {
+		catch (Throwable ex) {
+			logOnce(ex);
+		}
+	}
+
+	// Whatever a poll throws ends the schedule for good, and logging needs memory.
+	private void logOnce(Throwable failure) {
+		try {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
-				logger.warn("Could not count jobs for metrics; retrying every {}: {}", this.interval, ex.getMessage());
-				logger.debug("Job counting failed", ex);
+				logger.warn("Could not count jobs for metrics; retrying every {}: {}", this.interval,
+						failure.getMessage());
+				logger.debug("Job counting failed", failure);
 			}
 			this.failing = true;
+		}
+		catch (Throwable ex) {
+			// the next failure tries again
 		}
 	}
 

@@ -346,7 +346,7 @@ class IncidentPageIntegrationTests {
 		browser.click("Filter");
 		assertThat(browser.awaitText("To check older ones")).doesNotContain("No failures need attention");
 
-		// The only recent letter was replaced, and the counts do not reach all old ones.
+		// The only recent letter was replaced, and the old ones still need attention.
 		this.jdbc.execute("""
 				delete from workhorse.job_event;
 				delete from workhorse.job_run;
@@ -357,7 +357,8 @@ class IncidentPageIntegrationTests {
 				insert into workhorse.job_outcome (job_id, state, attempt, finished_at, error)
 				select id, 'failed', 1, now(), '{"type": "Busy"}' from workhorse.job where type = 'mail'""");
 		browser.click("Overview");
-		assertThat(browser.awaitText("No issues were found")).contains("issues may be missing");
+		assertThat(browser.awaitText("One issue needs attention")).contains("10,000+ × sms failed",
+				"issues may be missing");
 	}
 
 	@Test

@@ -7,11 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.IntFunction;
 
 import dev.workhorse.Bounds;
-import dev.workhorse.internal.operations.query.DeadLetters;
-import dev.workhorse.internal.operations.query.JobHolds;
+import dev.workhorse.internal.operations.query.FailingChain;
 import dev.workhorse.internal.operations.query.OpenWorkflows;
 import dev.workhorse.internal.operations.query.VacuumBlockers;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -19,21 +17,17 @@ import dev.workhorse.operations.ErrorGroup;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
-import dev.workhorse.recurring.RecurringJob;
+import dev.workhorse.operations.VacuumBlocker;
 
 import org.springframework.dao.DataAccessException;
 
 /**
- * Decides what needs attention. It runs one statement, and then only the bounded queries
- * for which there are {@link Signs}. Ages are measured by the database's clock.
+ * Decides what needs attention: whether due work starts, whether started work ends, and
+ * whether each type and schedule still succeeds. It judges by stored facts and the
+ * database's clock, so it needs no worker. It runs one statement, and then only the
+ * bounded queries for which there are {@link Signs}.
  */
 public final class Issues {
-
-	/** Older failures stay dead letters, but no longer raise an issue. */
-	private static final Duration RECENT_FAILURE = Duration.ofDays(1);
-
-	/** An occasional retry is normal. */
-	private static final int MANY_RETRYING_JOBS = 10;
 
 	/** A superseded handler often needs a moment to return. */
 	private static final Duration LINGERING_GRACE = Duration.ofSeconds(10);
@@ -44,14 +38,11 @@ public final class Issues {
 
 	private final Jobs jobs;
 
-	private final IntFunction<List<RecurringJob>> troubledRecurringJobs;
-
 	private volatile boolean sessionsVisible;
 
-	public Issues(CallerTransaction transaction, Jobs jobs, IntFunction<List<RecurringJob>> troubledRecurringJobs) {
+	public Issues(CallerTransaction transaction, Jobs jobs) {
 		this.transaction = transaction;
 		this.jobs = jobs;
-		this.troubledRecurringJobs = troubledRecurringJobs;
 	}
 
 	public Excerpt<Issue> find() {
@@ -59,14 +50,12 @@ public final class Issues {
 		List<Issue> issues = new ArrayList<>();
 		List<Excerpt<Issue>> scans = scans(signs);
 		scans.forEach((scan) -> issues.addAll(scan.items()));
-		if (signs.recurring()) {
-			this.troubledRecurringJobs.apply(MAX_OF_A_KIND).forEach((job) -> issues.add(FoundIssue.recurring(job)));
-		}
+		issues.addAll(unsuccessful(signs));
 		if (signs.lingering()) {
 			issues.addAll(lingering(signs.now().minus(LINGERING_GRACE)));
 		}
 		if (signs.oldSnapshot()) {
-			this.jobs.vacuumBlocker().map(FoundIssue::vacuum).ifPresent(issues::add);
+			this.jobs.vacuumBlocker().map(Issues::vacuum).ifPresent(issues::add);
 		}
 		return ranked(issues, scans.stream().anyMatch(Excerpt::capped));
 	}
@@ -93,12 +82,19 @@ public final class Issues {
 		List<Excerpt<Issue>> scans = new ArrayList<>();
 		Excerpt<Issue> queues = new QueueIssues(this.transaction, this.jobs).find(signs);
 		scans.add(queues);
-		Instant recent = signs.now().minus(RECENT_FAILURE);
-		if (signs.lastFailedAt() != null && signs.lastFailedAt().isAfter(recent)) {
-			scans.add(failed(recent));
+		StoppedWork stopped = new StoppedWork(this.transaction);
+		if (signs.overdue()) {
+			scans.add(stopped.stalled(signs.now()));
+		}
+		if (signs.runningSince() != null && signs.runningSince().isBefore(signs.now().minus(StoppedWork.PATIENCE))) {
+			scans.add(stopped.hanging());
+		}
+		FailureIssues failures = new FailureIssues(this.transaction, this.jobs);
+		if (signs.failed()) {
+			scans.add(failures.failed());
 		}
 		if (signs.retrying()) {
-			scans.add(retrying());
+			scans.add(failures.retrying());
 		}
 		if (signs.workflows()) {
 			scans.add(stuckWorkflows(queues.items().stream().allMatch((issue) -> issue.kind().equals("late"))));
@@ -106,40 +102,60 @@ public final class Issues {
 		return scans;
 	}
 
-	private Excerpt<Issue> failed(Instant recent) {
-		Excerpt<ErrorGroup> groups = new DeadLetters(this.transaction).causes();
-		List<Issue> issues = groups.items()
-			.stream()
-			.filter((group) -> group.latestAt().isAfter(recent))
-			.map((group) -> FoundIssue.failed(group, groups.capped()))
-			.toList();
-		return new Excerpt<>(issues, groups.capped());
-	}
-
-	private Excerpt<Issue> retrying() {
-		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
-		List<Issue> issues = groups.items()
-			.stream()
-			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS
-					|| Math.max(group.highestAttempt(), group.highestPostponements()) >= JobHolds.MANY_ATTEMPTS)
-			.map((group) -> FoundIssue.retrying(group, groups.capped()))
-			.toList();
-		return new Excerpt<>(issues, groups.capped());
+	/**
+	 * Find the schedules in trouble, and the work that fails but is replaced before it
+	 * becomes a dead letter.
+	 */
+	private List<Issue> unsuccessful(Signs signs) {
+		List<Issue> issues = new ArrayList<>();
+		Map<String, ErrorGroup> failingSchedules = new HashMap<>();
+		List<FailingChain> chains = (signs.chains()) ? FailingChain.findAll(this.transaction) : List.of();
+		for (FailingChain chain : chains) {
+			if (chain.schedule() != null) {
+				failingSchedules.put(chain.schedule(), chain.error());
+			}
+			else {
+				issues.add(FailureIssues.failing(chain));
+			}
+		}
+		if (signs.recurring()) {
+			issues.addAll(ScheduleIssues.find(this.transaction, failingSchedules, MAX_OF_A_KIND));
+		}
+		return issues;
 	}
 
 	private Excerpt<Issue> stuckWorkflows(boolean allReadyServed) {
 		Excerpt<UUID> stuck = new OpenWorkflows(this.transaction, this.jobs::holds).stuck(allReadyServed);
-		List<Issue> issues = (stuck.items().isEmpty()) ? List.of()
-				: List.of(FoundIssue.stuckWorkflows(stuck.items().size(), stuck.capped()));
-		return new Excerpt<>(issues, stuck.capped());
+		int workflows = stuck.items().size();
+		if (workflows == 0) {
+			return new Excerpt<>(List.of(), stuck.capped());
+		}
+		String summary = FoundIssue.count(workflows, stuck.capped())
+				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
+		Issue issue = FoundIssue
+			.error("stuck-workflows", summary, "Repair, retry or cancel the job that each one waits for.")
+			.affecting(workflows, stuck.capped());
+		return new Excerpt<>(List.of(issue), stuck.capped());
 	}
 
 	private List<Issue> lingering(Instant before) {
 		return this.jobs.lingeringHandlers()
 			.stream()
 			.filter((handler) -> handler.since().isBefore(before))
-			.map(FoundIssue::lingering)
+			.<Issue>map((handler) -> FoundIssue
+				.warning("lingering-handler", "A handler for %s has not returned".formatted(handler.type()),
+						"Restart its node, or release the handler so that it no longer counts for limits.")
+				.at(handler.queue(), handler.type(), handler.since())
+				.from(handler))
 			.toList();
+	}
+
+	private static Issue vacuum(VacuumBlocker blocker) {
+		return FoundIssue
+			.warning("vacuum", "Vacuum is held back", "End the session, standby query or slot, or let it finish.")
+			.affecting(0, false)
+			.at(null, null, blocker.since())
+			.from(blocker);
 	}
 
 	private static Excerpt<Issue> ranked(List<Issue> issues, boolean incomplete) {

@@ -60,14 +60,44 @@ final class QueueIssues {
 		Map<String, Long> ready = (signs.ready() && !allWell) ? countReady() : Map.of();
 		boolean capped = ready.values().stream().mapToLong(Long::longValue).sum() >= Jobs.COUNT_LIMIT;
 		List<Issue> issues = new ArrayList<>();
-		pauses.forEach((pause) -> issues.add(FoundIssue.paused(pause, ready.getOrDefault(pause.queue(), 0L))));
-		unhandled.forEach((type) -> issues.add(FoundIssue.unhandled(type, capped)));
+		pauses.forEach((pause) -> issues.add(paused(pause, ready.getOrDefault(pause.queue(), 0L))));
+		issues.addAll(unhandled(unhandled, capped));
 		late.forEach((queue, since) -> {
 			long all = ready.getOrDefault(queue, 0L);
 			Handled some = handled.get(queue);
-			issues.add(FoundIssue.late(queue, (some != null) ? some.jobs() : all, all >= Jobs.COUNT_LIMIT, since));
+			issues.add(late(queue, (some != null) ? some.jobs() : all, all >= Jobs.COUNT_LIMIT, since));
 		});
 		return new Excerpt<>(issues, handled.values().stream().anyMatch(Handled::capped));
+	}
+
+	// A pause that no operator asked for is an outage in progress.
+	private static Issue paused(QueuePause pause, long ready) {
+		String summary = pause.queue() + " is paused";
+		FoundIssue issue = (pause.source().equals("operator"))
+				? FoundIssue.warning("paused", summary, "Resume the queue when its jobs may run again.") : FoundIssue
+					.error("paused", summary, "Repair what its jobs fail on. The queue then resumes by itself.");
+		return issue.affecting(ready, ready >= Jobs.COUNT_LIMIT).at(pause.queue(), null, pause.pausedAt()).from(pause);
+	}
+
+	private List<Issue> unhandled(List<UnhandledType> types, boolean capped) {
+		if (types.isEmpty()) {
+			return List.of();
+		}
+		MissingHandlers handlers = new MissingHandlers(this.jobs.workers());
+		return types.stream()
+			.<Issue>map(
+					(type) -> FoundIssue.error("unhandled", "No handler for " + type.type(), handlers.nextStep(type))
+						.affecting(type.jobs(), capped)
+						.at(type.queue(), type.type(), null)
+						.from(type))
+			.toList();
+	}
+
+	private static Issue late(String queue, long ready, boolean capped, Instant readySince) {
+		return FoundIssue.warning("late", queue + " is late",
+				"If its jobs run, add nodes or slots, or raise its limits. If none runs, check the workers' health.")
+			.affecting(ready, capped)
+			.at(queue, null, readySince);
 	}
 
 	/**

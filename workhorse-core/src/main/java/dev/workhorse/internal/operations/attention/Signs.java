@@ -13,17 +13,21 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Says which kinds of issue are worth a query.
  *
  * @param now the time of the database
- * @param lastFailedAt when the latest open dead letter failed
+ * @param failed whether there may be an open dead letter
  * @param retrying whether a live job has used an attempt, or may have been postponed
  * @param ready whether a job is ready
+ * @param overdue whether due work may have stalled
+ * @param runningSince when the oldest running job started
+ * @param chains whether failing jobs may have been superseded
  * @param pauses whether a queue may be paused
  * @param lingering whether a handler may linger
  * @param recurring whether there is a recurring job
  * @param oldSnapshot whether a snapshot is old enough to hold vacuum back
  * @param workflows whether jobs may wait for other jobs
  */
-record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, boolean ready, boolean pauses,
-		boolean lingering, boolean recurring, boolean oldSnapshot, boolean workflows) {
+record Signs(Instant now, boolean failed, boolean retrying, boolean ready, boolean overdue,
+		@Nullable Instant runningSince, boolean chains, boolean pauses, boolean lingering, boolean recurring,
+		boolean oldSnapshot, boolean workflows) {
 
 	private static final SqlStatement FIND_SIGNS = SqlStatement.load(Signs.class, "find-signs.sql");
 
@@ -32,11 +36,13 @@ record Signs(Instant now, @Nullable Instant lastFailedAt, boolean retrying, bool
 
 	static Signs find(CallerTransaction transaction, boolean sessionsVisible) {
 		return transaction
-			.query((sessionsVisible) ? FIND_SIGNS : FIND_SIGNS_WITHOUT_SESSIONS, new MapSqlParameterSource(),
-					(row, index) -> new Signs(SqlValues.instant(row, "at"),
-							SqlValues.instantOrNull(row, "last_failed_at"), row.getBoolean("retrying"),
-							row.getBoolean("ready"), row.getBoolean("pauses"), row.getBoolean("lingering"),
-							row.getBoolean("recurring"), row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
+			.query((sessionsVisible) ? FIND_SIGNS : FIND_SIGNS_WITHOUT_SESSIONS,
+					new MapSqlParameterSource("stalled_ms", StoppedWork.STALLED.toMillis()),
+					(row, index) -> new Signs(SqlValues.instant(row, "at"), row.getBoolean("failed"),
+							row.getBoolean("retrying"), row.getBoolean("ready"), row.getBoolean("overdue"),
+							SqlValues.instantOrNull(row, "running_since"), row.getBoolean("chains"),
+							row.getBoolean("pauses"), row.getBoolean("lingering"), row.getBoolean("recurring"),
+							row.getBoolean("old_snapshot"), row.getBoolean("workflows")))
 			.get(0);
 	}
 

@@ -40,6 +40,10 @@ final class ErrorGroups {
 		return group(row, null, List.of(), row.getLong("held_by_failure_handler"), 0);
 	}
 
+	static ErrorGroup superseded(ResultSet row) throws SQLException {
+		return group(row, null, List.of(), 0, 0);
+	}
+
 	private static ErrorGroup group(ResultSet row, @Nullable Instant nextAttemptAt, List<Long> curve, long held,
 			long postponements) throws SQLException {
 		return new Group(row.getString("type"), row.getString("error_name"), row.getString("error_type"),

@@ -4,10 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -43,6 +45,8 @@ public final class JobCounts {
 
 	private static final SqlStatement FIND_OLDEST_READY = SqlStatement.load(JobCounts.class, "find-oldest-ready.sql");
 
+	private static final SqlStatement FIND_OLDEST_DUE = SqlStatement.load(JobCounts.class, "find-oldest-due.sql");
+
 	private static final SqlStatement COUNT_LIVE_KEYS = SqlStatement.load(JobCounts.class, "count-live-keys.sql");
 
 	private static final SqlStatement COUNT_DEAD_LETTERS = SqlStatement.load(JobCounts.class, "count-dead-letters.sql");
@@ -61,8 +65,9 @@ public final class JobCounts {
 
 	/** The counts, by their names in the stored statistics. */
 	private static final Map<String, SqlStatement> COUNTS = Map.of("jobs", COUNT_LIVE_JOBS, "unhandled",
-			LIST_UNHANDLED_TYPES, "oldestReady", FIND_OLDEST_READY, "keys", COUNT_LIVE_KEYS, "deadLetters",
-			COUNT_DEAD_LETTERS, "nodes", COUNT_LIVE_NODES, "retrying", COUNT_RETRYING_JOBS);
+			LIST_UNHANDLED_TYPES, "oldestReady", FIND_OLDEST_READY, "oldestDue", FIND_OLDEST_DUE, "keys",
+			COUNT_LIVE_KEYS, "deadLetters", COUNT_DEAD_LETTERS, "nodes", COUNT_LIVE_NODES, "retrying",
+			COUNT_RETRYING_JOBS);
 
 	private static final JobStatistics NONE = new JobStatistics(Instant.EPOCH, List.of(), Map.of(), Map.of(), List.of(),
 			List.of(), 0);
@@ -102,8 +107,11 @@ public final class JobCounts {
 			.map((row) -> new QueueCount(text(row, "queue"), JobState.of(text(row, "state")), row.get("jobs").asLong()))
 			.toList();
 		Map<String, Instant> oldest = new TreeMap<>();
-		content.path("oldestReady")
-			.forEach((row) -> oldest.put(text(row, "queue"), Instant.parse(text(row, "ready_since"))));
+		for (String name : List.of("oldestReady", "oldestDue")) {
+			content.path(name)
+				.forEach((row) -> oldest.merge(text(row, "queue"), Instant.parse(text(row, "ready_since")),
+						BinaryOperator.minBy(Comparator.naturalOrder())));
+		}
 		Map<String, Long> keys = new TreeMap<>();
 		content.path("keys").forEach((row) -> keys.put(text(row, "key_mode"), row.get("keys").asLong()));
 		List<UnhandledType> unhandled = content.path("unhandled")

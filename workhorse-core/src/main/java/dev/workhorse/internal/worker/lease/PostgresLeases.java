@@ -72,7 +72,10 @@ public final class PostgresLeases {
 		ObjectNode maxAttempts = JsonNodeFactory.instance.objectNode();
 		ObjectNode cancelledRetentions = JsonNodeFactory.instance.objectNode();
 		ObjectNode failedRetentions = JsonNodeFactory.instance.objectNode();
+		ObjectNode timeouts = JsonNodeFactory.instance.objectNode();
 		node.handlers().forEach((type, handler) -> {
+			Duration timeout = handler.executionTimeout();
+			timeouts.put(type, (timeout != null) ? timeout.toMillis() : null);
 			Duration cancelled = handler.retention().cancelled();
 			Duration failed = handler.retention().failed();
 			failedRetentions.put(type, (failed != null) ? failed.toMillis() : null);
@@ -88,6 +91,7 @@ public final class PostgresLeases {
 			.addValue("max_attempts", maxAttempts.toString())
 			.addValue("cancelled_retention_ms", cancelledRetentions.toString())
 			.addValue("failed_retention_ms", failedRetentions.toString())
+			.addValue("timeouts_ms", timeouts.toString())
 			.addValue("batch_linger", batchLinger(node).toString())
 			.addValue("version", Release.VERSION)
 			.addValue("slots", node.slots())

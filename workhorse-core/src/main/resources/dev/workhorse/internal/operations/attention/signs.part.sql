@@ -1,13 +1,13 @@
 -- The signs of issues that the job store's own tables show, as a select list.
 workhorse.clock() as at,
 (
-  select finished_at
+  select true
   from workhorse.job_outcome
   where
     \ir ../query/pending-letter.part.sql
   order by finished_at desc
   limit 1
-) as last_failed_at,
+) as failed,
 (
   select true
   from workhorse.job_run
@@ -17,6 +17,18 @@ workhorse.clock() as at,
   limit 1
 ) as retrying,
 (select true from workhorse.job_run where state = 'ready' order by queue limit 1) as ready,
+least(
+  (select min(run_at) from workhorse.job_run where state in ('scheduled', 'waiting') and after_id is null),
+  (select min(lease_until) from workhorse.job_run where state = 'running'),
+  (select min(emitted_at) from workhorse.event where dispatched_at is null),
+  (select min(noted_at) from workhorse.follow_up),
+  (select min(noted_at) from workhorse.link_notice),
+  (select min(check_at) from workhorse.job_waiter where check_at is not null)
+) < workhorse.clock() - cast(:stalled_ms as bigint) * interval '1 millisecond' as overdue,
+(select min(started_at) from workhorse.job_run where state = 'running') as running_since,
+(select max(finished_at) from workhorse.job_outcome where state = 'superseded' and keep_until is null)
+  > workhorse.clock() - interval '1 hour'
+  or exists (select from workhorse.recurring_job where unsuccessful_since is not null) as chains,
 (select true from workhorse.queue_control limit 1) as pauses,
 (select true from workhorse.lingering_handler limit 1) as lingering,
 (select true from workhorse.recurring_job limit 1) as recurring,

@@ -70,11 +70,11 @@ class IssuesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void failureNeedsAttentionForADay() {
-		enqueueAndRun("call");
-		database.clock().advance(Duration.ofHours(23));
+	void failureNeedsAttentionUntilItIsDismissed() {
+		UUID job = enqueueAndRun("call");
+		database.clock().advance(Duration.ofDays(3));
 		assertThat(summaries()).containsExactly("1 × call failed");
-		database.clock().advance(Duration.ofHours(2));
+		this.jobs.dismiss(job, ADA);
 		assertThat(summaries()).isEmpty();
 	}
 

@@ -4,7 +4,7 @@ import { html } from './preact.js';
 import { count, many, number, since } from './format.js';
 import { ErrorText } from './error.js';
 import { link } from './route.js';
-import { Time } from './parts.js';
+import { JobLink, Time } from './parts.js';
 import { lingering } from './lingering.js';
 import { failedWithPrerequisite } from './bulk.js';
 import { PauseCause, PauseDetails, PausedJobs, Resume } from './queue.js';
@@ -13,8 +13,8 @@ import { retrying } from './retrying.js';
 import { vacuumHeldBack } from './vacuum.js';
 
 /**
- * @typedef {{ kind: string, severity: string, summary: string, jobs: number, capped: boolean, since?: string,
- *   queue?: string, type?: string, details?: any }} Issue
+ * @typedef {{ kind: string, severity: string, summary: string, nextStep: string, jobs: number, capped: boolean,
+ *   since?: string, queue?: string, type?: string, details?: any }} Issue
  * @typedef {{ after?: unknown, details?: unknown, quote?: unknown, figure?: unknown, buttons?: unknown }} Parts What follows the summary.
  */
 
@@ -38,6 +38,15 @@ function failed({ details: group }) {
   };
 }
 
+/**
+ * Work whose failing job is always replaced by a newer one.
+ * @param {Issue} issue
+ */
+const replaced = ({ since: at, details: error, nextStep }) => ({
+  after: html`${at && html` since <${Time} at=${at} />`}${error?.errorType && html` – <${ErrorText} ...${error} />`}`,
+  details: html`${nextStep}${error && html` <${JobLink} id=${error.latestJob}>Latest failure<//>`}`,
+});
+
 /** @type {Record<string, (issue: Issue, queue?: import('./queue.js').Queue & { overridden: boolean }) => Parts>} */
 const PARTS = {
   failed,
@@ -47,11 +56,22 @@ const PARTS = {
     return { ...parts, buttons: [look(link('job', details.jobId)), parts.buttons] };
   },
   vacuum: ({ details }) => vacuumHeldBack(details),
-  unhandled: ({ queue, type, jobs, capped }) => ({
+  unhandled: ({ queue, type, jobs, capped, nextStep }) => ({
     after: ` – ${capped ? `${number(jobs)}+ jobs` : many(jobs, 'job')} in the queue ${queue}`,
-    details: 'No running node handles this type in this queue.',
+    details: nextStep,
     buttons: look(link('jobs', null, { queue, type, state: 'ready' })),
   }),
+  stalled: ({ queue, type, since: at, nextStep }) => ({
+    after: at && html` since <${Time} at=${at} />`,
+    details: nextStep,
+    buttons: look(link('jobs', null, { queue, type })),
+  }),
+  hanging: ({ queue, type, since: at, nextStep }) => ({
+    after: html` since <${Time} at=${at} />`,
+    details: nextStep,
+    buttons: look(link('jobs', null, { queue, type, state: 'running' })),
+  }),
+  failing: (issue) => ({ ...replaced(issue), buttons: look(link('jobs', null, { type: issue.type })) }),
   paused: (issue, queue) => ({
     after: html` since <${Time} at=${issue.since} /> – ${affected(issue)} ready`,
     details: html`<${PauseDetails} ...${issue.details} />`,
@@ -63,14 +83,11 @@ const PARTS = {
     details: queue && [
       queue.nodes.length ? `Served by ${many(queue.nodes.length, 'node')}.` : 'No node serves this queue.',
       queue.overridden && html` <a href=${link('queue', issue.queue)}>Its limits are overridden</a>.`,
+      ` ${issue.nextStep}`,
     ],
     buttons: look(link('jobs', null, { queue: issue.queue, state: 'ready' })),
   }),
-  recurring: (issue) => ({
-    after: html` since <${Time} at=${issue.since} />`,
-    details: `A recurring job of type ${issue.type} in the queue ${issue.queue}.`,
-    buttons: look(link('recurring')),
-  }),
+  recurring: (issue) => ({ ...replaced(issue), buttons: look(link('recurring')) }),
   'stuck-workflows': () => ({
     details: 'A stuck workflow waits for a job that has failed, keeps failing or cannot start.',
     buttons: look(link('workflows')),
@@ -86,7 +103,7 @@ export const level = ({ severity }) => (severity === 'error' ? 'bad' : 'warn');
  * @param {any[]} queues
  */
 export const concern = (issue, queues) => ({
-  key: [issue.kind, issue.queue, issue.type, issue.details?.errorName ?? issue.details?.jobId ?? (issue.kind === 'recurring' && issue.summary)].join('/'),
+  key: [issue.kind, issue.queue, issue.type, issue.kind === 'recurring' ? issue.summary : issue.details?.errorName ?? issue.details?.jobId].join('/'),
   level: level(issue),
   summary: issue.summary,
   ...PARTS[issue.kind]?.(issue, queues.find(({ queue }) => queue === issue.queue)),

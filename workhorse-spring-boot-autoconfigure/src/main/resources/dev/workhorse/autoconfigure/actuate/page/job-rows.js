@@ -11,7 +11,7 @@ import { timeOf } from './search.js';
 /**
  * @typedef {{ id: string, type: string, queue: string, state: string, attempt: number, tags: string[], createdAt: string,
  *   runAt?: string, startedAt?: string, finishedAt?: string, name?: string, originId?: string, matchedBy?: string, errorType?: string,
- *   keyPreview?: string, recurringJob?: string, foldedRuns?: number, foldedSince?: string,
+ *   supersededAfter?: string, keyPreview?: string, recurringJob?: string, foldedRuns?: number, foldedSince?: string,
  *   dismissed: boolean, preview: Record<string, string>, holds: import('./holds.js').Hold[] }} Hit
  */
 /** @typedef {{ filter: import('./search.js').Criteria, complete: boolean }} Page `complete` if it has all jobs of the filter. */
@@ -44,6 +44,9 @@ function Reason({ state, runAt, holds }) {
 const Name = ({ name, type }) => name && name !== type && html` <span class="job-name">· ${name}</span>`;
 
 /** @param {Hit} job */
+const errorOf = ({ errorType = '', supersededAfter }) => (supersededAfter ? `${simpleName(supersededAfter)}, then superseded` : simpleName(errorType));
+
+/** @param {Hit} job */
 function Summary(job) {
   const title = html`<${JobLink} id=${job.id}>${job.type}<//>`;
   const id = html` <code class="job-id">${job.id.slice(-12)}</code>`;
@@ -53,7 +56,7 @@ function Summary(job) {
   return html`
     ${title}<${Name} ...${job} /><${Tags} tags=${job.tags} />${id}
     <p class="job-facts">
-      ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}${job.dismissed && ' (dismissed)'}</span>`}
+      ${job.errorType && html`<span class="job-error">${errorOf(job)}${job.dismissed && ' (dismissed)'}</span>`}
       ${job.keyPreview && html`<span>key <b>${job.keyPreview}</b></span>`}
       <${Preview} ...${job} />
       <${Match} ...${job} />
@@ -80,7 +83,7 @@ const Fold = ({ job, page }) => html`
   <a href=${runsOf(job, page)}>${many(job.foldedRuns, 'run')} of ${job.recurringJob}</a>
   ${job.type !== job.recurringJob && html` <span class="job-name">· ${job.type}</span>`}<${Tags} tags=${job.tags} />
   <p class="job-facts">
-    ${job.errorType && html`<span class="job-error">${simpleName(job.errorType)}</span>`}
+    ${job.errorType && html`<span class="job-error">${errorOf(job)}</span>`}
     <${Preview} ...${job} />
     <${Match} ...${job} />
     <span>since <${Time} at=${job.foldedSince} /></span>

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind what is wrong
  * @param severity {@code error} or {@code warning}
  * @param summary the words for people
+ * @param nextStep what they can do
  * @param jobs how many jobs it affects
  * @param capped whether counting stopped early
  * @param since when it began
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param details the error group, pause, handler or vacuum blocker, as its own route
  * shows it
  */
-record IssueDescriptor(String kind, String severity, String summary, long jobs, boolean capped, @Nullable Instant since,
-		@Nullable String queue, @Nullable String type, @Nullable Object details) {
+record IssueDescriptor(String kind, String severity, String summary, String nextStep, long jobs, boolean capped,
+		@Nullable Instant since, @Nullable String queue, @Nullable String type, @Nullable Object details) {
 
 	static IssueDescriptor of(Issue issue, Values values) {
 		Object details = issue.details(ErrorGroup.class)
@@ -36,8 +37,8 @@ record IssueDescriptor(String kind, String severity, String summary, long jobs, 
 			.or(() -> issue.details(LingeringHandler.class).map(LingeringHandlerDescriptor::of))
 			.or(() -> issue.details(VacuumBlocker.class).map(VacuumBlockerDescriptor::of))
 			.orElse(null);
-		return new IssueDescriptor(issue.kind(), (issue.isError()) ? "error" : "warning", issue.summary(), issue.jobs(),
-				issue.isCapped(), issue.since(), issue.queue(), issue.type(), details);
+		return new IssueDescriptor(issue.kind(), (issue.isError()) ? "error" : "warning", issue.summary(),
+				issue.nextStep(), issue.jobs(), issue.isCapped(), issue.since(), issue.queue(), issue.type(), details);
 	}
 
 }

@@ -1,0 +1,117 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import dev.workhorse.PrintableText;
+import dev.workhorse.internal.loop.Loop;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.recurring.RecurringJob;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Logs each issue when it begins and when it ends. It believes a change only when it sees
+ * it twice in a row, so a deployment or a short backlog logs nothing.
+ */
+public final class IssueLog extends Loop {
+
+	/** How often it looks while nothing changes. */
+	public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+	private static final Duration SECOND_LOOK = Duration.ofSeconds(30);
+
+	private static final int MAX_LINES = 10;
+
+	private static final Logger log = LoggerFactory.getLogger("dev.workhorse.issues");
+
+	private final Supplier<Excerpt<Issue>> issues;
+
+	private final String store;
+
+	/** The summary of each issue that has begun and not ended. */
+	private final Map<Subject, String> open = new HashMap<>();
+
+	private Set<Subject> seenLast = Set.of();
+
+	/**
+	 * Create a log.
+	 * @param store the name of the job store, or {@code null} if there is only one
+	 */
+	public IssueLog(Supplier<Excerpt<Issue>> issues, @Nullable String store) {
+		super("issue-log");
+		this.issues = issues;
+		this.store = (store != null) ? " in job store '%s'".formatted(store) : "";
+	}
+
+	@Override
+	public void start() {
+		start(INTERVAL);
+	}
+
+	@Override
+	protected Duration round() {
+		Map<Subject, Issue> seen = new LinkedHashMap<>();
+		this.issues.get().items().forEach((issue) -> seen.putIfAbsent(Subject.of(issue), issue));
+		List<Issue> begun = seen.entrySet()
+			.stream()
+			.filter((each) -> this.seenLast.contains(each.getKey()) && !this.open.containsKey(each.getKey()))
+			.map(Map.Entry::getValue)
+			.toList();
+		List<Subject> ended = this.open.keySet()
+			.stream()
+			.filter((subject) -> !seen.containsKey(subject) && !this.seenLast.contains(subject))
+			.toList();
+		begun.stream().limit(MAX_LINES).forEach(this::logBegin);
+		logRest(Level.WARN, begun.size(), "begun");
+		ended.stream()
+			.limit(MAX_LINES)
+			.forEach((subject) -> log.info("Issue has ended{}: {}", this.store, this.open.get(subject)));
+		logRest(Level.INFO, ended.size(), "ended");
+		begun.forEach((issue) -> this.open.put(Subject.of(issue), PrintableText.of(issue.summary())));
+		ended.forEach(this.open::remove);
+		this.seenLast = Set.copyOf(seen.keySet());
+		return (this.open.keySet().equals(this.seenLast)) ? INTERVAL : SECOND_LOOK;
+	}
+
+	private void logBegin(Issue issue) {
+		boolean intended = issue.kind().equals("paused") && !issue.isError();
+		String error = issue.details(ErrorGroup.class).map(ErrorGroup::errorType).map(" (%s)"::formatted).orElse("");
+		log.atLevel((intended) ? Level.INFO : Level.WARN)
+			.log("Issue{}: {}", this.store, PrintableText.of(issue.summary() + error + ". " + issue.nextStep()));
+	}
+
+	private void logRest(Level level, int issues, String change) {
+		if (issues > MAX_LINES) {
+			log.atLevel(level).log("{} more issues have {}{}", issues - MAX_LINES, change, this.store);
+		}
+	}
+
+	/**
+	 * What stays the same while an issue lasts.
+	 *
+	 * @param parts the kind, and the names of what it is about
+	 */
+	private record Subject(List<@Nullable String> parts) {
+
+		static Subject of(Issue issue) {
+			String name = issue.details(RecurringJob.class)
+				.map(RecurringJob::name)
+				.or(() -> issue.details(ErrorGroup.class).map(ErrorGroup::errorName))
+				.orElse(null);
+			return new Subject(Arrays.asList(issue.kind(), issue.queue(), issue.type(), name));
+		}
+
+	}
+
+}

@@ -1,0 +1,67 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.workhorse.operations.UnhandledType;
+import dev.workhorse.operations.WorkerNode;
+
+/**
+ * Says what to do about due jobs that no live node would take. A name may be misspelled,
+ * so it suggests the closest one that a node knows.
+ */
+final class MissingHandlers {
+
+	static final String START_A_WORKER = "No worker is running. Start a node with workhorse.worker.enabled=true.";
+
+	private final List<WorkerNode> live;
+
+	MissingHandlers(List<WorkerNode> nodes) {
+		this.live = nodes.stream().filter(WorkerNode::alive).toList();
+	}
+
+	String nextStep(UnhandledType unhandled) {
+		if (this.live.isEmpty()) {
+			return START_A_WORKER;
+		}
+		String type = unhandled.type();
+		List<WorkerNode> handling = this.live.stream().filter((node) -> node.types().contains(type)).toList();
+		if (handling.isEmpty()) {
+			return "No running node handles this type. " + hint(type, this.live.stream().map(WorkerNode::types),
+					"Deploy a handler for it, or cancel the jobs.");
+		}
+		return "No node that handles this type works on the queue '%s'. %s".formatted(unhandled.queue(), hint(
+				unhandled.queue(), handling.stream().map(WorkerNode::queues), "Add it to workhorse.worker.queues."));
+	}
+
+	private static String hint(String name, Stream<List<String>> known, String otherwise) {
+		return known.flatMap(List::stream)
+			.min(Comparator.comparingInt((other) -> distance(name, other)))
+			.filter((nearest) -> distance(name, nearest) <= (name.length() + 3) / 4)
+			.map("Did you mean '%s'?"::formatted)
+			.orElse(otherwise);
+	}
+
+	/**
+	 * How many characters have to be inserted, removed or replaced to make one name the
+	 * other.
+	 */
+	private static int distance(String from, String to) {
+		int[] row = new int[to.length() + 1];
+		for (int j = 0; j <= to.length(); j++) {
+			row[j] = j;
+		}
+		for (int i = 1; i <= from.length(); i++) {
+			int diagonal = row[0];
+			row[0] = i;
+			for (int j = 1; j <= to.length(); j++) {
+				int replaced = diagonal + ((from.charAt(i - 1) != to.charAt(j - 1)) ? 1 : 0);
+				diagonal = row[j];
+				row[j] = Math.min(replaced, 1 + Math.min(diagonal, row[j - 1]));
+			}
+		}
+		return row[to.length()];
+	}
+
+}

@@ -1,0 +1,87 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
+
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Finds due work that does not become ready, and started work that does not end.
+ */
+final class StoppedWork {
+
+	/** Any worker makes due work ready within seconds. */
+	static final Duration STALLED = Duration.ofMinutes(1);
+
+	/** No shorter silence counts as a hang. */
+	static final Duration PATIENCE = Duration.ofMinutes(5);
+
+	/** How long a job may be silent while no run of its type has succeeded. */
+	private static final Duration FIRST_RUN = Duration.ofHours(1);
+
+	private static final int MAX_SCANNED = 10_000;
+
+	private static final SqlStatement FIND_STALLED = SqlStatement.load(StoppedWork.class, "find-stalled.sql");
+
+	private static final SqlStatement FIND_HANGING = SqlStatement.load(StoppedWork.class, "find-hanging.sql");
+
+	private final CallerTransaction transaction;
+
+	StoppedWork(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	Excerpt<Issue> stalled(Instant now) {
+		return find(FIND_STALLED, new MapSqlParameterSource("before", SqlValues.utc(now.minus(STALLED))),
+				(row, index) -> about(row, FoundIssue.error("stalled",
+						summary(row, "is due", "are due") + " and not picked up",
+						(row.getBoolean("has_nodes"))
+								? "Check the health of the workers for failing loops, and the database for long locks."
+								: MissingHandlers.START_A_WORKER)));
+	}
+
+	Excerpt<Issue> hanging() {
+		MapSqlParameterSource values = new MapSqlParameterSource("patience_ms", PATIENCE.toMillis())
+			.addValue("first_run_ms", FIRST_RUN.toMillis());
+		return find(FIND_HANGING, values, (row, index) -> about(row,
+				FoundIssue.warning("hanging", summary(row, "seems to hang", "seem to hang"), stepAfterHang(row))));
+	}
+
+	private static String stepAfterHang(ResultSet row) throws SQLException {
+		if (row.getBoolean("has_timeout")) {
+			return "The timeout has passed, but no result was recorded. Check the node's health, and restart it.";
+		}
+		String evidence = (row.getObject("longest_ms") != null)
+				? "There was no progress for over twice the longest run of this type."
+				: "There was no progress for an hour, and no run of this type has succeeded yet.";
+		return evidence + " If the handler is stuck, cancel the job or restart its node, and set executionTimeout."
+				+ " If it is working, let it call JobContext.progress.";
+	}
+
+	private Excerpt<Issue> find(SqlStatement statement, MapSqlParameterSource values, RowMapper<Issue> mapper) {
+		List<Issue> issues = this.transaction.queryMany(statement, values.addValue("max_scanned", MAX_SCANNED), mapper);
+		return new Excerpt<>(issues, issues.stream().anyMatch(Issue::isCapped));
+	}
+
+	private static String summary(ResultSet row, String one, String several) throws SQLException {
+		long jobs = row.getLong("jobs");
+		return "%s × %s %s".formatted(FoundIssue.count(jobs, row.getBoolean("capped")), row.getString("type"),
+				(jobs == 1) ? one : several);
+	}
+
+	private static Issue about(ResultSet row, FoundIssue issue) throws SQLException {
+		return issue.affecting(row.getLong("jobs"), row.getBoolean("capped"))
+			.at(row.getString("queue"), row.getString("type"), SqlValues.instantOrNull(row, "since"));
+	}
+
+}

@@ -1,0 +1,32 @@
+package dev.workhorse.internal.operations.query;
+
+import java.util.List;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.ErrorGroup;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Work that fails again and again, while a newer job keeps superseding the failing one.
+ * No single job then has many attempts or becomes a dead letter.
+ *
+ * @param schedule the recurring job, or {@code null} for the keys of one type
+ * @param queue the queue of the live jobs
+ * @param error the latest error
+ */
+public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error) {
+
+	private static final SqlStatement FIND_FAILING_CHAINS = SqlStatement.load(FailingChain.class,
+			"find-failing-chains.sql");
+
+	public static List<FailingChain> findAll(CallerTransaction transaction) {
+		return transaction.queryMany(FIND_FAILING_CHAINS,
+				new MapSqlParameterSource("min_setbacks", JobHolds.MANY_ATTEMPTS),
+				(row, index) -> new FailingChain(row.getString("schedule"), row.getString("queue"),
+						ErrorGroups.superseded(row)));
+	}
+
+}

@@ -1,0 +1,17 @@
+-- Counts the work that was due before :before and is still not ready, by queue and type, and says whether any node is
+-- live.
+-- Locks: none.
+-- Indexes: job_run_scheduled_idx, job_run_running_idx, job_run_pk, event_pending_idx, subscription_pk,
+-- follow_up_noted_idx, link_notice_noted_idx, job_waiter_check_idx, job_waiter_watched_idx.
+with overdue as materialized (
+  select cast(:before as timestamptz) as at
+)
+select
+  queue, type, count(*) as jobs, min(due_at) as since, sum(count(*)) over () >= :max_scanned as capped,
+  exists (select from workhorse.worker where alive_until > workhorse.clock()) as has_nodes
+from (
+  \ir ../query/due-work.part.sql
+) as due
+group by queue, type
+order by jobs desc, queue, type
+limit 1000

@@ -1,0 +1,46 @@
+-- Work that was due before overdue.at and that no node has made ready, as a query of (queue, type, due_at). It reads up
+-- to :max_scanned rows of each kind.
+-- Expects overdue (at), with one row.
+(
+  select queue, type, run_at as due_at
+  from workhorse.job_run
+  where state in ('scheduled', 'waiting') and after_id is null and run_at < (select overdue.at from overdue)
+  order by run_at
+  limit :max_scanned
+)
+union all
+-- A live node cannot renew the lease of a run that its handler has locked.
+(
+  select queue, type, lease_until
+  from workhorse.job_run
+  where state = 'running'
+    and lease_until < (select overdue.at from overdue)
+    and (select true from workhorse.worker where id = job_run.worker and alive_until > workhorse.clock()) is null
+  limit :max_scanned
+)
+union all
+select subscription.queue, subscription.type, pending.emitted_at
+from (
+  \ir pending-events.part.sql
+) as pending
+cross join lateral (
+  select queue, type
+  from workhorse.subscription
+  where subscription.event = pending.name
+    and subscription.type > coalesce(pending.dispatched_to, '')
+    and subscription.ended_at is null
+    and workhorse.matches(pending.payload, subscription.filter)
+  offset 0
+) as subscription
+union all
+select run.queue, run.type, waiter.due_at
+from (
+  select job_id, min(due_at) as due_at
+  from (
+    \ir due-waiters.part.sql
+  ) as noted
+  group by job_id
+) as waiter
+cross join lateral (
+  select queue, type from workhorse.job_run where job_id = waiter.job_id and state = 'waiting' limit 1
+) as run

@@ -1,0 +1,64 @@
+-- Finds live jobs that, together with those they superseded, failed or were postponed at least :min_setbacks times.
+-- Returns the latest error for each schedule, and for each queue and type of the others. It starts from schedules
+-- without a success, and from the latest 50 superseded jobs of the last hour, and goes back up to ten jobs.
+-- Locks: none.
+-- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk; it scans
+-- recurring_job.
+with recursive candidate as (
+  (
+    select last_job_id as job_id, name as schedule
+    from workhorse.recurring_job
+    where unsuccessful_since is not null
+    limit 1000
+  )
+  union all
+  select (select newer_id from workhorse.job where job.id = latest.job_id), null
+  from (
+    select job_id
+    from workhorse.job_outcome
+    where state = 'superseded' and keep_until is null and finished_at > (select workhorse.clock()) - interval '1 hour'
+    order by finished_at desc
+    limit 50
+  ) as latest
+),
+chain as (
+  select
+    last.job_id as last_id, last.schedule, run.queue, run.type, last.job_id, 0 as depth, 0 as attempts,
+    cast(null as timestamptz) as finished_at
+  from (select job_id, max(schedule) as schedule from candidate group by job_id) as last
+  cross join lateral (select queue, type from workhorse.job_run where job_id = last.job_id limit 1) as run
+  union all
+  select
+    chain.last_id, chain.schedule, chain.queue, chain.type, earlier.id, chain.depth + 1,
+    -- An occurrence is never superseded while it runs, so each of its attempts failed or lost its node.
+    case when chain.schedule is not null then outcome.attempt else 0 end, outcome.finished_at
+  from chain
+  cross join lateral (select id from workhorse.job where newer_id = chain.job_id order by id desc limit 1) as earlier
+  cross join lateral (select * from workhorse.job_outcome where job_id = earlier.id limit 1) as outcome
+  where chain.depth < 10 and outcome.state = 'superseded'
+),
+failed as (
+  select
+    chain.*, coalesce(setback.at, chain.finished_at) as at, setback.error,
+    greatest(chain.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks
+  from chain
+  left join lateral workhorse.last_setback(chain.job_id) as setback on true
+),
+latest as (
+  select distinct on (last_id)
+    last_id, schedule, queue, type, job_id, at, error, sum(setbacks) over whole as setbacks,
+    min(at) over whole as first_at, max(depth) over whole as depth
+  from failed
+  where setbacks > 0
+  window whole as (partition by last_id)
+  order by last_id, error is null, failed.depth
+)
+select distinct on (schedule, queue, type)
+  schedule, queue, type, error ->> 'type' as error_type, workhorse.error_cause(error) as cause,
+  workhorse.error_name(error ->> 'type', workhorse.error_cause(error)) as error_name,
+  error ->> 'message' as error_message, job_id as latest_id, at as latest_at, setbacks as highest_attempt,
+  count(*) over alike as jobs, min(first_at) over alike as first_at
+from latest
+where setbacks >= :min_setbacks and depth > 0
+window alike as (partition by schedule, queue, type)
+order by schedule, queue, type, at desc

@@ -1,0 +1,54 @@
+-- Lists the recurring jobs that are meant to run, and are late, unsuccessful or among :failing. Only the caller can
+-- compute planned times, so it adds candidates: the 50 that are furthest ahead, and those that miss their runs while no
+-- live node handles them.
+-- Locks: none.
+-- Indexes: recurring_job_next_idx, job_run_pk, job_outcome_pk; it scans recurring_job.
+with furthest as materialized (
+  select name
+  from workhorse.recurring_job
+  where next_at > (select workhorse.clock()) + interval '1 minute'
+  order by next_at desc
+  limit 50
+),
+served as materialized (
+  select queue, type
+  from workhorse.worker, unnest(worker.queues) as queue, unnest(worker.types) as type
+  where worker.alive_until > (select workhorse.clock())
+)
+select
+  moment.at, status.next_at, schedule.next_at as stored_next_at, judged.troubled, schedule.unattended,
+  \ir schedule-columns.part.sql
+from (
+  select
+    recurring_job.*, name = any (cast(:failing as text[])) as failing,
+    name in (select furthest.name from furthest) as far_ahead,
+    -- Without any node, it is late instead.
+    not catch_up
+      and exists (select from workhorse.worker where alive_until > workhorse.clock())
+      and (queue, type) not in (select * from served) as unattended
+  from workhorse.recurring_job
+  where paused is null and next_at is not null
+  offset 0
+) as schedule
+cross join (select workhorse.clock() as at offset 0) as moment
+left join lateral (
+  select * from workhorse.job_outcome where job_id = schedule.last_job_id limit 1
+) as job_outcome on true
+cross join lateral (
+  \ir schedule-status.part.sql
+) as status
+cross join lateral (
+  select
+    schedule.failing or
+      \ir late-or-unsuccessful.part.sql
+    as troubled
+) as judged
+where (
+    schedule.failing or schedule.far_ahead or schedule.unattended or
+      \ir may-be-troubled.part.sql
+  )
+  and (judged.troubled or schedule.far_ahead or schedule.unattended)
+  and
+    \ir still-declared.part.sql
+order by schedule.name
+limit :max_rows + 50

@@ -1,0 +1,119 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.runtime.Loops;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class IssueLogIntegrationTests extends AbstractFleetTests {
+
+	private static final Audit ADA = new Audit("ada", "maintenance");
+
+	private final Logs logs = new Logs();
+
+	private final IssueLog log = new IssueLog(this.web.jobs()::issues, null);
+
+	@AfterEach
+	void closeLogs() {
+		this.logs.close();
+	}
+
+	@Test
+	void issueIsLoggedOnceWhenItBeginsAndOnceWhenItEnds() {
+		this.fleet.start(List.of(broken("mail").maxAttempts(1)));
+		this.web.queue().enqueue("mail", "x");
+		this.fleet.work();
+
+		assertThat(this.log.runOnce()).isLessThan(IssueLog.INTERVAL);
+		assertThat(lines()).isEmpty();
+		assertThat(this.log.runOnce()).isEqualTo(IssueLog.INTERVAL);
+		this.web.queue().enqueue("mail", "x");
+		this.fleet.work();
+		look(2);
+		this.web.jobs().dismissAll(DeadLetterFilter.all(), ADA, false);
+		look(4);
+
+		assertThat(lines()).containsExactly(
+				"WARN Issue: 1 × mail failed (java.lang.IllegalStateException). "
+						+ "Repair the cause, then retry or dismiss the dead letters.",
+				"INFO Issue has ended: 1 × mail failed");
+	}
+
+	@Test
+	void changeThatIsSeenOnceIsNotLogged() {
+		for (int looks : new int[] { 1, 1, 2, 2 }) {
+			this.web.jobs().pause("mail", ADA);
+			look(looks);
+			this.web.jobs().resume("mail");
+			look(1);
+		}
+
+		assertThat(lines())
+			.containsExactly("INFO Issue: mail is paused. Resume the queue when its jobs may run again.");
+	}
+
+	@Test
+	void manyIssuesTakeElevenLines() {
+		IntStream.range(0, 50).forEach((type) -> this.web.queue().enqueue("type-" + type, "x"));
+
+		look(4);
+
+		assertThat(this.logs.warnings()).hasSize(11).endsWith("40 more issues have begun");
+	}
+
+	@Test
+	void misspelledNamesGetTheNearestOne() {
+		this.fleet.start(this.database.builder().handler(working("invoice.capture")).workOn("email", 1));
+		this.web.queue().enqueue("invoice.captrue", "x");
+		this.web.queue().enqueue("invoice.capture", "x", EnqueueOptions.defaults().queue("emial"));
+		this.web.queue().enqueue("report\n", "x");
+
+		look(2);
+
+		assertThat(lines()).containsExactly(
+				"WARN Issue: No handler for invoice.captrue. No running node handles this type. "
+						+ "Did you mean 'invoice.capture'?",
+				"WARN Issue: No handler for invoice.capture. No node that handles this type works on the queue "
+						+ "'emial'. Did you mean 'email'?",
+				"WARN Issue: No handler for report\\n. No running node handles this type. "
+						+ "Deploy a handler for it, or cancel the jobs.");
+	}
+
+	@Test
+	void nodeWithoutAWorkerLogsToo() {
+		Workhorse node = this.database.builder().workerEnabled(false).build();
+		node.start();
+		try {
+			node.queue().enqueue("mail", "x");
+
+			Loops.of(node).advanceAndRun(IssueLog.INTERVAL);
+			Loops.of(node).advanceAndRun(Duration.ofSeconds(30));
+
+			Polling.await("the log").until(() -> !lines().isEmpty());
+			assertThat(lines()).containsExactly("WARN Issue: No handler for mail. " + MissingHandlers.START_A_WORKER);
+		}
+		finally {
+			node.stop(Duration.ZERO);
+		}
+	}
+
+	private void look(int times) {
+		IntStream.range(0, times).forEach((time) -> this.log.runOnce());
+	}
+
+	private List<String> lines() {
+		return this.logs.containing("Issue");
+	}
+
+}

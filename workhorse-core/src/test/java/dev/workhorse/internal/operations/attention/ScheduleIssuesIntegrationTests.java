@@ -1,0 +1,154 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.ErrorGroup;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.SearchHit;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+class ScheduleIssuesIntegrationTests extends AbstractFleetTests {
+
+	private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final Recurrence OFTEN = Recurrence.every(TEN_SECONDS);
+
+	@Test
+	void thirdFailureInARowIsAnIssueWithItsErrorUntilARunSucceeds() {
+		this.fleet.start(List.of(broken("sync").recurring(OFTEN)));
+		this.fleet.pass(Duration.ofSeconds(20));
+		assertThat(summaries()).isEmpty();
+
+		this.fleet.pass(TEN_SECONDS);
+
+		assertThat(summaries()).containsExactly("sync has not succeeded");
+		Issue issue = this.fleet.issues().get(0);
+		assertThat(issue.details(RecurringJob.class).map(RecurringJob::name)).contains("sync");
+		assertThat(issue.details(ErrorGroup.class).map(ErrorGroup::errorMessage)).contains("The provider is down");
+		assertThat(this.web.jobs().search(JobSearch.of(JobFilter.all().in(JobState.FAILED)), null, 10).hits())
+			.extracting(SearchHit::errorType, SearchHit::supersededAfter)
+			.containsOnly(tuple("superseded", IllegalStateException.class.getName()));
+
+		this.fleet.stopAll();
+		this.fleet.start(List.of(working("sync").recurring(OFTEN)));
+		this.fleet.pass(TEN_SECONDS);
+		assertThat(summaries()).isEmpty();
+	}
+
+	@Test
+	void runsThatLoseTheirNodeCountAsFailures() {
+		this.fleet.start(List.of(broken("sync").recurring(OFTEN)));
+		this.fleet.pass(Duration.ofSeconds(40));
+
+		this.database.jdbc()
+			.update("update workhorse.job_event set kind = 'lease-expired' where kind = 'attempt-failed'");
+
+		assertThat(summaries()).containsExactly("sync has not succeeded");
+	}
+
+	@Test
+	void scheduleThatAReleaseDroppedIsNotOverdueWhenTheLastWorkerStops() {
+		HandlerDefinition kept = working("kept").recurring(OFTEN);
+		this.fleet.start(List.of(kept, working("dropped").recurring(OFTEN)));
+		this.fleet.stopAll();
+		this.fleet.start(List.of(kept));
+		this.fleet.pass(Duration.ofMinutes(3));
+
+		this.fleet.stopAll();
+		this.fleet.pass(Duration.ofMinutes(3));
+
+		assertThat(summaries()).containsExactly("kept is overdue");
+	}
+
+	@Test
+	void scheduleWithoutAWorkerIsNoTroubleUntilItMissesARun() {
+		this.fleet.start(List.of(working("report")));
+		this.web.recurringJobs().put("hourly", "report", "x", Recurrence.cron("10 0 * * * *").catchUp(false));
+		this.fleet.pass(TEN_SECONDS);
+		this.fleet.stopAll();
+		this.fleet.start(List.of(working("other")));
+
+		this.fleet.jump(Duration.ofMinutes(59));
+		assertThat(summaries()).isEmpty();
+		this.fleet.pass(Duration.ofMinutes(3));
+
+		assertThat(summaries()).containsExactly("hourly has no handler");
+	}
+
+	@ParameterizedTest
+	@MethodSource("schedules")
+	void clockThatWasSetBackIsAnIssueUntilTheScheduleRuns(Recurrence recurrence) {
+		this.fleet.start(List.of(working("report").recurring(recurrence)));
+		this.fleet.jump(Duration.ofDays(30));
+		assertThat(summaries()).isEmpty();
+
+		this.database.clock().advance(Duration.ofDays(-30));
+		assertThat(summaries()).containsExactly("report is planned too far ahead");
+
+		this.web.recurringJobs().runNow("report", new Audit("ada", "the clock was wrong"));
+		this.fleet.pass(MINUTE);
+		assertThat(summaries()).isEmpty();
+	}
+
+	static List<Recurrence> schedules() {
+		return List.of(Recurrence.cron("0 0 3 * * *").zone("UTC"), Recurrence.every(Duration.ofHours(1)),
+				Recurrence.fixedDelay(Duration.ofHours(1)));
+	}
+
+	@Test
+	void scheduleThatStartsNextYearIsNotTooFarAhead() {
+		this.fleet.start(List.of(working("report")));
+		schedules().forEach((recurrence) -> this.web.recurringJobs()
+			.put("report-" + schedules().indexOf(recurrence), "report", "x",
+					recurrence.from(START.plus(Duration.ofDays(400)))));
+
+		assertThat(summaries()).isEmpty();
+	}
+
+	@Test
+	void fixedDelayGoesOnWhenAReleaseLeavesItsRunInAnOldQueue() {
+		startInOldQueueAndFail();
+
+		this.fleet.start(List.of(working("sync").recurring(Recurrence.fixedDelay(MINUTE))));
+		this.fleet.pass(Duration.ofMinutes(2));
+
+		assertThat(succeeded("sync")).isEqualTo(2);
+		assertThat(summaries()).isEmpty();
+	}
+
+	@Test
+	void fixedDelayKeepsItsRunWhileTheOldQueueIsServed() {
+		startInOldQueueAndFail();
+
+		this.fleet.start(this.database.builder()
+			.workOn("old", 1)
+			.handler(broken("sync").recurring(Recurrence.fixedDelay(MINUTE))));
+		this.fleet.pass(Duration.ofMinutes(2));
+
+		assertThat(this.database.count("job")).isOne();
+	}
+
+	private void startInOldQueueAndFail() {
+		this.fleet.start(this.database.builder()
+			.workOn("old", 1)
+			.handler(broken("sync").recurring(Recurrence.fixedDelay(MINUTE).queue("old"))));
+		this.fleet.pass(TEN_SECONDS);
+		this.fleet.stopAll();
+	}
+
+}
