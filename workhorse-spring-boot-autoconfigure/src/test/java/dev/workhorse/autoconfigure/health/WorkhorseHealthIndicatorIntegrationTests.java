@@ -127,6 +127,22 @@ class WorkhorseHealthIndicatorIntegrationTests {
 		}
 	}
 
+	@Test
+	void nodeWithoutAWorkerHasTheIssues() {
+		try (TestDatabase database = TestJobStore.migratedDatabase()) {
+			Workhorse workhorse = workhorse(database.dataSource(), false);
+			workhorse.start();
+			workhorse.queue().enqueue("some", "x");
+			WorkhorseHealthIndicator indicator = indicator(workhorse);
+
+			Polling.await("the issue")
+				.until(() -> indicator.health().getDetails().get("issues"), List.of("No handler for some")::equals);
+
+			assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+			workhorse.stop(Duration.ZERO);
+		}
+	}
+
 	private static Workhorse workhorse(DataSource dataSource, boolean workerEnabled) {
 		return Workhorse.builder(dataSource)
 			.workerEnabled(workerEnabled)

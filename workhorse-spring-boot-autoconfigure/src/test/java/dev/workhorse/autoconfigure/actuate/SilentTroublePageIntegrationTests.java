@@ -1,0 +1,95 @@
+package dev.workhorse.autoconfigure.actuate;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+import dev.workhorse.Queue;
+import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The overview names trouble that makes no dead letter.
+ */
+@Tag(Kind.BROWSER)
+class SilentTroublePageIntegrationTests {
+
+	@RegisterExtension
+	private static final PageFixture page = new PageFixture(Shop.class);
+
+	private static final CountDownLatch end = new CountDownLatch(1);
+
+	@AfterAll
+	static void endTheExport() {
+		end.countDown();
+	}
+
+	@Test
+	void failingScheduleFailingListenerAndHangingJob() throws Exception {
+		Jobs jobs = page.bean(Jobs.class);
+		page.bean(RecurringJobs.class).put("stock", "stock.sync", "all", Recurrence.every(Duration.ofSeconds(1)));
+		page.bean(Shop.class).events.publishEvent(new OrderPaid(7));
+		page.bean(Queue.class).enqueue("export", "all");
+		JdbcTemplate jdbc = page.bean(JdbcTemplate.class);
+		Polling.await("the export").until(() -> jdbc.update("""
+				update workhorse.job_run set started_at = started_at - interval '2 hours'
+				where type = 'export' and state = 'running'""") == 1);
+		Polling.await("three issues").until(() -> {
+			jdbc.update("update workhorse.job_run set run_at = now() where type = 'receipt' and attempt < 3");
+			return jobs.issues().items().size() == 3;
+		});
+
+		Browser browser = page.open("");
+		assertThat(browser.awaitText("Three issues need attention")).contains("stock has not succeeded",
+				"IllegalStateException: The warehouse is down", "Each run replaces the failing one",
+				"1 × receipt is being retried", "1 × export seems to hang", "JobContext.progress");
+		page.inspect("silent-trouble");
+
+		browser.click("Jobs");
+		browser.awaitText("IllegalStateException, then superseded");
+	}
+
+	record OrderPaid(int order) {
+	}
+
+	@SpringBootConfiguration
+	@EnableAutoConfiguration
+	static class Shop {
+
+		@Autowired
+		ApplicationEventPublisher events;
+
+		@JobHandler("stock.sync")
+		void sync(String articles) {
+			throw new IllegalStateException("The warehouse is down");
+		}
+
+		@DurableEventListener(id = "receipt")
+		void sendReceipt(OrderPaid event) {
+			throw new IllegalStateException("The mail server is down");
+		}
+
+		@JobHandler("export")
+		void export(String articles) throws InterruptedException {
+			end.await();
+		}
+
+	}
+
+}
