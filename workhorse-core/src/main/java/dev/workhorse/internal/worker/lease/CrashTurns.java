@@ -8,8 +8,8 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
 /**
- * Keeps a job that kills its JVM from taking others along. A job that one more crash
- * would fail runs apart from all other jobs of this node that have been through a crash.
+ * Keeps a job that kills its JVM from taking others along. A job that has been through
+ * two crashes runs apart from all other jobs of this node that have been through a crash.
  * Before that last chance, jobs run together, because most nodes die for other reasons.
  * <p>
  * A job that waits for its turn keeps its lease, but no slot. It is then released and
@@ -50,7 +50,7 @@ public final class CrashTurns {
 	}
 
 	private static boolean isLastChance(Attempt attempt) {
-		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1 || attempt.attempt() == attempt.maxAttempts();
+		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1;
 	}
 
 	private synchronized boolean takeTurn(Attempt attempt) {

@@ -29,8 +29,13 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void lastAttemptsRunTogetherAfterOneCrash() {
+		assertThat(hold(3, "crashes = 1, attempt = 4")).allMatch(this::admit);
+	}
+
+	@Test
 	void lastChanceHoldsBackOnlyRecoveredJobsThatWillRun() {
-		assertThat(hold(1, "crashes = 1, attempt = 4")).allMatch(this::admit);
+		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
 		assertThat(hold(1, "crashes = 1")).noneMatch(this::admit);
 		assertThat(hold(1, "crashes = 0")).allMatch(this::admit);
 		assertThat(hold(1, "crashes = 3")).allMatch(this::admit);
