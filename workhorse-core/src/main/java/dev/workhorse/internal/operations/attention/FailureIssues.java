@@ -1,8 +1,6 @@
 package dev.workhorse.internal.operations.attention;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 import dev.workhorse.internal.operations.query.DeadLetters;
 import dev.workhorse.internal.operations.query.FailingChain;
@@ -22,7 +20,8 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  */
 final class FailureIssues {
 
-	private static final SqlStatement COUNT_SUCCESSES = SqlStatement.load(FailureIssues.class, "count-successes.sql");
+	private static final SqlStatement FIND_SUCCEEDING_TYPES = SqlStatement.load(FailureIssues.class,
+			"find-succeeding-types.sql");
 
 	/** An occasional retry is normal. */
 	private static final int MANY_RETRYING_JOBS = 10;
@@ -51,15 +50,14 @@ final class FailureIssues {
 
 	Excerpt<Issue> retrying() {
 		Excerpt<ErrorGroup> groups = this.jobs.retryingByError();
-		Map<String, Long> successes = countSuccesses(groups.items()
+		List<ErrorGroup> normal = amongSuccesses(groups.items()
 			.stream()
 			.filter((group) -> group.jobs() >= MANY_RETRYING_JOBS && !failsRepeatedly(group))
-			.map(ErrorGroup::type)
 			.toList());
 		List<Issue> issues = groups.items()
 			.stream()
-			.filter((group) -> failsRepeatedly(group) || (group.jobs() >= MANY_RETRYING_JOBS
-					&& successes.getOrDefault(group.type(), 0L) < SUCCESSES_FOR_EACH_RETRY * group.jobs()))
+			.filter((group) -> failsRepeatedly(group)
+					|| (group.jobs() >= MANY_RETRYING_JOBS && !normal.contains(group)))
 			.map((group) -> retrying(group, groups.capped()))
 			.toList();
 		return new Excerpt<>(issues, groups.capped());
@@ -69,15 +67,16 @@ final class FailureIssues {
 		return Math.max(group.highestAttempt(), group.highestPostponements()) >= JobHolds.MANY_ATTEMPTS;
 	}
 
-	private Map<String, Long> countSuccesses(List<String> types) {
-		if (types.isEmpty()) {
-			return Map.of();
+	private List<ErrorGroup> amongSuccesses(List<ErrorGroup> groups) {
+		if (groups.isEmpty()) {
+			return List.of();
 		}
-		return this.transaction
-			.query(COUNT_SUCCESSES, new MapSqlParameterSource("types", SqlArrays.text(types)),
-					(row, index) -> Map.entry(row.getString("type"), row.getLong("jobs")))
-			.stream()
-			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+		MapSqlParameterSource values = new MapSqlParameterSource("factor", SUCCESSES_FOR_EACH_RETRY)
+			.addValue("types", SqlArrays.of("text", groups, ErrorGroup::type))
+			.addValue("jobs", SqlArrays.of("bigint", groups, ErrorGroup::jobs))
+			.addValue("since", SqlArrays.of("text", groups, (group) -> group.firstAt().toString()));
+		return this.transaction.queryMany(FIND_SUCCEEDING_TYPES, values,
+				(row, index) -> groups.get(row.getInt("place") - 1));
 	}
 
 	private static Issue retrying(ErrorGroup group, boolean capped) {

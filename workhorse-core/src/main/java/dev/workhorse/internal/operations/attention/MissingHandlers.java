@@ -13,7 +13,8 @@ import dev.workhorse.operations.WorkerNode;
  */
 final class MissingHandlers {
 
-	static final String START_A_WORKER = "No worker is running. Start a node with workhorse.worker.enabled=true.";
+	static final String START_A_WORKER = "No worker reports to the database. If one should be running, its health and its log say why. "
+			+ "Otherwise start a node with workhorse.worker.enabled=true.";
 
 	private final List<WorkerNode> live;
 

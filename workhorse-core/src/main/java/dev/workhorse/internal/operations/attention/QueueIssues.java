@@ -62,10 +62,13 @@ final class QueueIssues {
 		List<Issue> issues = new ArrayList<>();
 		pauses.forEach((pause) -> issues.add(paused(pause, ready.getOrDefault(pause.queue(), 0L))));
 		issues.addAll(unhandled(unhandled, capped));
+		LateCauses causes = new LateCauses(this.transaction, this.jobs, late.keySet());
 		late.forEach((queue, since) -> {
 			long all = ready.getOrDefault(queue, 0L);
 			Handled some = handled.get(queue);
-			issues.add(late(queue, (some != null) ? some.jobs() : all, all >= Jobs.COUNT_LIMIT, since));
+			issues.add(FoundIssue.warning("late", queue + " is late", causes.nextStep(queue))
+				.affecting((some != null) ? some.jobs() : all, all >= Jobs.COUNT_LIMIT)
+				.at(queue, null, since));
 		});
 		return new Excerpt<>(issues, handled.values().stream().anyMatch(Handled::capped));
 	}
@@ -91,13 +94,6 @@ final class QueueIssues {
 						.at(type.queue(), type.type(), null)
 						.from(type))
 			.toList();
-	}
-
-	private static Issue late(String queue, long ready, boolean capped, Instant readySince) {
-		return FoundIssue.warning("late", queue + " is late",
-				"If its jobs run, add nodes or slots, or raise its limits. If none runs, check the workers' health.")
-			.affecting(ready, capped)
-			.at(queue, null, readySince);
 	}
 
 	/**

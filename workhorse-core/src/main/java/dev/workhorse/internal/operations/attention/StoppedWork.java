@@ -64,7 +64,8 @@ final class StoppedWork {
 		String evidence = (row.getObject("longest_ms") != null)
 				? "There was no progress for over twice the longest run of this type."
 				: "There was no progress for an hour, and no run of this type has succeeded yet.";
-		return evidence + " If the handler is stuck, cancel the job or restart its node, and set executionTimeout."
+		return evidence
+				+ " If it is stuck, check whether it waits for a lock or a remote call, cancel it, and set executionTimeout."
 				+ " If it is working, let it call JobContext.progress.";
 	}
 

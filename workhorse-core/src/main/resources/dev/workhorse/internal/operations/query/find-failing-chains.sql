@@ -1,6 +1,7 @@
 -- Finds live jobs that, together with those they superseded, failed or were postponed at least :min_setbacks times.
 -- Returns the latest error for each schedule, and for each queue and type of the others. It starts from schedules
--- without a success, and from the latest 50 superseded jobs of the last hour, and goes back up to ten jobs.
+-- without a success, and from the latest 50 jobs that were superseded after a failure in the last hour. It looks for
+-- those among 5,000 superseded jobs, or 200 that had begun. From there it goes back up to ten jobs.
 -- Locks: none.
 -- Indexes: job_outcome_finished_idx, job_pk, job_run_pk, job_newer_idx, job_outcome_pk, job_event_pk; it scans
 -- recurring_job.
@@ -15,9 +16,21 @@ with recursive candidate as (
   select (select newer_id from workhorse.job where job.id = latest.job_id), null
   from (
     select job_id
-    from workhorse.job_outcome
-    where state = 'superseded' and keep_until is null and finished_at > (select workhorse.clock()) - interval '1 hour'
-    order by finished_at desc
+    from (
+      select job_id
+      from (
+        select job_id, attempt
+        from workhorse.job_outcome
+        where state = 'superseded'
+          and keep_until is null
+          and finished_at > (select workhorse.clock()) - interval '1 hour'
+        order by finished_at desc
+        limit 5000
+      ) as scanned
+      where attempt > 0
+      limit 200
+    ) as begun
+    where (select true from workhorse.job_event where job_id = begun.job_id and kind = 'attempt-failed' limit 1)
     limit 50
   ) as latest
 ),

@@ -120,5 +120,6 @@ async function reason(response) {
     return 'There is nothing here. It may have been removed.';
   }
   const body = await response.json().catch(() => ({}));
-  return body.reason ?? body.message ?? `The application answered with status ${response.status}.`;
+  const hint = response.status === 500 ? ' Its log says why. It may have no database, or no free connection in its pool.' : '';
+  return body.reason ?? body.message ?? `The application answered with status ${response.status}.${hint}`;
 }
