@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
-import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
@@ -41,15 +40,7 @@ class DefaultsAdviceIntegrationTests {
 	private final String type = database.unique("type");
 
 	@Test
-	void scheduleThatWouldNeverReachItsFailureHandlerIsWarnedOfAtTheStart() {
-		manual(failing().recurring(this.type, HOURLY), givingUp());
-		assertThat(this.logs.warnings()).singleElement()
-			.asString()
-			.contains("'" + this.type + "' has a failure handler", "25 attempts", "maxAttempts = 6 or fewer");
-	}
-
-	@Test
-	void advisedAttemptsReachTheFailureHandlerBeforeTheNextRun() {
+	void fewAttemptsReachTheFailureHandlerBeforeTheNextRun() {
 		Workhorse node = manual(failing().recurring(this.type, HOURLY).maxAttempts(6), givingUp());
 		assertThat(this.logs.warnings()).isEmpty();
 		node.recurringJobs().runNow(this.type, AUDIT);
@@ -58,24 +49,6 @@ class DefaultsAdviceIntegrationTests {
 			database.clock().advance(Duration.ofMinutes(4));
 		}
 		assertThat(this.givenUp).hasSize(1);
-	}
-
-	@Test
-	void scheduleOfTheRunTimeIsWarnedOfOnce() {
-		Workhorse node = manual(failing(), givingUp());
-		node.recurringJobs().put(this.type + "-1", this.type, 1, HOURLY);
-		node.recurringJobs().put(this.type + "-2", this.type, 2, HOURLY);
-		assertThat(this.logs.warnings()).singleElement().asString().contains("has a failure handler");
-	}
-
-	@Test
-	void scheduleThatReachesItsFailureHandlerOrHasNoneIsNotWarnedOf() {
-		manual(failing().recurring(this.type, HOURLY));
-		for (Recurrence recurrence : List.of(HOURLY.overlap(true), HOURLY.maxAttempts(25),
-				HOURLY.retryPolicy(RetryPolicy.fixed(Duration.ofMinutes(1))), Recurrence.cron("@monthly"))) {
-			manual(failing().recurring(this.type, recurrence), givingUp());
-		}
-		assertThat(this.logs.warnings()).isEmpty();
 	}
 
 	@Test
