@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -311,13 +312,16 @@ class EndpointInputIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "90m", "90M", "5400000ms", "PT1H30M", "pt90m", "1h30m", "1h%2030m" })
 	void durationsAreUnderstood(String period) throws Exception {
+		Instant earliest = hourOfNinetyMinutesAgo();
 		HttpResponse<String> response = send("/history?last=" + period, null);
 		assertThat(response.statusCode()).isEqualTo(200);
 		JsonNode report = new ObjectMapper().readTree(response.body());
-		assertThat(Duration.between(Instant.parse(report.path("from").asText()),
-				Instant.parse(report.path("until").asText())))
-			.as("rounded up to whole steps")
-			.hasHours(2);
+		assertThat(Instant.parse(report.path("from").asText())).as("widened to a whole step")
+			.isIn(earliest, hourOfNinetyMinutesAgo());
+	}
+
+	private static Instant hourOfNinetyMinutesAgo() {
+		return Instant.now().minus(Duration.ofMinutes(90)).truncatedTo(ChronoUnit.HOURS);
 	}
 
 	@Test
