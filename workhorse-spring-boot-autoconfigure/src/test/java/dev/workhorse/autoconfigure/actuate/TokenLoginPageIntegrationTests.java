@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.workhorse.docs.TokenShop;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +83,7 @@ class TokenLoginPageIntegrationTests {
 			this.browser.click("live");
 			this.browser.click("Cancel…");
 			this.browser.awaitText("Cancel the job?");
+			countRequests();
 			endSession();
 			confirm();
 			assertThat(this.browser.awaitText("Showing data from")).contains(SIGNED_OUT)
@@ -89,6 +91,9 @@ class TokenLoginPageIntegrationTests {
 			assertThat(this.browser.run("document.querySelector('.message').innerText").asText()).contains(SIGNED_OUT);
 			assertThat(shop.actor(job)).isNull();
 
+			// The view fails with its first request. The others still start logins, which
+			// would replace the one below.
+			Polling.await("the other requests").until(() -> this.browser.run("requests").asInt() == 0);
 			assertThat(this.browser.takeComplaints()).anyMatch((complaint) -> complaint.contains("/authorize"));
 			assertThat(this.browser
 				.run("import('%s/page/api.js').then((api) => api.get('jobs')).catch((error) => error.status)"
@@ -121,6 +126,17 @@ class TokenLoginPageIntegrationTests {
 	private void confirm() throws Exception {
 		this.browser.fill("Reason", "ordered twice");
 		this.browser.click("Cancel the job");
+	}
+
+	private void countRequests() throws Exception {
+		this.browser.run("""
+				window.requests = 0;
+				const send = window.fetch;
+				window.fetch = (...request) => {
+				  requests++;
+				  return send(...request).finally(() => requests--);
+				};
+				true""");
 	}
 
 	private void endSession() throws Exception {
