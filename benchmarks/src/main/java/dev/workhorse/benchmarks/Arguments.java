@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param report the Markdown file whose blocks are replaced
  * @param against the release or commit to compare the working tree with, {@code null} to
  * run the workloads
+ * @param cases which rows of a table to measure
+ * @param statements how many of the most frequent statements of each case to print
  */
 record Arguments(List<String> only, int warmUp, int rounds, Duration each, double scale, Duration flow, Path report,
-		@Nullable String against) {
+		@Nullable String against, Cases cases, int statements) {
 
 	static Arguments parse(String... args) {
 		List<String> only = new ArrayList<>();
@@ -32,6 +34,8 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		Duration flow = Duration.ofMinutes(30);
 		Path report = Path.of("docs", "benchmarks.md");
 		String against = null;
+		List<String> cases = new ArrayList<>();
+		int statements = 0;
 		for (int i = 0; i < args.length; i += 2) {
 			if (i + 1 == args.length) {
 				throw new IllegalArgumentException(args[i] + " needs a value");
@@ -46,11 +50,15 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 				case "--minutes" -> flow = Duration.ofMinutes(Long.parseLong(value));
 				case "--report" -> report = Path.of(value);
 				case "--against" -> against = value;
+				case "--case" -> cases.addAll(List.of(value.split(",")));
+				case "--statements" -> statements = Integer.parseInt(value);
 				default -> throw new IllegalArgumentException("Unknown option " + args[i]
-						+ ": there are --only, --warm-up, --rounds, --millis, --scale, --minutes, --against and --report");
+						+ ": there are --only, --case, --statements, --warm-up, --rounds, --millis, --scale, --minutes,"
+						+ " --against and --report");
 			}
 		}
-		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report, against);
+		return new Arguments(List.copyOf(only), warmUp, rounds, each, scale, flow, report, against,
+				new Cases(List.copyOf(cases)), statements);
 	}
 
 	/**

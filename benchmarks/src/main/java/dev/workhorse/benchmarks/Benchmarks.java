@@ -9,12 +9,13 @@ import java.util.List;
 public final class Benchmarks {
 
 	private static final List<Workload> WORKLOADS = List.of(new RequestsWorkload(), new SteadyWorkload(),
-			new EnqueueWorkload(), new SingleRequestWorkload(), new EventsWorkload(), DrainWorkload.noOp(),
-			DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(), new GroupWorkload(),
-			new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(), new BacklogWorkload(),
-			new OldTransactionWorkload(), new OldSnapshotWorkload(), new LimitsWorkload(), new ViewsWorkload(),
-			new IdleWorkload(), new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(),
-			new NodesWorkload(), new SignalsWorkload(), new FlowWorkload());
+			new FleetWorkload(), new EnqueueWorkload(), new SingleRequestWorkload(), new EventsWorkload(),
+			DrainWorkload.noOp(), DrainWorkload.payloads(), new BurstWorkload(), new WorkflowsWorkload(),
+			new GroupWorkload(), new BulkWorkload(), new LatencyWorkload(), new RecurringWorkload(),
+			new BacklogWorkload(), new OldTransactionWorkload(), new OldSnapshotWorkload(),
+			new OldSnapshotLimitsWorkload(), new LimitsWorkload(), new ViewsWorkload(), new IdleWorkload(),
+			new StoresWorkload(), new StoreListWorkload(), new MemoryWorkload(), new NodesWorkload(),
+			new SignalsWorkload(), new FlowWorkload());
 
 	private Benchmarks() {
 	}
@@ -43,7 +44,7 @@ public final class Benchmarks {
 		}
 		Report report = new Report(arguments.report());
 		try (BenchmarkDatabase database = new BenchmarkDatabase()) {
-			if (arguments.scale() >= 1) {
+			if (arguments.scale() >= 1 && arguments.cases().words().isEmpty()) {
 				database.warmLog();
 			}
 			for (Workload workload : WORKLOADS) {
@@ -55,7 +56,10 @@ public final class Benchmarks {
 					System.out.println(section.markdown());
 					String table = section.markdown().strip();
 					String method = arguments.method(Versions.in(table) + ", " + database.facts());
-					report.write(workload.name(), new Section(table + "\n\n" + method, section.chart()));
+					// a part of a table must not replace the whole
+					if (arguments.cases().words().isEmpty()) {
+						report.write(workload.name(), new Section(table + "\n\n" + method, section.chart()));
+					}
 				}
 			}
 		}

@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
 import com.github.kagkarlsson.scheduler.SchedulerClient;
 import com.github.kagkarlsson.scheduler.event.AbstractSchedulerListener;
 import com.github.kagkarlsson.scheduler.serializer.JacksonSerializer;
@@ -80,8 +81,12 @@ final class DbSchedulerContender implements SteadyContender {
 	DbSchedulerContender(BenchmarkDatabase database, Duration poll) {
 		this.poll = poll;
 		this.database = database;
-		new ResourceDatabasePopulator(TABLE).execute(Objects.requireNonNull(database.jdbc().getDataSource()));
+		createTable(database);
 		this.client = client(database.pool(WORKERS));
+	}
+
+	static void createTable(BenchmarkDatabase database) {
+		new ResourceDatabasePopulator(TABLE).execute(Objects.requireNonNull(database.jdbc().getDataSource()));
 	}
 
 	private SchedulerClient client(DataSource dataSource) {
@@ -165,10 +170,13 @@ final class DbSchedulerContender implements SteadyContender {
 		this.pool = opened;
 		this.orders = new Orders(opened);
 		this.joining = client(new TransactionAwareDataSourceProxy(opened));
-		Scheduler started = Scheduler.create(opened, this.task, this.recurring)
-			.threads(WORKERS)
+		this.scheduler = start(Scheduler.create(opened, this.task, this.recurring), this.poll, ended);
+	}
+
+	static Scheduler start(SchedulerBuilder builder, Duration poll, LongConsumer ended) {
+		Scheduler started = builder.threads(WORKERS)
 			.pollUsingLockAndFetch(LOWER, UPPER)
-			.pollingInterval(this.poll)
+			.pollingInterval(poll)
 			.enableImmediateExecution()
 			.serializer(new JacksonSerializer())
 			.addSchedulerListener(new AbstractSchedulerListener() {
@@ -179,7 +187,7 @@ final class DbSchedulerContender implements SteadyContender {
 			})
 			.build();
 		started.start();
-		this.scheduler = started;
+		return started;
 	}
 
 	@Override

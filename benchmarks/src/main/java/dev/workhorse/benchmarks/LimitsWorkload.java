@@ -3,10 +3,9 @@ package dev.workhorse.benchmarks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import dev.workhorse.JobOptions;
-import dev.workhorse.runtime.WorkhorseBuilder;
 
 /**
  * The speed at which jobs are worked off in a queue that has a limit, although there is
@@ -20,21 +19,7 @@ final class LimitsWorkload implements Workload {
 
 	private static final Duration WORK = Duration.ofMillis(5);
 
-	private static final int SEATS = 1_000;
-
-	private static final int STARTS = 1_000_000;
-
-	private final List<Limit> limits = limits(JobOptions.DEFAULT_QUEUE);
-
-	private static List<Limit> limits(String queue) {
-		return List.of(new Limit("none", (builder) -> builder),
-				new Limit("`total-concurrency`", (builder) -> builder.limitTotal(queue, SEATS)),
-				new Limit("`concurrency-per-key`", (builder) -> builder.limitPerKey(queue, 1)),
-				new Limit("`ordered`", (builder) -> builder.ordered(queue)),
-				new Limit("`rate-limit`", (builder) -> builder.limitRate(queue, STARTS, Duration.ofSeconds(1))),
-				new Limit("`rate-limit-per-key`",
-						(builder) -> builder.limitRatePerKey(queue, STARTS, Duration.ofSeconds(1))));
-	}
+	private final List<Limit> limits = Stream.of(QueueLimit.values()).map(Limit::new).toList();
 
 	@Override
 	public String name() {
@@ -61,7 +46,7 @@ final class LimitsWorkload implements Workload {
 				|---|---|---|---|---|
 				""");
 		Limit none = this.limits.get(0);
-		this.limits.forEach((limit) -> table.append("| %s | %s | %s | %s | %s |%n".formatted(limit.name(),
+		this.limits.forEach((limit) -> table.append("| %s | %s | %s | %s | %s |%n".formatted(limit.kind().cell(),
 				limit.idle().spread(), limit.idle().against(none.idle()).ratio(), limit.busy().spread(),
 				limit.busy().against(none.busy()).ratio())));
 		return new Section(table + "\nJobs of 1,024 concurrency keys, %d at once. `concurrency-per-key` was 1."
@@ -76,21 +61,20 @@ final class LimitsWorkload implements Workload {
 			.update("update workhorse.job_run set concurrency_key = 'key ' || (hashtext(job_id::text) & 1023)");
 		database.settle();
 		return WorkhorseContender.rate(database, jobs, (number) -> LockSupport.parkNanos(work.toNanos()),
-				limit.settings());
+				(builder) -> limit.kind().set(builder, JobOptions.DEFAULT_QUEUE));
 	}
 
 	/**
 	 * A limit and its figures.
 	 *
-	 * @param name its property
-	 * @param settings sets it
+	 * @param kind the limit
 	 * @param idle how many jobs a second that do nothing, in each round
 	 * @param busy how many that work
 	 */
-	private record Limit(String name, UnaryOperator<WorkhorseBuilder> settings, Figures idle, Figures busy) {
+	private record Limit(QueueLimit kind, Figures idle, Figures busy) {
 
-		Limit(String name, UnaryOperator<WorkhorseBuilder> settings) {
-			this(name, settings, new Figures(), new Figures());
+		Limit(QueueLimit kind) {
+			this(kind, new Figures(), new Figures());
 		}
 
 	}

@@ -21,11 +21,11 @@ final class OldSnapshotWorkload implements Workload {
 
 	private static final String END_WORKHORSE_JOBS = """
 			insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
-			select cast(lpad(to_hex(i), 32, '0') as uuid), 'default', 'benchmark', '1', 0, '{}',
+			select cast(lpad(to_hex(i), 32, '0') as uuid), '<queue>', 'benchmark', '1', 0, '{}',
 			  now() - interval '1 minute' - (%1$d - i) * interval '5 milliseconds'
 			from generate_series(1, %1$d) as i;
-			insert into workhorse.job_run (job_id, queue, type, state, priority, run_at)
-			select id, queue, type, 'ready', priority, created_at from workhorse.job;
+			insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key)
+			select id, queue, type, 'ready', priority, created_at, <key> from workhorse.job;
 			update workhorse.job_run
 			set state = 'running', attempt = 1, worker = job_id, started_at = run_at, lease_until = run_at;
 			delete from workhorse.job_run""";
@@ -60,7 +60,7 @@ final class OldSnapshotWorkload implements Workload {
 		try (Contender workhorse = new WorkhorseContender(database);
 				Contender dbScheduler = new DbSchedulerContender(database);
 				Contender jobRunr = new JobRunrContender(database)) {
-			table.append(row(database, workhorse, END_WORKHORSE_JOBS, sizes)).append("\n");
+			table.append(row(database, workhorse, endWorkhorseJobs("default", "null"), sizes)).append("\n");
 			// the largest size would write gigabytes for JobRunr
 			List<Integer> smaller = sizes.subList(0, 2);
 			table.append(row(database, dbScheduler, END_DB_SCHEDULER_JOBS, smaller)).append(" not measured |\n");
@@ -69,16 +69,30 @@ final class OldSnapshotWorkload implements Workload {
 		return new Section(table + "\n" + JOBS_PER_SECOND + " jobs a second; all statements, polls included.", null);
 	}
 
+	/**
+	 * Return the statements that end as many jobs as they are formatted with.
+	 * @param key an expression for the concurrency key of the job {@code id}
+	 */
+	static String endWorkhorseJobs(String queue, String key) {
+		return END_WORKHORSE_JOBS.replace("<queue>", queue).replace("<key>", key);
+	}
+
+	static void holdSnapshot(Connection report) throws SQLException {
+		report.setAutoCommit(false);
+		report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+		try (Statement statement = report.createStatement()) {
+			statement.execute("select 1");
+		}
+	}
+
 	private static String row(BenchmarkDatabase database, Contender contender, String endJobs, List<Integer> sizes)
 			throws SQLException, InterruptedException {
 		StringBuilder row = new StringBuilder("| " + contender.name() + " |");
 		for (int ended : sizes) {
 			contender.truncate();
-			try (Connection report = database.pool(1).getConnection(); Statement statement = report.createStatement()) {
+			try (Connection report = database.pool(1).getConnection()) {
 				if (ended > 0) {
-					report.setAutoCommit(false);
-					report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-					statement.execute("select 1");
+					holdSnapshot(report);
 					database.jdbc().execute(endJobs.formatted(ended));
 					database.jdbc().execute("analyze");
 				}

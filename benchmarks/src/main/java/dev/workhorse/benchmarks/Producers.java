@@ -1,14 +1,18 @@
 package dev.workhorse.benchmarks;
 
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Threads that call something at a steady rate together.
+ * Threads that call something at a given rate together.
  */
 final class Producers {
 
@@ -31,6 +35,24 @@ final class Producers {
 		for (int i = 0; i < THREADS; i++) {
 			ScheduledFuture<?> unused = threads.scheduleAtFixedRate(() -> call.accept(numbers.incrementAndGet()),
 					i * period / THREADS, period, TimeUnit.NANOSECONDS);
+		}
+		return threads;
+	}
+
+	/**
+	 * Call at the times of a Poisson process, which are the same in every run. Returns
+	 * once the last call is under way.
+	 * @return the threads, to be shut down
+	 */
+	static ExecutorService callAtRandom(int rate, Duration length, Runnable call) {
+		ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+		Random random = new Random(4711);
+		long start = System.nanoTime();
+		for (long at = 0; at < length.toNanos(); at += (long) (random.nextExponential() * 1e9 / rate)) {
+			while (System.nanoTime() - start < at) {
+				LockSupport.parkNanos(at - (System.nanoTime() - start));
+			}
+			threads.execute(call);
 		}
 		return threads;
 	}

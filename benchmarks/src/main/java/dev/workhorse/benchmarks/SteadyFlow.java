@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -61,12 +62,27 @@ final class SteadyFlow {
 	 */
 	List<Double> send(BiConsumer<String, Payload> enqueue, int rate, Duration length) {
 		this.delays.clear();
-		ScheduledExecutorService producers = Producers.start(rate, (ignored) -> {
-			long number = this.numbers.incrementAndGet();
-			this.sent.put(number, System.nanoTime());
-			enqueue.accept("steady-" + number, Payload.small(number));
-		});
+		ScheduledExecutorService producers = Producers.start(rate, (ignored) -> sendOne(enqueue));
 		LockSupport.parkNanos(length.toNanos());
+		return awaitEnds(producers);
+	}
+
+	/**
+	 * Send jobs at independent random times for a while, and wait until all have ended.
+	 * @return the start delay of each job in milliseconds
+	 */
+	List<Double> sendAtRandom(BiConsumer<String, Payload> enqueue, int rate, Duration length) {
+		this.delays.clear();
+		return awaitEnds(Producers.callAtRandom(rate, length, () -> sendOne(enqueue)));
+	}
+
+	private void sendOne(BiConsumer<String, Payload> enqueue) {
+		long number = this.numbers.incrementAndGet();
+		this.sent.put(number, System.nanoTime());
+		enqueue.accept("steady-" + number, Payload.small(number));
+	}
+
+	private List<Double> awaitEnds(ExecutorService producers) {
 		producers.shutdown();
 		Polling.await("all jobs have ended")
 			.atMost(PATIENCE)

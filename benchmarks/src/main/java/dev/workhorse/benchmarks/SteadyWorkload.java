@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 final class SteadyWorkload implements Workload {
 
 	/** As Workhorse's default. Both start a job at once without waiting for a poll. */
-	private static final Duration POLL = Duration.ofSeconds(1);
+	static final Duration POLL = Duration.ofSeconds(1);
 
 	/** db-scheduler finds the jobs of another node only by polling. */
-	private static final Duration POLL_FOR_WEB_NODE = Duration.ofMillis(100);
+	static final Duration POLL_FOR_WEB_NODE = Duration.ofMillis(100);
 
 	private static final List<Load> LOADS = List.of(new Load("200", 200, SteadyContender::enqueue, POLL),
 			new Load("200, in a transaction", 200, SteadyContender::enqueueInTransaction, POLL),

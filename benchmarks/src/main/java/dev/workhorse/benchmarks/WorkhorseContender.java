@@ -32,7 +32,7 @@ final class WorkhorseContender implements SteadyContender {
 
 	private static final String RECURRING = "recurring";
 
-	private static final int BATCH = 1_000;
+	static final int BATCH = 1_000;
 
 	private final BenchmarkDatabase database;
 

@@ -5,7 +5,11 @@ import java.nio.file.Path;
 import dev.workhorse.testsupport.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * nothing here.
  */
 @Tag(Kind.COST)
+@ExtendWith(OutputCaptureExtension.class)
 class BenchmarksIntegrationTests {
 
 	@Test
@@ -30,8 +35,22 @@ class BenchmarksIntegrationTests {
 					"| batches of 1,000 new keys | 1 | see [requests](#requests) |", "of JobRunr", ", JobRunr ",
 					"| replacement by debounce |", "<!-- benchmark: events -->",
 					"of a row and an event, Spring Modulith", "<!-- benchmark: old-transaction -->",
-					"1,000 jobs, all of them", "<!-- benchmark: idle -->");
+					"1,000 jobs, all of them", "<!-- benchmark: idle -->", "| retries |");
 		assertThat(directory.resolve("images/performance-enqueue.svg")).exists();
+	}
+
+	@Test
+	void printsSingleCasesAndKeepsThemOutOfTheReport(@TempDir Path directory, CapturedOutput output) throws Exception {
+		Path report = directory.resolve("performance.md");
+		for (String[] run : new String[][] { { "fleet", "3,200" }, { "old-snapshot-limits", "ordered,rate-limit" } }) {
+			Benchmarks.run(Arguments.parse("--only", run[0], "--case", run[1], "--statements", "20", "--warm-up", "0",
+					"--millis", "30", "--scale", "0.01", "--report", report.toString()));
+		}
+		assertThat(output)
+			.contains("| identical | 3 | 200 | db-scheduler |", "| workers | 3 | 200 | Workhorse |",
+					"| per-key | 3 | 200 | Workhorse |", "| `ordered` |", "| `rate-limit` |", ".sql")
+			.doesNotContain("| per-key | 3 | 200 | db-scheduler |", "| workers | 10 |", "| none |");
+		assertThat(report).doesNotExist();
 	}
 
 }

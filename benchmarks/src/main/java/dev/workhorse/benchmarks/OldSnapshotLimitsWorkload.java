@@ -1,0 +1,168 @@
+package dev.workhorse.benchmarks;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.JobOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.observation.WorkhorseListener;
+import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
+import dev.workhorse.runtime.Workhorse;
+
+/**
+ * What a lone job of a queue with a limit costs the database, long after somebody took a
+ * snapshot. The jobs in between end as in {@link OldSnapshotWorkload}.
+ */
+final class OldSnapshotLimitsWorkload implements Workload {
+
+	private static final List<QueueLimit> LIMITS = List.of(QueueLimit.values());
+
+	private static final Duration GAP = Duration.ofMillis(50);
+
+	/** How many times {@code --millis} is measured: by default, two sweeps. */
+	private static final int LENGTH = 5;
+
+	/** Each start of a lone job leaves an old version of its rate's row. */
+	private static final String COUNT_STARTS = """
+			do $$
+			declare
+			  versions tid[];
+			begin
+			  set local enable_seqscan = off;
+			  with rate as (
+			    insert into workhorse.start_rate (queue, concurrency_key, full_at)
+			    select '%1$s', %2$s, now() from generate_series(1, %3$d) as i
+			    on conflict (queue, concurrency_key) do update set full_at = now()
+			    returning ctid
+			  )
+			  select array_agg(ctid) into versions from rate;
+			  for turn in 2 .. %4$d / %3$d loop
+			    with rate as (update workhorse.start_rate set full_at = now() where ctid = any (versions) returning ctid)
+			    select array_agg(ctid) into versions from rate;
+			  end loop;
+			end $$""";
+
+	@Override
+	public String name() {
+		return "old-snapshot-limits";
+	}
+
+	@Override
+	public Section run(BenchmarkDatabase database, Arguments arguments) throws Exception {
+		arguments.cases().check(LIMITS);
+		int ended = arguments.jobs(100_000);
+		StringBuilder table = new StringBuilder(String.format(Locale.ROOT, """
+				| limit | no snapshot: database CPU a job, ms | blocks | statements \
+				| %,d jobs after one: CPU, ms | blocks | statements | CPU against no snapshot |
+				|---|--:|--:|--:|--:|--:|--:|--:|
+				""", ended));
+		for (QueueLimit limit : arguments.cases().of(LIMITS)) {
+			database.truncate();
+			database.jdbc().execute("truncate workhorse.start_rate");
+			Cost without = measure(database, arguments, limit);
+			database.truncate();
+			try (Connection report = database.pool(1).getConnection()) {
+				OldSnapshotWorkload.holdSnapshot(report);
+				endJobs(database, limit, ended);
+				Cost with = measure(database, arguments, limit);
+				table.append(String.format(Locale.ROOT, "| %s | %s | %s | **%.1f** |%n", limit.cell(), without.cells(),
+						with.cells(), with.millis() / without.millis()));
+			}
+			database.closePools();
+		}
+		return new Section(table.toString(), null);
+	}
+
+	private static void endJobs(BenchmarkDatabase database, QueueLimit limit, int jobs) {
+		String key = "'key-' || abs(mod(hashtext(id::text), %d))".formatted(FleetNode.KEYS);
+		database.jdbc().execute(OldSnapshotWorkload.endWorkhorseJobs(queue(limit), key).formatted(jobs));
+		if (limit == QueueLimit.RATE) {
+			database.jdbc().execute(COUNT_STARTS.formatted(queue(limit), "''", 1, jobs));
+		}
+		if (limit == QueueLimit.RATE_PER_KEY) {
+			database.jdbc().execute(COUNT_STARTS.formatted(queue(limit), "'key-' || (i - 1)", FleetNode.KEYS, jobs));
+		}
+		database.jdbc().execute("analyze");
+	}
+
+	/**
+	 * A limit is stored, so each has a queue of its own.
+	 */
+	private static String queue(QueueLimit limit) {
+		return "lone-" + limit;
+	}
+
+	private static Cost measure(BenchmarkDatabase database, Arguments arguments, QueueLimit limit)
+			throws InterruptedException {
+		database.checkpoint();
+		Semaphore ended = new Semaphore(0);
+		Workhorse node = limit.set(Workhorse.builder(database.pool(2)), queue(limit))
+			.workerDataSource(database.workerPool())
+			.workOn(JobOptions.DEFAULT_QUEUE, 0)
+			.workOn(queue(limit), Contender.WORKERS)
+			.maintenanceInterval(Duration.ofDays(1))
+			.listener(new WorkhorseListener() {
+				@Override
+				public void onAttemptEnd(AttemptEnded end) {
+					ended.release();
+				}
+			})
+			.handler(HandlerDefinition.of(WorkhorseContender.TYPE, Payload.class, (payload, context) -> null))
+			.build();
+		node.start();
+		try {
+			send(node, queue(limit), ended, arguments.each());
+			Statements.reset(database.jdbc());
+			Supplier<Duration> time = database.serverTimeFromNow();
+			int jobs = send(node, queue(limit), ended, arguments.each().multipliedBy(LENGTH));
+			Cost cost = new Cost(jobs, time.get(), Statements.read(database.jdbc()));
+			cost.statements().print(limit + ", for each of " + jobs + " jobs", jobs, arguments.statements());
+			return cost;
+		}
+		finally {
+			node.stop(Duration.ofSeconds(10));
+		}
+	}
+
+	/**
+	 * Each job waits for the one before, so that slow claims cannot share their cost.
+	 */
+	private static int send(Workhorse node, String queue, Semaphore ended, Duration length)
+			throws InterruptedException {
+		long end = System.nanoTime() + length.toNanos();
+		int jobs = 0;
+		do {
+			String key = "key-" + ThreadLocalRandom.current().nextInt(FleetNode.KEYS);
+			node.queue()
+				.enqueue(WorkhorseContender.TYPE, Payload.small(jobs++),
+						EnqueueOptions.defaults().queue(queue).concurrencyKey(key));
+			if (!ended.tryAcquire(2, TimeUnit.MINUTES)) {
+				throw new IllegalStateException("A job of " + queue + " did not end within 2 minutes");
+			}
+			TimeUnit.NANOSECONDS.sleep(GAP.toNanos());
+		}
+		while (System.nanoTime() - end < 0);
+		return jobs;
+	}
+
+	private record Cost(int jobs, Duration time, Statements statements) {
+
+		double millis() {
+			return this.time.toNanos() / 1e6 / this.jobs;
+		}
+
+		String cells() {
+			return String.format(Locale.ROOT, "%.1f | %,d | %.1f", millis(), this.statements.blocks() / this.jobs,
+					(double) this.statements.calls() / this.jobs);
+		}
+
+	}
+
+}
