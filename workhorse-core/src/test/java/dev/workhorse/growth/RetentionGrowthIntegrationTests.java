@@ -42,6 +42,16 @@ class RetentionGrowthIntegrationTests extends AbstractGrowthTests {
 	}
 
 	@Test
+	void revisitsStartOverOnceNoJobIsDue() {
+		seedKeptJobs(2_500);
+		sql("update workhorse.job_outcome set finished_at = finished_at + interval '100 years'");
+		assertThat(maintain().jobs()).isZero();
+		sql("update workhorse.job set key_hash = null where payload = '1'");
+		sql("update workhorse.job_outcome set finished_at = finished_at - interval '200 years'");
+		assertThat(maintain().jobs()).isOne();
+	}
+
+	@Test
 	void jobThatGoesWhenItsKeyExpiresIsNotUpdated() {
 		seedFinishedJobs(1_500);
 		sql("update workhorse.job set key_expires_at = now()");

@@ -1,5 +1,7 @@
 package dev.workhorse.internal.history;
 
+import java.time.Duration;
+
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 
@@ -9,6 +11,12 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Keeps the history small.
  */
 public final class HistoryRetention {
+
+	/** The age at which a minute is folded into its hour. */
+	public static final Duration MINUTES = Period.MINUTES_KEPT;
+
+	/** The age at which an hour is removed, counted from its start. */
+	public static final Duration HOURS = Period.KEPT.plusHours(1);
 
 	private static final SqlStatement FOLD_MINUTES = SqlStatement.load(HistoryRetention.class, "fold-minutes.sql");
 
@@ -24,8 +32,8 @@ public final class HistoryRetention {
 	 */
 	public static int shrink(SchemaJdbc jdbc, int maxRows) {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_rows", maxRows)
-			.addValue("minutes_kept_ms", Period.MINUTES_KEPT.toMillis())
-			.addValue("kept_ms", Period.KEPT.toMillis());
+			.addValue("minutes_kept_ms", MINUTES.toMillis())
+			.addValue("kept_ms", HOURS.toMillis());
 		int folded = jdbc.queryOne(FOLD_MINUTES, values, (row, index) -> row.getInt("folded"));
 		return Math.max(folded, jdbc.update(REMOVE_HOURS, values));
 	}

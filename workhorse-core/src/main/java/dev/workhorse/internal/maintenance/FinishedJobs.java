@@ -1,13 +1,13 @@
 package dev.workhorse.internal.maintenance;
 
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.internal.maintenance.Maintenance.Removed;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
@@ -20,6 +20,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * that stay. In this order, no job is updated just before it is deleted.
  */
 final class FinishedJobs {
+
+	/** The kind of expired keys. */
+	static final String KEYS = "keys";
 
 	private static final SqlStatement FIND_EXPIRED_KEYS = SqlStatement.load(FinishedJobs.class,
 			"find-expired-keys.sql");
@@ -38,9 +41,10 @@ final class FinishedJobs {
 
 	private final SchemaJdbc jdbc;
 
-	private final List<Sweep> sweeps = new ArrayList<>();
+	private final Map<String, Duration> retentions;
 
-	private final ObjectNode retentionMillis = JsonNodeFactory.instance.objectNode();
+	/** The sweeps of each kind, in the order in which they run. */
+	private final Map<String, List<Sweep>> sweeps = new LinkedHashMap<>();
 
 	private long freedKeys;
 
@@ -48,23 +52,25 @@ final class FinishedJobs {
 
 	FinishedJobs(SchemaJdbc jdbc, RetentionSettings settings) {
 		this.jdbc = jdbc;
-		settings.byState().forEach((state, retention) -> {
-			this.retentionMillis.put(state, retention.toMillis());
+		this.retentions = settings.byState();
+		this.retentions.forEach((state, retention) -> {
 			Map<String, ?> parameters = Map.of("state", state, "retention_ms", retention.toMillis());
-			this.sweeps.add(new Sweep(jdbc, FIND_OLD_OUTCOMES, parameters, this::remove));
-			this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_OUTCOMES, parameters, this::remove));
+			this.sweeps.put(state, List.of(new Sweep(jdbc, FIND_OLD_OUTCOMES, parameters, this::remove),
+					new Sweep(jdbc, FIND_EXPIRED_OUTCOMES, parameters, this::remove)));
 		});
-		this.sweeps.add(new Sweep(jdbc, FIND_EXPIRED_KEYS, Map.of(), this::freeKeys));
+		this.sweeps.put(KEYS, List.of(new Sweep(jdbc, FIND_EXPIRED_KEYS, Map.of(), this::freeKeys)));
 	}
 
 	/**
 	 * Clean up once.
+	 * @param due the {@link DueKinds}
 	 * @param mayWork asked first in each transaction
 	 */
-	synchronized Removed cleanUp(BooleanSupplier mayWork) {
+	synchronized Removed cleanUp(Set<String> due, BooleanSupplier mayWork) {
 		this.freedKeys = 0;
 		this.removedJobs = 0;
-		this.sweeps.forEach((sweep) -> sweep.run(mayWork));
+		this.sweeps.forEach(
+				(kind, ofKind) -> ofKind.forEach((due.contains(kind)) ? (sweep) -> sweep.run(mayWork) : Sweep::rewind));
 		return new Removed(this.freedKeys, this.removedJobs);
 	}
 
@@ -88,7 +94,7 @@ final class FinishedJobs {
 	 * The parameters of {@code retention-is-over.part.sql}.
 	 */
 	MapSqlParameterSource retentions() {
-		return new MapSqlParameterSource("retentions_ms", this.retentionMillis.toString());
+		return DueKinds.parameter(this.retentions);
 	}
 
 }

@@ -1,7 +1,10 @@
 package dev.workhorse.internal.maintenance;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntSupplier;
 
 import javax.sql.DataSource;
@@ -18,7 +21,7 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * Removes finished jobs and dispatched events whose retention is over, and frees expired
  * keys, in short transactions of bounded size. Any node does it, one at a time: each
  * batch takes an advisory lock that ends with its transaction, so a node that dies leaves
- * nothing behind.
+ * nothing behind. Only the {@link DueKinds} get a batch.
  */
 public final class Maintenance extends Loop {
 
@@ -46,6 +49,10 @@ public final class Maintenance extends Loop {
 	private static final SqlStatement REMOVE_EXPIRED_BULK_ACTIONS = SqlStatement.load(Maintenance.class,
 			"remove-expired-bulk-actions.sql");
 
+	private static final String HISTORY_MINUTES = "history-minutes";
+
+	private static final String HISTORY_HOURS = "history-hours";
+
 	private static final int BATCH = 1_000;
 
 	private final SchemaJdbc jdbc;
@@ -53,6 +60,11 @@ public final class Maintenance extends Loop {
 	private final RetentionSettings settings;
 
 	private final FinishedJobs finishedJobs;
+
+	private final List<Removal> removals;
+
+	/** The retention of each kind of row. */
+	private final Map<String, Duration> retentions = new HashMap<>();
 
 	private final Listeners listeners;
 
@@ -95,6 +107,27 @@ public final class Maintenance extends Loop {
 		this.listeners = listeners;
 		this.report = report;
 		this.check = check;
+		this.removals = removals(settings);
+		this.retentions.putAll(settings.byState());
+		this.retentions.put(FinishedJobs.KEYS, Duration.ZERO);
+		this.retentions.put(HISTORY_MINUTES, HistoryRetention.MINUTES);
+		this.retentions.put(HISTORY_HOURS, HistoryRetention.HOURS);
+		this.removals.forEach((removal) -> this.retentions.put(removal.kind(), removal.retention()));
+	}
+
+	private static List<Removal> removals(RetentionSettings settings) {
+		return List.of(new Removal("purge-notes", settings.failed(), REMOVE_PURGE_NOTES), events(settings),
+				new Removal("lapsed-schedules", Duration.ofDays(30), REMOVE_LAPSED_RECURRING_JOBS),
+				new Removal("ended-schedules", settings.succeeded(), REMOVE_ENDED_RECURRING_JOBS),
+				new Removal("bulk-actions", Duration.ofDays(1), REMOVE_EXPIRED_BULK_ACTIONS),
+				new Removal("activity", Duration.ofHours(2), REMOVE_ACTIVITY),
+				new Removal("rates", Duration.ZERO, REMOVE_FULL_RATES),
+				new Removal("starts", Duration.ZERO, REMOVE_OLD_STARTS),
+				new Removal("removed-schedules", Duration.ZERO, FORGET_REMOVED_RECURRING_JOBS));
+	}
+
+	private static Removal events(RetentionSettings settings) {
+		return new Removal("events", settings.events(), REMOVE_DISPATCHED_EVENTS);
 	}
 
 	/**
@@ -129,22 +162,16 @@ public final class Maintenance extends Loop {
 	 * @return how much was cleaned up
 	 */
 	public Removed run() {
-		Removed removed = this.finishedJobs.cleanUp(() -> !this.stopping && this.jdbc.tryLock("maintenance"));
-		repeat(REMOVE_PURGE_NOTES, olderThan(this.settings.failed()));
-		removeOldEvents();
+		Set<String> due = DueKinds.among(this.jdbc, this.retentions);
+		Removed removed = this.finishedJobs.cleanUp(due, () -> !this.stopping && this.jdbc.tryLock("maintenance"));
+		this.removals.stream().filter((removal) -> due.contains(removal.kind())).forEach(this::repeat);
+		if (due.contains(HISTORY_MINUTES) || due.contains(HISTORY_HOURS)) {
+			repeat(() -> HistoryRetention.shrink(this.jdbc, BATCH));
+		}
 		this.orphanedSignals.removeSome(this.jdbc);
 		this.orphanedOrigins.removeSome(this.jdbc);
 		this.missedEnds.noticeSome(this.jdbc);
 		this.closedLetters.markSome(this.jdbc, () -> this.stopping);
-		repeat(REMOVE_LAPSED_RECURRING_JOBS, new MapSqlParameterSource());
-		repeat(REMOVE_ENDED_RECURRING_JOBS, this.finishedJobs.retentions());
-		repeat(REMOVE_EXPIRED_BULK_ACTIONS, new MapSqlParameterSource());
-		repeat(REMOVE_ACTIVITY, new MapSqlParameterSource());
-		repeat(() -> HistoryRetention.shrink(this.jdbc, BATCH));
-		repeat(REMOVE_FULL_RATES, new MapSqlParameterSource());
-		repeat(REMOVE_OLD_STARTS, new MapSqlParameterSource());
-
-		repeat(FORGET_REMOVED_RECURRING_JOBS, new MapSqlParameterSource());
 		if (removed.keys() + removed.jobs() > 0) {
 			this.logger.debug("Freed {} expired keys and removed {} finished jobs", removed.keys(), removed.jobs());
 			this.listeners.tell((listener) -> listener.onMaintenance(removed.keys(), removed.jobs()));
@@ -156,15 +183,14 @@ public final class Maintenance extends Loop {
 	 * Remove the events whose retention is over.
 	 */
 	public void removeOldEvents() {
-		repeat(REMOVE_DISPATCHED_EVENTS, olderThan(this.settings.events()));
+		repeat(events(this.settings));
 	}
 
-	private static MapSqlParameterSource olderThan(Duration retention) {
-		return new MapSqlParameterSource("retention_ms", retention.toMillis());
-	}
-
-	private void repeat(SqlStatement statement, MapSqlParameterSource values) {
-		repeat(() -> this.jdbc.update(statement, values.addValue("max_rows", BATCH)));
+	private void repeat(Removal removal) {
+		MapSqlParameterSource values = this.finishedJobs.retentions()
+			.addValue("retention_ms", removal.retention().toMillis())
+			.addValue("max_rows", BATCH);
+		repeat(() -> this.jdbc.update(removal.statement(), values));
 	}
 
 	private void repeat(IntSupplier batch) {
@@ -181,6 +207,17 @@ public final class Maintenance extends Loop {
 	 * @param jobs how many finished jobs were removed
 	 */
 	public record Removed(long keys, long jobs) {
+
+	}
+
+	/**
+	 * Rows that a single statement removes in batches.
+	 *
+	 * @param kind their name in {@code find-due-kinds.sql}
+	 * @param retention how long they stay
+	 * @param statement removes one batch
+	 */
+	private record Removal(String kind, Duration retention, SqlStatement statement) {
 
 	}
 

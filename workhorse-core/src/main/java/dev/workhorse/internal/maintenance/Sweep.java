@@ -70,6 +70,14 @@ final class Sweep {
 		}
 	}
 
+	/**
+	 * Start over, since no job is due.
+	 */
+	void rewind() {
+		this.visited = Cursor.START;
+		this.revisited = Cursor.START;
+	}
+
 	private Page visit(Cursor after, BooleanSupplier mayWork) {
 		return this.jdbc.inTransaction(() -> {
 			if (!mayWork.getAsBoolean()) {

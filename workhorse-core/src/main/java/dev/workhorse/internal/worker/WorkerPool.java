@@ -164,6 +164,9 @@ public final class WorkerPool {
 		this.eventDispatcher = new EventDispatcher(jdbc, wakeUps);
 		this.recurringDispatcher = store.recurring();
 		Duration pollInterval = Collections.min(List.of(settings.pollInterval(), this.heartbeat.interval()));
+		if (this.recurringDispatcher.declared().isEmpty() && pollInterval.compareTo(RecurringDispatcher.RENEWAL) <= 0) {
+			leaveSchedulesToPolls();
+		}
 		LinkChecker links = new LinkChecker(jdbc, wakeUps::ready, listeners);
 		this.watchedEnds = new WatchedEnds(links, wakeUps);
 		this.promoter = new JobPromoter(jdbc, pollInterval, handlers.keySet(),
@@ -182,6 +185,15 @@ public final class WorkerPool {
 	}
 
 	/**
+	 * Let a dispatcher rest that has no declaration to renew. Polls tell it when a
+	 * schedule is due.
+	 */
+	private void leaveSchedulesToPolls() {
+		this.recurringDispatcher.adjustWaits((wait) -> (wait.equals(RecurringDispatcher.RENEWAL))
+				? wait.multipliedBy(StoreLoops.IDLE_FACTOR) : wait);
+	}
+
+	/**
 	 * Declare the recurring jobs of the handlers.
 	 */
 	public void declare() {
@@ -197,9 +209,7 @@ public final class WorkerPool {
 		this.dispatchers.values()
 			.forEach((dispatcher) -> store.slowDown(dispatcher, SlotClaim.UNTIL_WOKEN, StoreLoops.IDLE_FACTOR));
 		if (this.recurringDispatcher.declared().isEmpty()) {
-			// it has nothing to renew, and polls tell it when a schedule is due
-			this.recurringDispatcher.adjustWaits((wait) -> (wait.equals(RecurringDispatcher.RENEWAL))
-					? wait.multipliedBy(StoreLoops.IDLE_FACTOR) : wait);
+			leaveSchedulesToPolls();
 		}
 		else {
 			// other nodes take over a schedule that is not renewed within two minutes

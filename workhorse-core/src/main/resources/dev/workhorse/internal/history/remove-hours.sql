@@ -1,4 +1,4 @@
--- Deletes up to :max_rows hours that ended more than :kept_ms ago.
+-- Deletes up to :max_rows hours that began more than :kept_ms ago.
 -- Locks: the deleted rows.
 -- Index: type_history_pk.
 delete from workhorse.type_history
@@ -6,7 +6,7 @@ where ctid = any (array(
   select ctid
   from workhorse.type_history
   where minutes = 60
-    and at < (select workhorse.clock() - cast(:kept_ms as bigint) * interval '1 millisecond' - interval '1 hour')
+    and at < (select workhorse.clock() - cast(:kept_ms as bigint) * interval '1 millisecond')
   order by minutes, at, type
   limit :max_rows
 ))

@@ -1,11 +1,11 @@
--- Deletes up to :max_rows counts that are more than two hours old.
+-- Deletes up to :max_rows counts whose retention is over.
 -- Locks: the deleted rows.
 -- Index: activity_pk.
 delete from workhorse.activity
 where (minute, queue, kind) in (
   select minute, queue, kind
   from workhorse.activity
-  where minute < (select workhorse.clock()) - interval '2 hours'
+  where minute < (select workhorse.clock()) - make_interval(secs => :retention_ms / 1000.0)
   order by minute, queue, kind
   limit :max_rows
 )

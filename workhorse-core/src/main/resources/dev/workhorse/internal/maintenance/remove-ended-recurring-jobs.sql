@@ -10,8 +10,7 @@ where recurring_job.name in (
   where ended.next_at is null
     and ended.paused is null
     and ended.declared_by is null
-    and ended.runs_until
-      < moment.at - make_interval(secs => cast(cast(:retentions_ms as jsonb) ->> 'succeeded' as bigint) / 1000.0)
+    and ended.runs_until < moment.at - make_interval(secs => :retention_ms / 1000.0)
     and (select true from workhorse.job_run where job_run.job_id = ended.last_job_id) is null
     and (
       select

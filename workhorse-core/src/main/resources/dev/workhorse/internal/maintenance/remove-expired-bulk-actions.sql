@@ -1,8 +1,9 @@
--- Removes up to :max_rows entries of bulk actions that are a day old, and those actions that have none left.
+-- Removes up to :max_rows entries of bulk actions whose retention is over, and those actions that have none left.
 -- Locks: the actions, skipping locked ones, and their entries.
 -- Index: bulk_action_job_pk. It scans bulk_action, which is small.
 with expired as materialized (
-  select id from workhorse.bulk_action where prepared_at <= workhorse.clock() - interval '24 hours'
+  select id from workhorse.bulk_action
+  where prepared_at <= workhorse.clock() - make_interval(secs => :retention_ms / 1000.0)
   for update skip locked
 ),
 emptied as (

@@ -2,8 +2,11 @@ package dev.workhorse.internal.worker;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
@@ -11,6 +14,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.operations.attention.IssueLog;
+import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
@@ -20,9 +24,12 @@ import dev.workhorse.testsupport.StatementCounter;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * How many statements a second a node sends while it has nothing to claim, for each kind
@@ -32,6 +39,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class IdleNodeIntegrationTests {
 
 	private static final Duration HOUR = Duration.ofHours(1);
+
+	/** The listener tests its connection by the real time, which a test cannot move. */
+	private static final int ECHOES_PER_MINUTE = 6;
 
 	@RegisterExtension
 	private static final CoreDatabase database = CoreDatabase.frozenAt(Instant.parse("2030-01-01T00:00:00Z"));
@@ -66,6 +76,43 @@ class IdleNodeIntegrationTests {
 		this.budgets.assertAll();
 	}
 
+	@Test
+	void defaultNodeSendsAtMostNinetyStatementsAMinute() {
+		try (CoreDatabase empty = CoreDatabase.create()) {
+			StatementCounter all = StatementCounter.on(empty.dataSource());
+			Workhorse node = Workhorse.builder(all.dataSource())
+				.handler(HandlerDefinition.of("work", Integer.class, (payload, job) -> null))
+				.build();
+			node.start();
+			try {
+				Polling.await("listening").until(() -> node.workerStatus().listening());
+				// only then is the key secret checked, and has a result been stored
+				UUID job = node.queue().enqueue("work", 1, EnqueueOptions.idempotencyKey("key"));
+				Polling.await("the job has succeeded")
+					.until(() -> empty.jobs().find(job).orElseThrow().state() == JobState.SUCCEEDED);
+				passMinute(Loops.of(node));
+				long start = NodeClock.nanos();
+				all.reset();
+				passMinute(Loops.of(node));
+				// a transaction has a begin and an end
+				int sent = all.statements() + 2 * (all.commits() + all.rollbacks());
+				double minutes = (double) (NodeClock.nanos() - start) / Duration.ofMinutes(1).toNanos();
+				assertThat(sent).as("%s",
+						all.sql().stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting())))
+					.isBetween(60, (int) (90 * minutes) - ECHOES_PER_MINUTE);
+			}
+			finally {
+				node.stop(Duration.ZERO);
+			}
+		}
+	}
+
+	private static void passMinute(Loops loops) {
+		for (int second = 0; second < 60; second++) {
+			loops.advanceAndRun(Duration.ofSeconds(1));
+		}
+	}
+
 	private Loops start(QueueKind kind) {
 		HandlerDefinition handler = switch (kind) {
 			case BATCH -> HandlerDefinition.ofBatch(this.queue, Integer.class, 2, (items) -> this.end.await());
@@ -83,7 +130,7 @@ class IdleNodeIntegrationTests {
 			.maintenanceInterval(HOUR)
 			.handler(handler));
 		Polling.await("listening").until(() -> node.workerStatus().listening());
-		// Like maintenance, it runs once a minute. IssuesIntegrationTests has its budget.
+		// Like maintenance, it runs once a minute. The budget of a minute has both.
 		Loops.of(node).loop(IssueLog.class).stop();
 		return Loops.of(node);
 	}

@@ -9,12 +9,15 @@ import java.util.function.Consumer;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.recurring.RecurringDispatcher;
+import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AutoClose;
@@ -80,6 +83,25 @@ class RecurringHandlerIntegrationTests {
 		schedules.remove("poll");
 		node.jobs().cancel(last, audit);
 		node.jobs().resume("default");
+	}
+
+	@Test
+	void scheduleDoesNotWaitForARarePoll() {
+		database.clock().freezeAt(Instant.parse("2026-12-03T00:00:00.5Z"));
+		Duration hour = Duration.ofHours(1);
+		Workhorse node = this.nodes
+			.start((builder) -> builder.handler(HandlerDefinition.of("rare", String.class, (payload, job) -> null))
+				.lease(hour)
+				.pollInterval(Duration.ofMinutes(1)));
+		node.recurringJobs().put("rare", "rare", "", Recurrence.every(hour));
+		Loops.of(node).loop(JobPromoter.class).stop(System.nanoTime() + hour.toNanos());
+		Loops.of(node).fireSchedules();
+		database.clock().advance(hour);
+		this.nodes.advance(RecurringDispatcher.RENEWAL);
+		Polling.await("an occurrence").until(() -> node.recurringJobs().find("rare").orElseThrow().lastJob() != null);
+		node.recurringJobs().remove("rare");
+		Loops.of(node).dispatch();
+		Polling.await("it has ended").until(() -> database.count("job_run") == 0);
 	}
 
 	private UUID awaitJobAfter(UUID earlier, RecurringJobs schedules) {

@@ -1,0 +1,67 @@
+-- Lists the kinds of row in :retentions_ms of which at least one may be due, so that a clean-up with nothing to remove
+-- takes no lock. It may list too many kinds, because each kind's own statement decides; it must never list too few.
+-- A kind that is not named here is a state of finished jobs.
+-- Locks: none.
+-- Indexes: job_key_expiry_idx, job_event_purged_idx, event_dispatched_idx, activity_pk, type_history_pk,
+-- start_log_kept_idx, job_outcome_finished_idx, job_outcome_kept_idx. It scans recurring_job, bulk_action and
+-- start_rate.
+with cutoff as materialized (
+  select
+    retention.key as kind, moment.at as now,
+    moment.at - make_interval(secs => cast(retention.value as bigint) / 1000.0) as at
+  from jsonb_each_text(cast(:retentions_ms as jsonb)) as retention
+  cross join (select workhorse.clock() as at offset 0) as moment
+)
+select cutoff.kind
+from cutoff
+where case cutoff.kind
+  when 'keys' then (
+    select true
+    from workhorse.job
+    where job.key_hash is not null and job.key_expires_at <= cutoff.at
+    order by job.key_expires_at
+    limit 1
+  )
+  when 'purge-notes' then (
+    select true from workhorse.job_event as note where note.kind = 'purged' and note.at < cutoff.at
+    order by note.at limit 1
+  )
+  when 'events' then (select true from workhorse.event where dispatched_at < cutoff.at order by dispatched_at limit 1)
+  when 'lapsed-schedules' then (
+    select true from workhorse.recurring_job where declared_until < cutoff.at and paused is null limit 1
+  )
+  when 'ended-schedules' then (
+    select true from workhorse.recurring_job
+    where runs_until < cutoff.at and paused is null and declared_by is null limit 1
+  )
+  -- Any of them, because its last job may go earlier in the same clean-up.
+  when 'removed-schedules' then (select true from workhorse.removed_recurring_job limit 1)
+  when 'bulk-actions' then (select true from workhorse.bulk_action where prepared_at <= cutoff.at limit 1)
+  when 'activity' then (select true from workhorse.activity where minute < cutoff.at order by minute limit 1)
+  when 'history-minutes' then (
+    select true from workhorse.type_history as history where history.minutes = 1 and history.at < cutoff.at
+    order by history.minutes, history.at limit 1
+  )
+  when 'history-hours' then (
+    select true from workhorse.type_history as history where history.minutes = 60 and history.at < cutoff.at
+    order by history.minutes, history.at limit 1
+  )
+  when 'rates' then (select true from workhorse.start_rate where full_at < cutoff.at limit 1)
+  when 'starts' then (select true from workhorse.start_log where keep_until < cutoff.at order by keep_until limit 1)
+  else coalesce(
+    (
+      select true
+      from workhorse.job_outcome
+      where state = cutoff.kind and keep_until is null and finished_at < cutoff.at
+      order by finished_at
+      limit 1
+    ),
+    (
+      select true
+      from workhorse.job_outcome
+      where state = cutoff.kind and keep_until <= cutoff.now
+      order by keep_until
+      limit 1
+    )
+  )
+end
