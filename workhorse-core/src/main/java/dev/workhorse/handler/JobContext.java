@@ -328,8 +328,8 @@ public interface JobContext {
 	}
 
 	/**
-	 * Emit an event. Call this in a checkpoint or use a dedupe key; otherwise the event
-	 * is emitted again after each retry or wait.
+	 * Emit an event. Use a dedupe key, or call this in a checkpoint of a transactional
+	 * handler; otherwise a retry, a crash or a wait can emit the event again.
 	 * @param event the event's name, 1 to 256 UTF-8 bytes
 	 * @param payload the payload for subscribers, written as JSON
 	 * @return the event's id

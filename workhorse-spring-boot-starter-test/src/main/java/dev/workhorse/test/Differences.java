@@ -6,14 +6,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports where a test does not run a job as a worker would.
  *
- * @param strict whether a difference fails the test; otherwise it is logged
+ * @param configuredAsStrict whether a difference fails every test, and not only crash
+ * tests
  */
-record Differences(boolean strict) {
+record Differences(boolean configuredAsStrict) {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobTester.class);
 
+	/**
+	 * Whether a difference fails the current test; otherwise it is logged.
+	 */
+	boolean strict() {
+		return this.configuredAsStrict || CrashRun.isActive();
+	}
+
 	void report(String difference) {
-		if (this.strict) {
+		if (strict()) {
 			throw new AssertionError(difference);
 		}
 		logger.warn("{}. With @AutoConfigureWorkhorse(strict = true), this fails the test", difference);

@@ -57,7 +57,7 @@ final class ManualRuns {
 					"Worker threads run the jobs of this test; wait for them with awaitDone(), or "
 							+ "leave out @AutoConfigureWorkhorse(workers = true)");
 		}
-		return this.transaction.run(this.stores.inCurrent(this.workhorse, work));
+		return this.transaction.run(this.stores.inCurrent(this.workhorse, CrashRun.bind(work)));
 	}
 
 	/**

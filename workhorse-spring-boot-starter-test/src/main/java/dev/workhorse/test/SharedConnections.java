@@ -24,7 +24,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Lets the {@code DataSource}s of the application hand out views of the connection that a
- * test's transaction has, while the test runs jobs.
+ * test's transaction has, while the test runs jobs. In a crash test, it also watches the
+ * connections of handlers.
  */
 final class SharedConnections implements BeanPostProcessor {
 
@@ -43,7 +44,10 @@ final class SharedConnections implements BeanPostProcessor {
 		factory.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (invocation) -> {
 			Savepoints shared = SHARED.get().get(bean);
-			return (shared != null) ? callShared(invocation, shared) : invocation.proceed();
+			Object result = (shared != null) ? callShared(invocation, shared) : invocation.proceed();
+			return (result instanceof Connection connection
+					&& invocation.getMethod().getReturnType() == Connection.class) ? WatchedConnection.of(connection)
+							: result;
 		});
 		DataSource proxy = (DataSource) factory.getProxy(bean.getClass().getClassLoader());
 		this.targets.put(proxy, bean);

@@ -184,7 +184,7 @@ final class TestJobStores implements DisposableBean {
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			return current().getConnection();
+			return WatchedConnection.of(current().getConnection());
 		}
 
 		@Override

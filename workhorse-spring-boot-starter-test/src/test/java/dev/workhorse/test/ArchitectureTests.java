@@ -1,5 +1,6 @@
 package dev.workhorse.test;
 
+import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -15,8 +16,8 @@ class ArchitectureTests {
 
 	@ArchTest
 	static final ArchRule testerSeesTheApiOnly = noClasses().should()
-		.dependOnClassesThat()
-		.resideInAPackage("dev.workhorse.internal..")
+		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
+			.and(Predicates.resideOutsideOfPackage("dev.workhorse.internal.crash")))
 		.because("jobs in tests run as they do in production");
 
 }

@@ -90,6 +90,20 @@ class StoresIntegrationTests {
 		});
 	}
 
+	@CrashTest
+	void effectsSurviveACrashInEachStore() {
+		List<String> stores = List.of("acme", "globex");
+		List<UUID> charges = stores.stream()
+			.map((store) -> this.workhorse.inStore(store, () -> this.workhorse.queue().enqueue("charge")))
+			.toList();
+		assertThat(this.jobs.runDue()).isEqualTo(2);
+		for (String store : stores) {
+			tenant.set(store);
+			assertThat(this.workhorse.jobs().find(charges.get(stores.indexOf(store))).orElseThrow().result())
+				.contains(store);
+		}
+	}
+
 	private void enqueueForTomorrow() {
 		this.workhorse.queue().enqueue("greet", tenant.get(), EnqueueOptions.defaults().delay(Duration.ofDays(1)));
 	}

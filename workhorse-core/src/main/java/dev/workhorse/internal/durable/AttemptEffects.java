@@ -37,6 +37,9 @@ public final class AttemptEffects {
 
 	private volatile @Nullable GivingWay givingWay;
 
+	/** How many of the unstored effects wait only because there is one connection. */
+	private int deferred;
+
 	AttemptEffects(DurableExecution durable, Lease lease, BooleanSupplier isOver) {
 		this.durable = durable;
 		this.lease = lease;
@@ -52,6 +55,7 @@ public final class AttemptEffects {
 		boolean holdsConnection = BoundTransactions.isAnyKnown();
 		if (holdsConnection && this.durable.effectWriter().hasOneConnection()) {
 			// the handler's rollback would take it back
+			this.deferred++;
 			return;
 		}
 		if (holdsConnection || !storeOnThisThread(effect)) {
@@ -119,6 +123,14 @@ public final class AttemptEffects {
 		if (exit != null) {
 			throw exit;
 		}
+	}
+
+	/**
+	 * After a crash in a rolled-back test, store the effects that a worker would have
+	 * stored by then. The one that was being stored stays lost.
+	 */
+	public void storeDeferred() {
+		this.unstored.stream().limit(this.deferred).forEach(this::storeOnThisThread);
 	}
 
 	public boolean areStored() {

@@ -21,6 +21,7 @@ import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.WaitTimeoutException;
 import dev.workhorse.internal.accept.Children.Child;
+import dev.workhorse.internal.crash.CrashHook;
 import dev.workhorse.internal.durable.WaitRequest.AwaitedEvent;
 import dev.workhorse.internal.durable.WaitRequest.WaitTime;
 import org.jspecify.annotations.Nullable;
@@ -183,6 +184,21 @@ public abstract class StepContext implements JobContext {
 		if (this.misplacedWrites != null && isResumed()) {
 			this.misplacedWrites.resume();
 		}
+	}
+
+	/**
+	 * The hook of a crash test, {@code null} outside one.
+	 */
+	public final @Nullable CrashHook crashHook() {
+		return (this.durable.isManual()) ? CrashHook.ofThread() : null;
+	}
+
+	/**
+	 * Whether a crash test is unwinding the handler. A dead node would log nothing.
+	 */
+	public final boolean isCrashing() {
+		CrashHook hook = crashHook();
+		return hook != null && hook.hasCrashed();
 	}
 
 	public final AttemptEffects effects() {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import dev.workhorse.handler.LeaseLostException;
+import dev.workhorse.internal.crash.CrashHook;
 import dev.workhorse.internal.json.KotlinFailures;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.BoundTransactions;
@@ -69,6 +70,7 @@ final class ValueSteps {
 		// before the work, which would otherwise run again at every attempt
 		this.durable.requireWritable();
 		T value = run(work);
+		passCrashPoint(job, what);
 		Step checkpoint = toStep(name, what, value);
 		job.underLease(() -> {
 			this.durable.storeCheckpoint(this.lease, checkpoint, type);
@@ -76,19 +78,29 @@ final class ValueSteps {
 		});
 		this.record.add(checkpoint);
 		this.hasStoredValue = true;
-		warnAtRollback(job.type(), name, value != null);
+		warnAtRollback(job, name, value != null);
 		return value;
 	}
 
-	private void warnAtRollback(String jobType, String checkpoint, boolean hasValue) {
+	private static void passCrashPoint(StepContext job, String step) {
+		CrashHook hook = job.crashHook();
+		if (hook != null) {
+			hook.afterWork(step);
+		}
+	}
+
+	private void warnAtRollback(StepContext job, String checkpoint, boolean hasValue) {
 		int effectsBefore = this.effectsDone;
 		this.durable.afterRollback(() -> {
+			if (job.isCrashing()) {
+				return;
+			}
 			if (hasValue && this.effectsDone > effectsBefore) {
-				this.durable.warnings().valueLostAfterEffect(jobType, checkpoint);
+				this.durable.warnings().valueLostAfterEffect(job.type(), checkpoint);
 			}
 			// a handler that uses both calls has chosen between them
 			else if (!this.hasUsedEffects) {
-				this.durable.warnings().checkpointLost(jobType, checkpoint);
+				this.durable.warnings().checkpointLost(job.type(), checkpoint);
 			}
 		});
 	}
@@ -107,6 +119,7 @@ final class ValueSteps {
 		Map<String, Long> before = (check != null) ? check.count() : null;
 		int calls = BoundTransactions.countCalls();
 		T value = run(work);
+		passCrashPoint(job, what);
 		if (BoundTransactions.countCalls() > calls) {
 			this.durable.warnings().requestInEffect(job.type(), name);
 		}

@@ -67,7 +67,8 @@ public final class ManualRuns {
 			Attempt attempt = runHandler(claimed, jobId != null);
 			this.pauses.storeOpening(attempt.queue());
 			finish(this.loops.recorder());
-			return attempt;
+			// a crash is no run of its own, unless the job had committed its end
+			return (this.loops.leases().recoverCrashed()) ? pollAndRun(jobId).orElse(attempt) : attempt;
 		});
 	}
 

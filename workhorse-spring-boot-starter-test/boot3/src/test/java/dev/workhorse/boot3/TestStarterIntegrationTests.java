@@ -1,6 +1,7 @@
 package dev.workhorse.boot3;
 
 import java.time.Duration;
+import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Idempotency;
@@ -8,12 +9,15 @@ import dev.workhorse.Queue;
 import dev.workhorse.boot3.shop.Shipping;
 import dev.workhorse.boot3.shop.Shipping.Shipment;
 import dev.workhorse.boot3.shop.Shop;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.actuate.health.HealthContributorRegistry;
@@ -86,6 +90,16 @@ class TestStarterIntegrationTests {
 			queue.enqueue("ship", new Shipment("B-1"));
 			assertThat(jobs.runDue()).isOne();
 			assertThat(jdbc.queryForList("select number from shipment", String.class)).contains("B-1");
+		}
+
+		@CrashTest
+		void crashTestRollsBackAndRunsTheJobAgain(@Autowired Queue queue, @Autowired JobTester jobs,
+				@Autowired Jobs operations, @Autowired JdbcTemplate jdbc, TestInfo run) {
+			UUID job = queue.enqueue("pack", new Shipment("C-1"));
+			jobs.advance(Duration.ofDays(1));
+			assertThat(jdbc.queryForList("select number from shipment", String.class)).contains("C-1");
+			assertThat(operations.find(job).orElseThrow().attempt())
+				.isEqualTo((run.getDisplayName().equals("no crash")) ? 1 : 2);
 		}
 
 	}

@@ -9,12 +9,14 @@ import dev.workhorse.handler.JobHandler
 import dev.workhorse.operations.JobState
 import dev.workhorse.operations.Jobs
 import dev.workhorse.test.AutoConfigureWorkhorse
+import dev.workhorse.test.CrashTest
 import dev.workhorse.test.JobTester
 import dev.workhorse.testsupport.Kind
 import dev.workhorse.workflow.SignalOptions
 import dev.workhorse.workflow.Workflows
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Deferred
+import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.flowOf
 import org.assertj.core.api.Assertions.assertThat
@@ -22,6 +24,7 @@ import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.TestInfo
 import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.CsvSource
@@ -73,6 +76,13 @@ class KotlinIntegrationTests @Autowired constructor(
 		jobs.runDue()
 		assertThat(carrier.booked).containsExactly(parcel)
 		assertThat(find(id).result()).isEqualTo("\"label-7\"")
+	}
+
+	@CrashTest
+	fun `crash cuts off a suspending handler, also inside runCatching`(run: TestInfo) {
+		assertThat(resultOf("parcel.note", "fragile")).isEqualTo("1")
+		val repeated = Regex("after the (insert at KotlinIntegrationTests.kt:\\d+|handler)$") in run.displayName
+		assertThat(notes()).hasSize(if (repeated) 2 else 1)
 	}
 
 	@Test
@@ -222,7 +232,7 @@ class KotlinIntegrationTests @Autowired constructor(
 
 	@SpringBootConfiguration
 	@Import(Shipping::class, Carrier::class, PlainEndings::class, ProxiedEndings::class, ProxiedWorkflow::class,
-		Swallowing::class, Uploads::class, Closing::class, Claims::class, ConcurrentMapCacheManager::class)
+		Swallowing::class, Uploads::class, Closing::class, Claims::class, Notes::class, ConcurrentMapCacheManager::class)
 	@EnableAspectJAutoProxy
 	@EnableCaching
 	@EnableResilientMethods
@@ -233,6 +243,14 @@ class KotlinIntegrationTests @Autowired constructor(
 	class Claims {
 		@JobHandler("parcel.claim")
 		fun handle(reason: String, job: JobContext): Review = job.awaitSignal("review", Review::class.java, Duration.ofDays(1))
+	}
+
+	class Notes(private val jdbc: JdbcTemplate) {
+		@JobHandler("parcel.note")
+		suspend fun handle(text: String): Result<Int> {
+			delay(1)
+			return runCatching { jdbc.update("insert into note values (?)", text) }
+		}
 	}
 
 	class Deferring {

@@ -76,6 +76,8 @@ public final class Attempt extends StepContext {
 
 	private volatile @Nullable Throwable dropCause;
 
+	private volatile @Nullable Thread crashedOn;
+
 	private volatile Duration requestedPause = Duration.ZERO;
 
 	private final AttemptThread thread = new AttemptThread();
@@ -270,6 +272,19 @@ public final class Attempt extends StepContext {
 		if (action != null) {
 			action.run();
 		}
+	}
+
+	/**
+	 * End the attempt without a result, because a crash test has killed its handler.
+	 */
+	public void crash() {
+		this.stage.end();
+		this.error = null;
+		this.crashedOn = Thread.currentThread();
+	}
+
+	public boolean hasCrashedOnThisThread() {
+		return Thread.currentThread().equals(this.crashedOn);
 	}
 
 	public boolean isSettled() {

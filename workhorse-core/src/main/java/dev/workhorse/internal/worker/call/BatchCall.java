@@ -85,7 +85,9 @@ final class BatchCall implements HandlerCalls.Call {
 			});
 		}
 		catch (Throwable ex) {
-			failWith(ex);
+			if (!this.attempts.get(0).isCrashing()) {
+				failWith(ex);
+			}
 		}
 	}
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import dev.workhorse.internal.crash.CrashHook;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -66,7 +67,10 @@ final class HandlerCalls {
 		Duration timeout = shortestTimeout(attempts);
 		Future<?> timeoutTask = (timeout != null) ? after(timeout, () -> timeOut(attempts, timeout)) : null;
 		try {
-			call.run();
+			if (!survives(attempts, call)) {
+				attempts.forEach(Attempt::crash);
+				return;
+			}
 		}
 		finally {
 			attempts.forEach(Attempt::handlerReturned);
@@ -82,6 +86,21 @@ final class HandlerCalls {
 				break;
 			}
 		}
+	}
+
+	private static boolean survives(List<Attempt> attempts, Call call) {
+		CrashHook hook = attempts.get(0).crashHook();
+		if (hook == null) {
+			call.run();
+			return true;
+		}
+		return hook.survives(attempts.get(0), () -> {
+			call.run();
+			// the commit of a transactional handler has stored its result
+			if (!attempts.stream().allMatch((attempt) -> attempt.stage().hasEnded())) {
+				hook.afterHandler();
+			}
+		});
 	}
 
 	/**

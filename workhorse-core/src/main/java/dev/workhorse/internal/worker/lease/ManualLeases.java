@@ -28,6 +28,9 @@ public final class ManualLeases extends Loop {
 
 	private final HeldAttempts held;
 
+	/** Keeps a renewal from coming between the expiry of a lease and its recovery. */
+	private final Object renewal = new Object();
+
 	private @Nullable DataSource sharedPool;
 
 	/** The runs that are under way; guarded by this object's monitor. */
@@ -81,6 +84,26 @@ public final class ManualLeases extends Loop {
 		}
 	}
 
+	/**
+	 * Recover the jobs that a crash test has just killed on this thread, as another node
+	 * would once their leases are over.
+	 * @return whether any of them runs again
+	 */
+	public boolean recoverCrashed() {
+		boolean runsAgain = false;
+		for (Attempt attempt : this.held.all()) {
+			if (attempt.hasCrashedOnThisThread()) {
+				attempt.effects().storeDeferred();
+				synchronized (this.renewal) {
+					this.leases.expire(attempt.lease());
+					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
+				}
+				this.held.lost(attempt, false);
+			}
+		}
+		return runsAgain;
+	}
+
 	private synchronized boolean beginRun() {
 		if (!isRunning()) {
 			start(this.heartbeat.interval());
@@ -123,7 +146,9 @@ public final class ManualLeases extends Loop {
 			.filter((attempt) -> attempt.thread().isEntered() && attempt.sinceClaim().compareTo(minAge) >= 0)
 			.toList();
 		if (!running.isEmpty()) {
-			this.leases.renew(running);
+			synchronized (this.renewal) {
+				this.leases.renew(running);
+			}
 		}
 	}
 

@@ -120,7 +120,14 @@ public final class PostgresLeases {
 	 */
 	public Map<Lease, Renewal> renew(Collection<Attempt> attempts) {
 		return renew(attempts.stream().map(Attempt::lease).toList(),
-				attempts.stream().map((each) -> each.stage().hasBegun()).toList());
+				attempts.stream().map((each) -> each.stage().hasBegun()).toList(), this.leaseMillis);
+	}
+
+	/**
+	 * Let the lease of a running attempt be over now.
+	 */
+	void expire(Lease lease) {
+		renew(List.of(lease), List.of(true), -1);
 	}
 
 	/**
@@ -130,7 +137,7 @@ public final class PostgresLeases {
 	 */
 	public boolean tryBegin(Lease lease) {
 		try {
-			return !renew(List.of(lease), List.of(true)).isEmpty();
+			return !renew(List.of(lease), List.of(true), this.leaseMillis).isEmpty();
 		}
 		catch (DataAccessException ex) {
 			logger.debug("Could not store the beginning of an attempt", ex);
@@ -138,10 +145,10 @@ public final class PostgresLeases {
 		}
 	}
 
-	private Map<Lease, Renewal> renew(List<Lease> leases, List<Boolean> begun) {
+	private Map<Lease, Renewal> renew(List<Lease> leases, List<Boolean> begun, long millis) {
 		MapSqlParameterSource values = Lease.values(leases)
 			.addValue("begun", SqlArrays.bool(begun))
-			.addValue("lease_ms", this.leaseMillis);
+			.addValue("lease_ms", millis);
 		Map<Lease, Renewal> renewed = new HashMap<>();
 		this.jdbc.forEachRow(RENEW_LEASES, values, (row) -> renewed.put(Lease.of(row, 0),
 				new Renewal(row.getBoolean("cancelled"), row.getBoolean("interrupt"))));

@@ -1,0 +1,72 @@
+package dev.workhorse.test;
+
+import java.lang.StackWalker.Option;
+import java.lang.StackWalker.StackFrame;
+import java.security.CodeSource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.workhorse.Queue;
+import dev.workhorse.autoconfigure.WorkhorseAutoConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the line of the application that a handler has reached, to name a {@link Point}.
+ */
+final class CallSites {
+
+	private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
+
+	private static final String CORE = origin(Queue.class);
+
+	private static final Set<String> WORKHORSE = Stream.of(Queue.class, WorkhorseAutoConfiguration.class, Point.class)
+		.map(CallSites::origin)
+		.collect(Collectors.toUnmodifiableSet());
+
+	private final String rootPackage;
+
+	CallSites(Class<?> testClass) {
+		this.rootPackage = Stream.of(testClass.getName().split("\\.")).limit(2).collect(Collectors.joining("."));
+	}
+
+	Site current() {
+		List<StackFrame> frames = STACK.walk((all) -> all.takeWhile((frame) -> !WatchedCall.isEntry(frame)).toList());
+		boolean inCore = false;
+		String callee = null;
+		for (StackFrame frame : frames) {
+			if (isOfApplication(frame)) {
+				return new Site(" at %s:%d".formatted(frame.getFileName(), frame.getLineNumber()),
+						(inCore) ? callee + "()" : null);
+			}
+			callee = frame.getMethodName();
+			inCore |= origin(frame.getDeclaringClass()).equals(CORE);
+		}
+		return new Site("", null);
+	}
+
+	// The application's classes are in a directory, or in a jar of another of its
+	// modules.
+	private boolean isOfApplication(StackFrame frame) {
+		String origin = origin(frame.getDeclaringClass());
+		return frame.getLineNumber() > 0 && !WORKHORSE.contains(origin)
+				&& ((origin.startsWith("file:") && origin.endsWith("/"))
+						|| frame.getClassName().startsWith(this.rootPackage));
+	}
+
+	private static String origin(Class<?> type) {
+		CodeSource source = type.getProtectionDomain().getCodeSource();
+		return (source != null) ? String.valueOf(source.getLocation()) : "";
+	}
+
+	/**
+	 * Where a handler is.
+	 *
+	 * @param line as in " at Billing.java:21"; empty outside the application's code
+	 * @param workhorseCall the method of Workhorse that this line has called, if any
+	 */
+	record Site(String line, @Nullable String workhorseCall) {
+	}
+
+}

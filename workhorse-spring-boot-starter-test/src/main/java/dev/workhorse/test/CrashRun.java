@@ -1,0 +1,90 @@
+package dev.workhorse.test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.crash.CrashHook;
+import dev.workhorse.test.Point.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a crash test. Lists the points that its jobs pass, up to the one at which
+ * they crash.
+ */
+final class CrashRun extends CrashHook {
+
+	private final CallSites sites;
+
+	private final Predicate<List<Point>> crashesAfter;
+
+	private final List<Point> passed = new ArrayList<>();
+
+	private @Nullable JobContext victim;
+
+	/**
+	 * Create a run.
+	 * @param crashesAfter given the points so far, whether to crash at the last one
+	 */
+	CrashRun(Class<?> testClass, Predicate<List<Point>> crashesAfter) {
+		this.sites = new CallSites(testClass);
+		this.crashesAfter = crashesAfter;
+	}
+
+	static boolean isActive() {
+		return ofThread() != null;
+	}
+
+	/**
+	 * Bind work to this thread's run, if any, so that it can run on another thread.
+	 */
+	static IntSupplier bind(IntSupplier work) {
+		CrashHook run = ofThread();
+		return (run != null) ? () -> run.during(work) : work;
+	}
+
+	@Override
+	public boolean survives(JobContext job, Runnable call) {
+		return new WatchedCall(job.type(), this.sites, (point) -> diesAt(point, job)).survives(call);
+	}
+
+	private boolean diesAt(Point point, JobContext job) {
+		if (this.victim != null) {
+			return false;
+		}
+		this.passed.add(point);
+		this.victim = (this.crashesAfter.test(this.passed)) ? job : null;
+		return this.victim != null;
+	}
+
+	@Override
+	public void afterWork(String step) {
+		CrashPoint.reach("after the work of " + step);
+	}
+
+	@Override
+	public void afterHandler() {
+		Objects.requireNonNull(WatchedCall.current()).reach(Kind.FIXED, "after the handler");
+	}
+
+	@Override
+	public boolean hasCrashed() {
+		WatchedCall call = WatchedCall.current();
+		return call != null && call.isDead();
+	}
+
+	List<Point> passed() {
+		return this.passed;
+	}
+
+	/**
+	 * The attempt that has crashed, {@code null} if none has.
+	 */
+	@Nullable JobContext victim() {
+		return this.victim;
+	}
+
+}

@@ -1,0 +1,48 @@
+package dev.workhorse.test;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Use instead of {@code @Test} to check that jobs survive the death of their node. The
+ * test runs once without a crash, and then once for each point at which its jobs can be
+ * cut off. There, the handler dies, its open transaction rolls back, and the same call of
+ * the {@link JobTester} runs the job again. The test's own assertions decide.
+ * <p>
+ * Points lie before and after each commit and each statement outside a transaction, after
+ * the work of a step, and after the handler. A fake can add a {@link CrashPoint}. Only
+ * the handler's own thread has points, and {@code finally} blocks still run.
+ * <p>
+ * Each run must start from the same state, so reset fakes in a {@code @BeforeEach}
+ * method. A crash test is always {@linkplain AutoConfigureWorkhorse#strict() strict}, and
+ * fails if it runs no job.
+ */
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@TestTemplate
+@Execution(ExecutionMode.SAME_THREAD)
+@ExtendWith(CrashTestExtension.class)
+public @interface CrashTest {
+
+	/**
+	 * The only point to crash at, for debugging. A failure names its number.
+	 * @return the number of the point, from 1; by default 0, for all points
+	 */
+	int at() default 0;
+
+	/**
+	 * How many points the test may have. With more, it fails after its first run.
+	 * @return the maximum; by default 200
+	 */
+	int maxPoints() default 200;
+
+}

@@ -1,0 +1,204 @@
+package dev.workhorse.test;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.test.Point.Kind;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+import org.springframework.util.Assert;
+
+/**
+ * Runs a {@link CrashTest} once to list its points, and then once for each of them.
+ */
+final class CrashTestExtension implements TestTemplateInvocationContextProvider {
+
+	@Override
+	public boolean supportsTestTemplate(ExtensionContext context) {
+		return AnnotationSupport.isAnnotated(context.getTestMethod(), CrashTest.class);
+	}
+
+	@Override
+	public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+		CrashTest test = AnnotationSupport.findAnnotation(context.getTestMethod(), CrashTest.class).orElseThrow();
+		Assert.isTrue(test.at() >= 0 && test.maxPoints() > 0,
+				"In @CrashTest, 'at' must not be negative, and 'maxPoints' must be positive");
+		if (test.at() > 0) {
+			return Stream.of(new Crashing(test.at(), null));
+		}
+		// Lazy: JUnit takes the next element after it has run the previous one.
+		Counting counting = new Counting(test.maxPoints());
+		return Stream.iterate(0, (number) -> number <= counting.last(), (number) -> number + 1)
+			.map((number) -> (number == 0) ? counting : new Crashing(number, counting.points));
+	}
+
+	/**
+	 * Run the test method.
+	 * @return what it has thrown
+	 */
+	private static @Nullable Throwable failureOf(InvocationInterceptor.Invocation<?> test, CrashRun run) {
+		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+		run.during(() -> {
+			try {
+				test.proceed();
+			}
+			catch (Throwable ex) {
+				failure.set(ex);
+			}
+			return 0;
+		});
+		return failure.get();
+	}
+
+	/**
+	 * The run without a crash.
+	 */
+	private static final class Counting implements TestTemplateInvocationContext, InvocationInterceptor {
+
+		private final int maxPoints;
+
+		/** Empty if this run has failed, and {@code null} if it was not selected. */
+		private volatile @Nullable List<Point> points;
+
+		Counting(int maxPoints) {
+			this.maxPoints = maxPoints;
+		}
+
+		// An IDE that repeats one failed run skips this one, and must still find its own.
+		int last() {
+			List<Point> counted = this.points;
+			return (counted != null) ? counted.size() : this.maxPoints;
+		}
+
+		@Override
+		public String getDisplayName(int index) {
+			return "no crash";
+		}
+
+		@Override
+		public List<Extension> getAdditionalExtensions() {
+			this.points = List.of();
+			return List.of(this);
+		}
+
+		@Override
+		public void interceptTestTemplateMethod(Invocation<@Nullable Void> test,
+				ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
+			CrashRun run = new CrashRun(context.getRequiredTestClass(), (passed) -> false);
+			Throwable failure = failureOf(test, run);
+			if (failure != null) {
+				throw failure;
+			}
+			int count = run.passed().size();
+			if (count == 0) {
+				throw new AssertionError("This crash test ran no job, so there is nothing to crash. Run jobs with "
+						+ "JobTester in the test method, on its thread, and without workers = true");
+			}
+			if (count > this.maxPoints) {
+				throw new AssertionError(("This crash test has %d points, and would run once for each; the limit is "
+						+ "%d. Give its jobs less data, or set @CrashTest(maxPoints = %d)")
+					.formatted(count, this.maxPoints, count));
+			}
+			this.points = List.copyOf(run.passed());
+		}
+
+	}
+
+	/**
+	 * A run with a crash.
+	 *
+	 * @param number the number of its point, from 1
+	 * @param counted all points, {@code null} if they were not counted
+	 */
+	private record Crashing(int number,
+			@Nullable List<Point> counted) implements TestTemplateInvocationContext, InvocationInterceptor {
+
+		@Override
+		public String getDisplayName(int index) {
+			return "crash " + this.number + ((this.counted != null) ? ": " + this.counted.get(this.number - 1) : "");
+		}
+
+		@Override
+		public List<Extension> getAdditionalExtensions() {
+			return List.of(this);
+		}
+
+		@Override
+		public void interceptTestTemplateMethod(Invocation<@Nullable Void> test,
+				ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
+			CrashRun run = new CrashRun(context.getRequiredTestClass(), this::isReached);
+			Throwable failure = failureOf(test, run);
+			JobContext victim = run.victim();
+			if (failure instanceof TestAbortedException) {
+				throw failure;
+			}
+			if (victim != null && failure != null) {
+				throw new AssertionError(explain(run.passed(), victim, failure), failure);
+			}
+			if (victim == null && !wasSpared(run.passed())) {
+				throw new AssertionError(explainMiss(run.passed()), failure);
+			}
+			if (failure != null) {
+				throw failure;
+			}
+		}
+
+		// By its place rather than its number, since jobs may run in another order.
+		private boolean isReached(List<Point> passed) {
+			if (this.counted == null) {
+				return passed.size() == this.number;
+			}
+			Point point = this.counted.get(this.number - 1);
+			return visits(passed, point) == visits(this.counted.subList(0, this.number), point);
+		}
+
+		/**
+		 * Whether a call of Workhorse was made, but needed fewer statements this time.
+		 */
+		private boolean wasSpared(List<Point> passed) {
+			if (this.counted == null) {
+				return false;
+			}
+			Point point = this.counted.get(this.number - 1);
+			return point.kind() == Kind.INTERNAL && passed.stream()
+				.anyMatch((other) -> other.jobType().equals(point.jobType()) && other.line().equals(point.line()));
+		}
+
+		private static long visits(List<Point> points, Point point) {
+			return points.stream().map(Point::place).filter(point.place()::equals).count();
+		}
+
+		private String explain(List<Point> passed, JobContext victim, Throwable failure) {
+			Point point = passed.get(passed.size() - 1);
+			long visits = visits(passed, point);
+			String lastAttempt = (victim.attempt() < victim.maxAttempts()) ? ""
+					: " A crash uses up an attempt, and this was the job's last; raise maxAttempts to let it run again.";
+			return "The test fails if the node dies in job %s%s.%s To run only this point, use @CrashTest(at = %d).%n%s"
+				.formatted(point, (visits > 1) ? " (visit %d)".formatted(visits) : "", lastAttempt, this.number,
+						(failure instanceof AssertionError) ? failure.getMessage() : failure);
+		}
+
+		private String explainMiss(List<Point> passed) {
+			if (this.counted == null) {
+				return "There is no crash point %d, because this test passes only %d".formatted(this.number,
+						passed.size());
+			}
+			return ("This run did not reach point %d, %s, which the first run had passed. Let each run start from the "
+					+ "same state: reset tables, fakes and caches before each test")
+				.formatted(this.number, this.counted.get(this.number - 1));
+		}
+
+	}
+
+}

@@ -1,0 +1,123 @@
+package dev.workhorse.test;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.function.Predicate;
+
+import dev.workhorse.test.CallSites.Site;
+import dev.workhorse.test.Point.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a handler in a crash test. It dies by an {@code Error}, and again at every
+ * later point, so a handler that catches the error gets no further.
+ */
+final class WatchedCall {
+
+	private static final ThreadLocal<@Nullable WatchedCall> OF_THREAD = new ThreadLocal<>();
+
+	private final String jobType;
+
+	private final CallSites sites;
+
+	private final Predicate<Point> diesAt;
+
+	private boolean committing;
+
+	private boolean dead;
+
+	WatchedCall(String jobType, CallSites sites, Predicate<Point> diesAt) {
+		this.jobType = jobType;
+		this.sites = sites;
+		this.diesAt = diesAt;
+	}
+
+	static @Nullable WatchedCall current() {
+		return OF_THREAD.get();
+	}
+
+	static boolean isEntry(StackFrame frame) {
+		return frame.getDeclaringClass() == WatchedCall.class && frame.getMethodName().equals("survives");
+	}
+
+	boolean survives(Runnable call) {
+		WatchedCall outer = OF_THREAD.get();
+		OF_THREAD.set(this);
+		try {
+			call.run();
+		}
+		catch (Crash ex) {
+			this.dead = true;
+		}
+		finally {
+			OF_THREAD.set(outer);
+		}
+		return !this.dead;
+	}
+
+	void reach(Kind kind, String event) {
+		reach(kind, event, this.sites.current());
+	}
+
+	private void reach(Kind kind, String event, Site site) {
+		requireAlive();
+		this.dead = this.diesAt.test(new Point(this.jobType, kind, event, site.line()));
+		requireAlive();
+	}
+
+	/**
+	 * Run a commit, or a statement that commits by itself, between two points.
+	 * @param what its name, such as "insert"
+	 */
+	@Nullable Object commit(String what, Work work) throws Throwable {
+		if (this.committing) {
+			// one DataSource bean wraps another
+			return work.run();
+		}
+		Site site = this.sites.current();
+		Kind kind = (site.workhorseCall() != null) ? Kind.INTERNAL : Kind.FIXED;
+		String name = (kind == Kind.INTERNAL && !what.equals("commit")) ? "a statement of " + site.workhorseCall()
+				: "the " + what;
+		reach(kind, "before " + name, site);
+		Object result;
+		this.committing = true;
+		try {
+			result = work.run();
+		}
+		finally {
+			this.committing = false;
+		}
+		reach(kind, "after " + name, site);
+		return result;
+	}
+
+	boolean isDead() {
+		return this.dead;
+	}
+
+	void requireAlive() {
+		if (this.dead) {
+			throw new Crash();
+		}
+	}
+
+	/**
+	 * A call of JDBC.
+	 */
+	interface Work {
+
+		@Nullable Object run() throws Throwable;
+
+	}
+
+	/**
+	 * Unwinds the handler.
+	 */
+	private static final class Crash extends Error {
+
+		Crash() {
+			super("A crash test has killed this handler");
+		}
+
+	}
+
+}

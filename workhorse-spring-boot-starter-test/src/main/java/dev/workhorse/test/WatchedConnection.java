@@ -1,0 +1,95 @@
+package dev.workhorse.test;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.Locale;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+
+/**
+ * A connection that a handler has taken in a crash test. Its commits are points, and
+ * after the crash it can only roll back.
+ */
+final class WatchedConnection implements InvocationHandler {
+
+	private static final Set<String> VERBS = Set.of("select", "insert", "update", "delete", "merge", "call");
+
+	private final Connection target;
+
+	private final WatchedCall call;
+
+	private WatchedConnection(Connection target, WatchedCall call) {
+		this.target = target;
+		this.call = call;
+	}
+
+	/**
+	 * Watch a connection if this thread runs a handler in a crash test.
+	 */
+	static Connection of(Connection target) {
+		WatchedCall call = WatchedCall.current();
+		if (call == null) {
+			return target;
+		}
+		Class<?> type = (target instanceof ConnectionProxy) ? ConnectionProxy.class : Connection.class;
+		return (Connection) proxy(type, new WatchedConnection(target, call));
+	}
+
+	private static Object proxy(Class<?> type, InvocationHandler handler) {
+		return Proxy.newProxyInstance(WatchedConnection.class.getClassLoader(), new Class<?>[] { type },
+				(proxy, method, arguments) -> switch (method.getName()) {
+					case "equals" -> proxy == arguments[0];
+					case "hashCode" -> System.identityHashCode(proxy);
+					default -> handler.invoke(proxy, method, (arguments != null) ? arguments : new Object[0]);
+				});
+	}
+
+	@Override
+	public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+		WatchedCall.Work work = () -> AopUtils.invokeJoinpointUsingReflection(this.target, method, arguments);
+		if (isWatched() && method.getName().equals("commit")) {
+			return this.call.commit("commit", work);
+		}
+		if (isWatched() && method.getName().equals("setAutoCommit") && this.call.isDead()
+				&& !this.target.getAutoCommit()) {
+			// turning it on would commit
+			this.target.rollback();
+		}
+		Object result = work.run();
+		return (result instanceof Statement statement && Statement.class.isAssignableFrom(method.getReturnType()))
+				? proxy(method.getReturnType(), watch(statement, proxy, name(arguments, "statement"))) : result;
+	}
+
+	private InvocationHandler watch(Statement statement, Object connection, String prepared) {
+		return (proxy, method, arguments) -> {
+			WatchedCall.Work work = () -> AopUtils.invokeJoinpointUsingReflection(statement, method, arguments);
+			if (method.getName().equals("getConnection")) {
+				return connection;
+			}
+			if (!isWatched() || !method.getName().startsWith("execute")) {
+				return work.run();
+			}
+			this.call.requireAlive();
+			return (this.target.getAutoCommit()) ? this.call.commit(name(arguments, prepared), work) : work.run();
+		};
+	}
+
+	// The application may keep the connection, or hand it to another thread.
+	private boolean isWatched() {
+		return this.call.equals(WatchedCall.current());
+	}
+
+	private static String name(Object[] arguments, String otherwise) {
+		String verb = (arguments.length > 0 && arguments[0] instanceof String sql)
+				? sql.strip().split("\\s", 2)[0].toLowerCase(Locale.ROOT) : "";
+		return (VERBS.contains(verb)) ? verb : otherwise;
+	}
+
+}
