@@ -47,12 +47,12 @@ create table if not exists payment_effects (
   job_id uuid not null
 );
 
--- What the handlers of changes have done, one row for each time.
+-- What the handlers of changes have done, one row for each job.
 create table if not exists updates_done (
   what text not null,
   subject text not null,
   value text not null,
-  job_id uuid not null,
+  job_id uuid primary key,
   done_at timestamptz not null default now()
 );
 

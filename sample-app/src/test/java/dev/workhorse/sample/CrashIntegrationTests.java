@@ -32,10 +32,9 @@ class CrashIntegrationTests {
 	void nothingIsLostOrAcceptedTwiceWhenTheApplicationIsKilledHalfWay() throws Exception {
 		try (TestDatabase database = RunningSample.emptyDatabase()) {
 			JdbcClient jdbc = JdbcClient.create(database.dataSource());
-			Set<UUID> cutOff = new HashSet<>();
-			cutOff.addAll(killWhen("first delivery accepted", database, () -> !ids(jdbc, ACCEPTED).isEmpty()));
+			killWhen("first delivery accepted", database, () -> !ids(jdbc, ACCEPTED).isEmpty());
 			Set<UUID> acceptedFirst = ids(jdbc, ACCEPTED);
-			cutOff.addAll(killWhen("many deliveries handled", database, () -> ids(jdbc, HANDLED).size() >= 30));
+			killWhen("many deliveries handled", database, () -> ids(jdbc, HANDLED).size() >= 30);
 			Set<UUID> acceptedBefore = ids(jdbc, ACCEPTED);
 			assertThat(ids(jdbc, HANDLED)).as("killed while handling").hasSizeLessThan(DELIVERIES);
 			assertThat(acceptedBefore).containsAll(acceptedFirst);
@@ -44,7 +43,7 @@ class CrashIntegrationTests {
 				Set<UUID> accepted = ids(jdbc, ACCEPTED);
 				assertThat(accepted).as("one job for each delivery").hasSize(DELIVERIES).containsAll(acceptedBefore);
 				assertThat(ids(jdbc, HANDLED)).as("nothing lost").isEqualTo(accepted);
-				assertThat(ids(jdbc, HANDLED_AGAIN)).as("run again only if cut off").isSubsetOf(cutOff);
+				assertThat(ids(jdbc, HANDLED_AGAIN)).as("nothing handled twice").isEmpty();
 				assertThat(last.lines()).as("the others replayed")
 					.anyMatch((line) -> line.matches(".* accepted +" + (DELIVERIES - acceptedBefore.size()) + " .*"));
 				assertThat(jdbc.sql("select count(*) from captures").query(Long.class).single()).isOne();
@@ -53,15 +52,13 @@ class CrashIntegrationTests {
 		}
 	}
 
-	private static Set<UUID> killWhen(String description, TestDatabase database, Callable<Boolean> moment) {
+	private static void killWhen(String description, TestDatabase database, Callable<Boolean> moment) {
 		try (ChildJvm sample = start(database)) {
 			sample.awaitLine("Sending webhooks");
 			Polling.await(description).until(moment);
 			sample.kill9();
 			assertThat(sample.lines()).noneMatch((line) -> line.contains("What became of them"));
 		}
-		return ids(JdbcClient.create(database.dataSource()),
-				"select job_id from workhorse.job_run where state = 'running'");
 	}
 
 	private static void assertKeysAreRemembered(String serving) throws Exception {

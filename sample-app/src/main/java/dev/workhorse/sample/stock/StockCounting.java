@@ -18,7 +18,7 @@ final class StockCounting {
 		this.counts = counts;
 	}
 
-	@JobHandler("stock.count")
+	@JobHandler(value = "stock.count", transactional = true)
 	@Recurring(every = "${sample.stock-count}")
 	void count(Occurrence occurrence) {
 		this.counts.add(occurrence.planned());

@@ -54,8 +54,11 @@ class UpdateHandlers {
 		TimeUnit.MILLISECONDS.sleep(this.slowWork.toMillis());
 	}
 
+	// A transaction would also prevent a second row, but would stay open during the slow
+	// work.
 	private void done(String what, String subject, String value, UUID jobId) {
-		this.jdbc.sql("insert into updates_done (what, subject, value, job_id) values (?, ?, ?, ?)")
+		this.jdbc
+			.sql("insert into updates_done (what, subject, value, job_id) values (?, ?, ?, ?) on conflict do nothing")
 			.params(what, subject, value, jobId)
 			.update();
 	}

@@ -24,9 +24,9 @@ final class GitHubDeliveryHandler {
 		this.handlingTime = handlingTime;
 	}
 
-	@JobHandler("github.delivery")
+	@JobHandler(value = "github.delivery", transactional = true)
 	void handle(GitHubDelivery delivery, JobContext job) {
-		// stands for the work of a real handler: calling an API, building a project
+		// stands for the work of a real handler
 		LockSupport.parkNanos(this.handlingTime.toNanos());
 		this.handled.add(job.jobId(), delivery);
 	}
