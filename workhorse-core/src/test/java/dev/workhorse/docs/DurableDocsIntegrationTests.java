@@ -10,23 +10,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.RetryPolicy;
-import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.ChildFailedException;
 import dev.workhorse.handler.ChildOptions;
-import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.WaitTimeoutException;
-import dev.workhorse.internal.event.PostgresEvents;
-import dev.workhorse.internal.job.EnqueueSettings;
-import dev.workhorse.internal.key.KeyHasher;
-import dev.workhorse.internal.observation.Listeners;
-import dev.workhorse.internal.transaction.CallerTransaction;
-import dev.workhorse.internal.wakeup.WakeUps;
-import dev.workhorse.observation.WorkhorseInterceptor;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
-import dev.workhorse.payload.Jackson2PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterEach;
@@ -63,63 +53,6 @@ class DurableDocsIntegrationTests {
 	private JobDetails await(UUID job, JobState state) {
 		return Polling.await(state.label())
 			.until(() -> this.workhorse.jobs().find(job).orElseThrow(), (found) -> found.state() == state);
-	}
-
-	// tag::order[]
-	String fulfil(Order order, JobContext job) {
-		String reservation = job.effect("reserve", String.class, () -> reserve(order));
-		String charge = job.effect("charge", String.class, () -> charge(order, job.jobId()));
-		try {
-			job.awaitEvent("payment", EventMatch.of("payment.settled").where("/charge", charge), Map.class,
-					Duration.ofMinutes(15));
-		}
-		catch (WaitTimeoutException ex) {
-			job.effect("release", String.class, () -> release(reservation));
-			return "released";
-		}
-		job.sleep("until picked", Duration.ofMillis(100));
-		job.effect("ship", String.class, () -> ship(reservation));
-		job.checkpoint("tell", UUID.class, () -> job.emit("order.shipped", order));
-		return "shipped";
-	}
-	// end::order[]
-
-	private String reserve(Order order) {
-		this.effects.add("reserve " + order.id());
-		return "r-" + order.id();
-	}
-
-	private String charge(Order order, UUID idempotencyKey) {
-		this.effects.add("charge " + order.id());
-		if (this.effects.size() < 4) {
-			throw new IllegalStateException("The provider of %s does not answer".formatted(idempotencyKey));
-		}
-		return "c-" + order.id();
-	}
-
-	private String release(String reservation) {
-		this.effects.add("release " + reservation);
-		return reservation;
-	}
-
-	private String ship(String reservation) {
-		this.effects.add("ship " + reservation);
-		return reservation;
-	}
-
-	@Test
-	void handlerGoesOnFromItsLastStep() {
-		start(HandlerDefinition.of("order", Order.class, (order, job) -> fulfil(order, job)));
-		UUID job = this.workhorse.queue().enqueue("order", new Order("7"));
-		await(job, JobState.WAITING);
-		new PostgresEvents(new CallerTransaction(database.dataSource(), "workhorse"), EnqueueSettings.DEFAULTS,
-				Duration.ofDays(1), new Jackson2PayloadCodec(), new KeyHasher(() -> new byte[32]), new WakeUps(),
-				new Listeners(List.of()), new WorkhorseInterceptor() {
-				})
-			.emit("payment.settled", Map.of("charge", "c-7"), EmitOptions.defaults());
-		assertThat(await(job, JobState.SUCCEEDED).result()).isEqualTo("\"shipped\"");
-		assertThat(this.effects).containsExactly("reserve 7", "charge 7", "charge 7", "charge 7", "ship r-7");
-		assertThat(database.count("event where name = 'order.shipped'")).isOne();
 	}
 
 	@Test
@@ -183,13 +116,6 @@ class DurableDocsIntegrationTests {
 		catch (WaitTimeoutException ex) {
 			return "without: it takes too long";
 		}
-	}
-
-	/**
-	 * An order.
-	 */
-	record Order(String id) {
-
 	}
 
 }

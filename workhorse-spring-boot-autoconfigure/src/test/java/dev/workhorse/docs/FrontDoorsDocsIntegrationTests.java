@@ -1,6 +1,5 @@
 package dev.workhorse.docs;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -35,7 +33,7 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs what the pages about HTTP, application events and users show.
+ * Runs what the pages about HTTP and users show.
  */
 class FrontDoorsDocsIntegrationTests {
 
@@ -50,10 +48,9 @@ class FrontDoorsDocsIntegrationTests {
 	static void start() {
 		JdbcTemplate jdbc = new JdbcTemplate(database.dataSource());
 		jdbc.execute("create table shop_order (id uuid primary key, cart text unique)");
-		jdbc.execute("create table payment (order_id text primary key, amount numeric)");
 		context = new SpringApplicationBuilder(Application.class).properties(TestJobStore.properties(database))
 			.run("--server.port=0", "--spring.flyway.enabled=false", "--spring.liquibase.enabled=false",
-					"--spring.main.banner-mode=off", "--workhorse.worker.queues.printer.concurrency=1");
+					"--spring.main.banner-mode=off");
 	}
 
 	@AfterAll
@@ -109,19 +106,6 @@ class FrontDoorsDocsIntegrationTests {
 			.exchange();
 	}
 
-	@Test
-	void listenersGetTheEventsOnce() {
-		context.getBean(OrderPayments.PaymentService.class).pay("A-1", BigDecimal.TEN);
-		ApplicationEventPublisher events = context;
-		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta"));
-		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta Express"));
-		List<String> sent = context.getBean(OrderPayments.Mails.class).sent;
-		Polling.await("handled").until(() -> sent.size() == 2);
-		assertThat(sent).containsExactlyInAnyOrder("Thank you for paying 10", "A label of Posta");
-		context.getBean(OrderPayments.PaymentService.class).pay("A-1", BigDecimal.TEN);
-		assertThat(countJobs("receipt.send")).as("after a repeat that follows the job").isOne();
-	}
-
 	private void letKeysExpire(String type) {
 		this.jdbc.update(
 				"update workhorse.job set key_expires_at = now() - interval '1 second' where type = ? and key_hash is not null",
@@ -140,9 +124,7 @@ class FrontDoorsDocsIntegrationTests {
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ OrderController.class, HastyOrderController.class, OrderPayments.PaymentService.class,
-			OrderPayments.Receipts.class, OrderPayments.Labels.class, OrderPayments.Mails.class, OrderExports.class,
-			GitHubWebhooks.class })
+	@Import({ OrderController.class, HastyOrderController.class, OrderExports.class, GitHubWebhooks.class })
 	static class Application {
 
 		private static final List<String> exporters = new CopyOnWriteArrayList<>();

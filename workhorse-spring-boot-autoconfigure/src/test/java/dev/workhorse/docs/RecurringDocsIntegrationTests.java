@@ -6,7 +6,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
-import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
@@ -49,22 +48,6 @@ class RecurringDocsIntegrationTests {
 	static void stop() {
 		context.close();
 		database.close();
-	}
-
-	@Test
-	void annotatedJobIsPausedAndRunByHand() {
-		RecurringJobs recurringJobs = context.getBean(RecurringJobs.class);
-		// tag::operate[]
-		recurringJobs.pause("invoices.remind", new Audit("ada", "the mail provider is down"));
-		recurringJobs.runNow("invoices.remind", new Audit("ada", "try a single run"));
-		recurringJobs.resume("invoices.remind");
-		// end::operate[]
-		Polling.await("a reminder").until(() -> !context.getBean(Reminders.Mails.class).sent.isEmpty());
-		UUID first = awaitSuccess("invoices.remind", null);
-		recurringJobs.runNow("invoices.remind", new Audit("ada", "once more"));
-		awaitSuccess("invoices.remind", first);
-		assertThat(context.getBean(Reminders.Mails.class).sent).hasSize(1);
-		assertThat(recurringJobs.find("carts.clean-up").orElseThrow().nextTimes()).hasSize(3);
 	}
 
 	@Test
@@ -131,7 +114,7 @@ class RecurringDocsIntegrationTests {
 
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Inbox.class, Reminders.class, Reminders.Invoices.class, Reminders.Mails.class })
+	@Import(Inbox.class)
 	static class Application {
 
 	}

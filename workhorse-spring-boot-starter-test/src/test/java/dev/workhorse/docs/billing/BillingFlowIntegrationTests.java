@@ -3,6 +3,7 @@ package dev.workhorse.docs.billing;
 import java.time.Duration;
 
 import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.times;
 
 // tag::flow[]
@@ -56,6 +58,14 @@ class BillingFlowIntegrationTests {
 			.withMessage("no mail server");
 		this.jobs.advance(Duration.ofMinutes(1));
 		then(this.mails).should(times(2)).remind(1, "ada@example.com");
+	}
+
+	@CrashTest
+	void everyAttemptRemindsOfTheSameBill() {
+		this.billing.send(new Bill(1, "ada@example.com"));
+		this.jobs.advance(Duration.ofDays(30));
+		then(this.mails).should(atLeastOnce()).remind(1, "ada@example.com");
+		then(this.mails).shouldHaveNoMoreInteractions();
 	}
 
 	@Test

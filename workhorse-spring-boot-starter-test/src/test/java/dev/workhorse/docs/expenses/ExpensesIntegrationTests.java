@@ -14,6 +14,7 @@ import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobFailedException;
 import dev.workhorse.test.JobTester;
 import dev.workhorse.workflow.AwaitTimeoutException;
@@ -61,7 +62,7 @@ class ExpensesIntegrationTests {
 		assertThat(this.expenses.submit(new Expense(5), "small")).isEqualTo(Decision.APPROVED);
 	}
 
-	@Test
+	@CrashTest
 	void awaitTimesOutAtOnceUntilTheSignalIsSent() {
 		UUID job = this.queue.enqueue(new Expense(500));
 		assertThatExceptionOfType(AwaitTimeoutException.class)

@@ -8,14 +8,18 @@ import dev.workhorse.handler.PermanentFailureException;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.CrashTest;
 import dev.workhorse.test.JobTester;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.AdditionalAnswers;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,13 +28,13 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.then;
-import static org.mockito.BDDMockito.willCallRealMethod;
-import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.times;
 
 // tag::test[]
 @SpringBootTest
 @AutoConfigureWorkhorse(strict = true)
+@Import(FakeMailClient.class)
 @Transactional
 class OrdersIntegrationTests {
 
@@ -40,35 +44,42 @@ class OrdersIntegrationTests {
 	@Autowired
 	private JobTester jobs;
 
-	@MockitoBean
-	private MailClient mails;
+	@Autowired
+	private FakeMailClient mails;
 
-	@Test
+	@BeforeEach
+	void forgetMails() {
+		this.mails.sent.clear();
+	}
+
+	@CrashTest
 	void orderIsConfirmedOnce() {
 		this.orders.place(1001, "ada@example.com");
 		this.jobs.advance(Duration.ofDays(30));
 		this.orders.place(1001, "ada@example.com");
-		this.jobs.runDue();
-		then(this.mails).should().send("order-1001-confirmation", "ada@example.com", "confirmation");
+		assertThat(this.jobs.runDue()).isZero();
+		assertThat(this.mails.sent.values()).containsExactly("confirmation to ada@example.com");
 	}
 
-	@Test
-	void mailIsGivenUpAfterItsLastAttempt() {
-		willThrow(new IllegalStateException("down")).given(this.mails).send(any(), any(), any());
-		this.orders.place(1001, "ada@example.com");
-		this.jobs.ignoringFailures().advance(Duration.ofHours(5));
-		assertThat(this.jobs).hasFailed(SendMail.class).withError(IllegalStateException.class);
-	}
-
-	@Test
+	@CrashTest
 	void unpaidOrderIsRemindedOnce() {
 		this.orders.place(1001, "ada@example.com");
 		this.jobs.advance(Duration.ofDays(4));
 		this.jobs.runNext("orders.remind");
 		this.jobs.runNext("orders.remind");
-		then(this.mails).should().send("order-1001-reminder", "ada@example.com", "reminder");
+		assertThat(this.mails.sent.values()).containsOnlyOnce("reminder to ada@example.com");
+	}
+
+	@Test
+	void mailIsGivenUpAfterItsLastAttempt() {
+		this.orders.place(1001, "bob@down.example");
+		this.jobs.ignoringFailures().advance(Duration.ofHours(5));
+		assertThat(this.jobs).hasFailed(SendMail.class).withError(IllegalStateException.class);
 	}
 	// end::test[]
+
+	@MockitoSpyBean
+	private FakeMailClient client;
 
 	@Autowired
 	private WebApplicationContext context;
@@ -84,16 +95,15 @@ class OrdersIntegrationTests {
 
 	@Test
 	void everyAttemptSendsTheSameIdForAboutFourHours() {
-		willCallRealMethod().given(this.mails).send(any(), any(), any());
 		assertThat(MockMvcTester.from(this.context).put().uri("/orders/2?email=bob@down.example")).hasStatusOk();
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofHours(4))).isEqualTo(9);
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofHours(1))).isOne();
-		then(this.mails).should(times(10)).send("order-2-confirmation", "bob@down.example", "confirmation");
+		then(this.client).should(times(10)).send("order-2-confirmation", "bob@down.example", "confirmation");
 	}
 
 	@Test
 	void invalidAddressIsNotRetried() {
-		willCallRealMethod().given(this.mails).send(any(), any(), any());
+		willAnswer(AdditionalAnswers.answerVoid(new MailClient()::send)).given(this.client).send(any(), any(), any());
 		this.orders.place(3, "nobody");
 		assertThat(this.jobs.ignoringFailures().advance(Duration.ofDays(1))).isOne();
 		assertThat(this.jobs).hasFailed(SendMail.class).withError(PermanentFailureException.class);
@@ -110,7 +120,7 @@ class OrdersIntegrationTests {
 		assertThat(paid()).isEqualTo(1250);
 	}
 
-	@Test
+	@CrashTest
 	void redeliveryAfterTheKeyHasExpiredBooksNothing() {
 		this.orders.place(1, "ada@example.com");
 		UUID first = this.webhook.receive(new Payment("pay_81", 1, 1250));

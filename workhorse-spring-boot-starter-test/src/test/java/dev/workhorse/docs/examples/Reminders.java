@@ -1,11 +1,9 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
+import dev.workhorse.docs.examples.Outside.Mails;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.recurring.Occurrence;
 import dev.workhorse.recurring.Recurring;
@@ -54,21 +52,6 @@ class Reminders {
 		}
 
 		void removeAbandonedCarts() {
-		}
-
-	}
-
-	@Component
-	static class Mails {
-
-		final List<Invoice> sent = new CopyOnWriteArrayList<>();
-
-		private final Set<String> ids = ConcurrentHashMap.newKeySet();
-
-		void remind(String id, Invoice invoice) {
-			if (this.ids.add(id)) {
-				this.sent.add(invoice);
-			}
 		}
 
 	}

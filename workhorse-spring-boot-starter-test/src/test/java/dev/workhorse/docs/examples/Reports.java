@@ -1,4 +1,4 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
 import java.time.Duration;
 import java.util.UUID;
@@ -22,7 +22,10 @@ class Reports {
 
 	private final Queue queue;
 
-	Reports(Queue queue) {
+	private final Outside outside;
+
+	Reports(Queue queue, Outside outside) {
+		this.outside = outside;
 		this.queue = queue;
 	}
 
@@ -61,6 +64,7 @@ class Reports {
 	// end::one-time[]
 
 	void mail(UUID id, String whom) {
+		this.outside.call(id, whom);
 	}
 
 }

@@ -1,10 +1,9 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
 import java.math.BigDecimal;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.JobKey;
+import dev.workhorse.docs.examples.Outside.Mails;
 import dev.workhorse.event.DurableEventListener;
 import dev.workhorse.handler.JobContext;
 
@@ -80,17 +79,6 @@ class OrderPayments {
 		@DurableEventListener(id = "label.print", queue = "printer", maxAttempts = 5, retryPolicy = "fixed:PT10S")
 		void print(OrderShipped event) {
 			this.mails.send(event.orderId(), "A label of " + event.carrier());
-		}
-
-	}
-
-	@Component
-	static class Mails {
-
-		final List<String> sent = new CopyOnWriteArrayList<>();
-
-		void send(Object id, String text) {
-			this.sent.add(text);
 		}
 
 	}

@@ -1,13 +1,10 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
-import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.workhorse.conductor.Conductor;
 import dev.workhorse.conductor.EmitOptions;
+import dev.workhorse.docs.examples.Outside.Mails;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.JobHandler;
 
@@ -71,21 +68,6 @@ class OrderEvents {
 			this.mails.send("reserve-" + order.id(), "Please reserve " + order.id());
 		}
 		// end::filter[]
-
-	}
-
-	@Component
-	static class Mails {
-
-		final List<String> sent = new CopyOnWriteArrayList<>();
-
-		private final Set<String> ids = ConcurrentHashMap.newKeySet();
-
-		void send(String id, String text) {
-			if (this.ids.add(id)) {
-				this.sent.add(text);
-			}
-		}
 
 	}
 

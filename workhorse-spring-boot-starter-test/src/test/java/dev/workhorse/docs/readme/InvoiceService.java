@@ -1,4 +1,4 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.readme;
 
 import java.util.UUID;
 

@@ -1,4 +1,4 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
 import java.math.BigDecimal;
 import java.time.Duration;

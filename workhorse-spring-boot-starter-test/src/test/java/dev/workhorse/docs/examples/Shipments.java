@@ -1,4 +1,4 @@
-package dev.workhorse.docs;
+package dev.workhorse.docs.examples;
 
 import java.util.UUID;
 import java.util.concurrent.Future;

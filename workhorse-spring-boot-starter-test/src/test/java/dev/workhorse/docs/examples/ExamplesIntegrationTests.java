@@ -1,0 +1,165 @@
+package dev.workhorse.docs.examples;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.Queue;
+import dev.workhorse.conductor.Conductor;
+import dev.workhorse.docs.examples.InvoiceHandlers.Invoice;
+import dev.workhorse.docs.examples.Shipments.ShipmentChanged;
+import dev.workhorse.handler.PermanentFailureException;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.test.AutoConfigureWorkhorse;
+import dev.workhorse.test.CrashTest;
+import dev.workhorse.test.JobTester;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.context.ContextConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the manual's handlers that claim to be safe to repeat.
+ */
+@JdbcTest(properties = { "workhorse.worker.queues.default.concurrency=1", "workhorse.worker.queues.outbox.ordered=true",
+		"workhorse.worker.queues.stock.concurrency=1", "workhorse.worker.queues.printer.concurrency=1" })
+@AutoConfigureWorkhorse(strict = true)
+@ContextConfiguration(classes = { Outside.class, Outside.Mails.class, Fulfilment.class, InvoiceHandlers.class,
+		PaymentBookings.class, Reports.class, Shipments.class, Reminders.class, Reminders.Invoices.class,
+		OrderEvents.Checkout.class, OrderEvents.Receipts.class, OrderEvents.Stock.class,
+		OrderPayments.PaymentService.class, OrderPayments.Receipts.class, OrderPayments.Labels.class })
+class ExamplesIntegrationTests {
+
+	@Autowired
+	private Queue queue;
+
+	@Autowired
+	private JobTester jobs;
+
+	@Autowired
+	private JdbcTemplate jdbc;
+
+	@Autowired
+	private Outside outside;
+
+	@BeforeEach
+	void reset() {
+		this.outside.calls().clear();
+	}
+
+	@CrashTest
+	void eachCallForAnInvoiceIsMadeOnce(@Autowired Jobs operations) {
+		Invoice invoice = new Invoice("4711", BigDecimal.TEN);
+		UUID capture = this.queue.enqueue("invoice.capture", invoice);
+		List.of("invoice.mail", "invoice.remind", "invoice.refund")
+			.forEach((type) -> this.queue.enqueue(type, invoice));
+		this.jobs.runDue();
+		assertThat(this.outside.calls()).containsExactlyInAnyOrder("charge 10", "mail 4711", "mail 4711", "refund 10");
+		assertThat(operations.find(capture).orElseThrow().result()).contains("charge 10");
+	}
+
+	@Test
+	void permanentFailureIsNotRetried() {
+		this.queue.enqueue("invoice.refund", new Invoice("4711", BigDecimal.ZERO));
+		assertThat(this.jobs.ignoringFailures().advance(Duration.ofDays(1))).isOne();
+		assertThat(this.jobs).hasFailed("invoice.refund").withError(PermanentFailureException.class);
+	}
+
+	@CrashTest
+	void paymentIsBookedAndMailedOnce() {
+		this.jdbc.execute("create temporary table account as select 'A-1' as id, 5.0 as balance");
+		this.queue.enqueue("payment.book", new PaymentBookings.Payment("A-1", BigDecimal.TEN));
+		this.jobs.runDue();
+		assertThat(this.jdbc.queryForObject("select balance from account", Integer.class)).isEqualTo(15);
+		assertThat(this.outside.calls()).containsExactly("mail A-1");
+	}
+
+	@CrashTest
+	void reportsGoOutOnce(@Autowired Reports reports) {
+		reports.request(7);
+		this.jobs.runDue();
+		reports.request(7);
+		this.jobs.advance(Duration.ofDays(1));
+		this.jobs.runNext("reports.daily");
+		assertThat(this.outside.calls()).containsExactly("customer 7", "customer 7", "everybody");
+	}
+
+	@CrashTest
+	void changesArePublishedOnceInTheirOrder(@Autowired Shipments shipments) {
+		this.jdbc.execute("create temporary table shipment as select 'S-1' as id, 'new' as status, 0 as version");
+		shipments.update("S-1", "packed", 1);
+		shipments.update("S-1", "sent", 2);
+		this.jobs.runDue();
+		shipments.update("S-1", "packed", 1);
+		assertThat(this.jobs.runDue()).as("after a late repeat").isZero();
+		assertThat(this.outside.calls()).containsExactly(new ShipmentChanged("S-1", "packed").toString(),
+				new ShipmentChanged("S-1", "sent").toString());
+		assertThat(this.jdbc.queryForObject("select status from shipment", String.class)).isEqualTo("sent");
+	}
+
+	@CrashTest
+	void invoiceIsRemindedOfOnce(@Autowired RecurringJobs recurringJobs) {
+		// tag::operate[]
+		recurringJobs.pause("invoices.remind", new Audit("ada", "the mail provider is down"));
+		recurringJobs.runNow("invoices.remind", new Audit("ada", "try a single run"));
+		recurringJobs.resume("invoices.remind");
+		// end::operate[]
+		assertThat(this.jobs.runDue()).isOne();
+		assertThat(this.jobs.runNext("invoices.remind")).isOne();
+		assertThat(this.outside.calls()).containsExactly("remind 4711");
+		assertThat(recurringJobs.find("carts.clean-up").orElseThrow().nextTimes()).hasSize(3);
+	}
+
+	@CrashTest
+	void eachSubscriberThatWantsTheEventActsOnce(@Autowired OrderEvents.Checkout checkout) {
+		OrderEvents.Order dutch = new OrderEvents.Order("A-1", new OrderEvents.Shipping("NL"), false);
+		UUID event = checkout.paid(dutch);
+		checkout.paid(new OrderEvents.Order("A-2", new OrderEvents.Shipping("DE"), false));
+		assertThat(checkout.paid(dutch)).isEqualTo(event);
+		assertThat(this.jobs.advance(Duration.ofDays(30))).isEqualTo(3);
+		assertThat(checkout.paid(dutch)).isNotEqualTo(event);
+		assertThat(this.jobs.runDue()).as("the jobs of the late repeat").isEqualTo(2);
+		assertThat(this.outside.calls()).map((mail) -> mail.split(" at ", 2)[0])
+			.containsExactlyInAnyOrder("Order A-1 was paid", "Order A-2 was paid", "Please reserve A-1");
+	}
+
+	@CrashTest
+	void listenersGetTheEventsOnce(@Autowired OrderPayments.PaymentService payments,
+			@Autowired ApplicationEventPublisher events) {
+		this.jdbc.execute("create temporary table payment (order_id text primary key, amount numeric)");
+		payments.pay("A-1", BigDecimal.TEN);
+		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta"));
+		events.publishEvent(new OrderPayments.OrderShipped("A-1", "Posta Express"));
+		this.jobs.runDue();
+		payments.pay("A-1", BigDecimal.TEN);
+		assertThat(this.jobs.runDue()).as("after a repeat that follows the job").isZero();
+		assertThat(this.outside.calls()).containsExactlyInAnyOrder("Thank you for paying 10", "A label of Posta");
+	}
+
+	@CrashTest
+	void paidOrderIsShippedAndAnnouncedOnce(@Autowired Conductor conductor) {
+		this.queue.enqueue("order.fulfil", new Fulfilment.Order("7"));
+		this.jobs.runDue();
+		conductor.emit("payment.settled", Map.of("charge", "charge 7"));
+		this.jobs.advance(Duration.ofHours(1));
+		assertThat(this.outside.calls()).containsExactly("reserve 7", "charge 7", "ship reserve 7", "tell 7");
+	}
+
+	@CrashTest
+	void unpaidOrderIsReleasedOnce() {
+		this.queue.enqueue("order.fulfil", new Fulfilment.Order("7"));
+		this.jobs.advance(Duration.ofHours(1));
+		assertThat(this.outside.calls()).containsExactly("reserve 7", "charge 7", "release reserve 7");
+	}
+
+}
