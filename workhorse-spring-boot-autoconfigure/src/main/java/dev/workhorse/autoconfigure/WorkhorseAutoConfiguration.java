@@ -201,7 +201,8 @@ public final class WorkhorseAutoConfiguration {
 		@Bean
 		WorkhorseSchemaInitializer workhorseSchemaInitializer(JobStoreDataSource dataSource,
 				ListableBeanFactory beanFactory) {
-			return new WorkhorseSchemaInitializer(this.bounds.check(() -> builder(dataSource, beanFactory).build()));
+			return new WorkhorseSchemaInitializer(this.bounds
+				.check(() -> builder(dataSource, beanFactory).codec(WorkhorseSchemaInitializer.NO_CODEC).build()));
 		}
 
 		@Bean

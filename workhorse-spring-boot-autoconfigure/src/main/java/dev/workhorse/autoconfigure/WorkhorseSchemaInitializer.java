@@ -1,8 +1,12 @@
 package dev.workhorse.autoconfigure;
 
+import java.lang.reflect.Type;
+
 import dev.workhorse.WorkhorseException;
 import dev.workhorse.autoconfigure.internal.startup.StartupException;
+import dev.workhorse.payload.PayloadCodec;
 import dev.workhorse.runtime.Workhorse;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.InitializingBean;
 
@@ -11,6 +15,21 @@ import org.springframework.beans.factory.InitializingBean;
  * application's own migrations, so that every bean that uses the database comes after it.
  */
 final class WorkhorseSchemaInitializer implements InitializingBean {
+
+	/** Preparing a schema needs no codec, and the default one is slow to create. */
+	static final PayloadCodec NO_CODEC = new PayloadCodec() {
+
+		@Override
+		public String write(@Nullable Object value) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public @Nullable Object read(String json, Type type) {
+			throw new UnsupportedOperationException();
+		}
+
+	};
 
 	private final Workhorse workhorse;
 

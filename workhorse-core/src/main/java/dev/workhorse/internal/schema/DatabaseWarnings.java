@@ -32,7 +32,6 @@ public final class DatabaseWarnings {
 			select relname
 			from pg_class
 			where relnamespace = to_regnamespace(?)
-			  and relname = any (?)
 			  and row_security_active(oid)
 			  and not exists (select from pg_policy where polrelid = pg_class.oid)
 			order by relname
@@ -89,8 +88,11 @@ public final class DatabaseWarnings {
 	}
 
 	private void checkRowSecurity() {
-		List<String> hidden = this.jdbc.queryForList(FIND_HIDDEN_TABLES, String.class, this.schema,
-				SharedSchema.reservedNames().toArray(String[]::new));
+		List<String> hidden = this.jdbc.queryForList(FIND_HIDDEN_TABLES, String.class, this.schema)
+			.stream()
+			// here, since collecting the names takes long and is seldom needed
+			.filter((table) -> SharedSchema.reservedNames().contains(table))
+			.toList();
 		if (!hidden.isEmpty()) {
 			this.warnings.report(SetupWarning.ROW_SECURITY,
 					"Row-level security without a policy hides all rows of the tables {} of schema '{}'; run "

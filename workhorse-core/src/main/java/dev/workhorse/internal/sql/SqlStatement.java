@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,7 @@ import org.springframework.jdbc.core.StatementCreatorUtils;
 import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * One statement, read from a {@code .sql} resource beside the class that runs it and
@@ -53,34 +55,22 @@ public final class SqlStatement {
 
 	private final String path;
 
-	private final String source;
+	/** Read at the first use, because a node never sends most statements. */
+	private final Supplier<Parsed> parsed;
 
 	/** Whether the number of changed rows arrives as a row. */
 	private final boolean call;
 
 	private final boolean plannedAnew;
 
-	private final String text;
-
-	private final List<String> parameters;
-
-	private final int stepCount;
-
 	/** This statement against other schemas, each rewritten once. */
 	private final Map<String, SqlStatement> inOtherSchemas = new ConcurrentHashMap<>();
 
-	private SqlStatement(String path, String source, boolean call, boolean plannedAnew) {
+	private SqlStatement(String path, Supplier<String> source, boolean call, boolean plannedAnew) {
 		this.plannedAnew = plannedAnew;
 		this.path = path;
 		this.call = call;
-		this.source = source;
-		List<String> names = new ArrayList<>();
-		this.text = SqlText.rewriteCode(source, (code) -> PARAMETER.matcher(code).replaceAll((parameter) -> {
-			names.add(parameter.group(1));
-			return "?";
-		}));
-		this.parameters = List.copyOf(names);
-		this.stepCount = SqlText.statements(source).size();
+		this.parsed = SingletonSupplier.of(() -> Parsed.of(source.get()));
 	}
 
 	/**
@@ -105,8 +95,7 @@ public final class SqlStatement {
 	 * @param files returns the text of the statement or a part, given its path
 	 */
 	public static SqlStatement read(String path, UnaryOperator<String> files) {
-		String whole = withParts(path, files);
-		return new SqlStatement(path, SqlText.withoutComments(whole).strip(), false, false);
+		return new SqlStatement(path, () -> SqlText.withoutComments(withParts(path, files)).strip(), false, false);
 	}
 
 	private static String withParts(String path, UnaryOperator<String> files) {
@@ -140,8 +129,8 @@ public final class SqlStatement {
 		}
 		return this.inOtherSchemas.computeIfAbsent(schema, (other) -> {
 			String prefix = Matcher.quoteReplacement(SchemaName.inSql(other) + ".");
-			String source = SqlText.rewriteCode(this.source, (code) -> SCHEMA_PREFIX.matcher(code).replaceAll(prefix));
-			return new SqlStatement(this.path, source, this.call, this.plannedAnew);
+			String source = SqlText.rewriteCode(source(), (code) -> SCHEMA_PREFIX.matcher(code).replaceAll(prefix));
+			return new SqlStatement(this.path, () -> source, this.call, this.plannedAnew);
 		});
 	}
 
@@ -150,7 +139,7 @@ public final class SqlStatement {
 	 * rows, the query must return how many were changed.
 	 */
 	public SqlStatement asCall(String query) {
-		return new SqlStatement(this.path, query, true, false);
+		return new SqlStatement(this.path, () -> query, true, false);
 	}
 
 	/**
@@ -159,12 +148,12 @@ public final class SqlStatement {
 	 * of a batch, until the next analyze.
 	 */
 	public SqlStatement plannedAnew() {
-		return new SqlStatement(this.path, this.source, this.call, true);
+		return new SqlStatement(this.path, this::source, this.call, true);
 	}
 
 	// The driver would reuse what it has prepared for the same text.
 	String textToSend() {
-		return (this.plannedAnew) ? this.text + " /* planned anew */" : this.text;
+		return (this.plannedAnew) ? text() + " /* planned anew */" : text();
 	}
 
 	public String path() {
@@ -175,16 +164,16 @@ public final class SqlStatement {
 	 * Return the name of the parameter for each question mark.
 	 */
 	public List<String> parameters() {
-		return this.parameters;
+		return this.parsed.get().parameters();
 	}
 
 	/**
 	 * Return each query that comes first, and then the statement proper.
 	 */
 	public List<SqlStatement> steps() {
-		return SqlText.statements(this.source)
+		return SqlText.statements(source())
 			.stream()
-			.map((step) -> new SqlStatement(this.path, step.strip(), this.call, this.plannedAnew))
+			.map((step) -> new SqlStatement(this.path, step::strip, this.call, this.plannedAnew))
 			.toList();
 	}
 
@@ -193,7 +182,7 @@ public final class SqlStatement {
 	 * @return the text with a question mark for each parameter
 	 */
 	public String text() {
-		return this.text;
+		return this.parsed.get().text();
 	}
 
 	/**
@@ -212,13 +201,14 @@ public final class SqlStatement {
 	 * Run a statement whose rows make one answer.
 	 */
 	<T> T extract(JdbcTemplate jdbc, SqlParameterSource values, ResultSetExtractor<T> rows) {
-		if (this.stepCount == 1) {
+		int stepCount = this.parsed.get().stepCount();
+		if (stepCount == 1) {
 			return Objects.requireNonNull(jdbc.query(textToSend(), bind(values), rows));
 		}
 		PreparedStatementCallback<T> readLastResult = (statement) -> {
 			bind(values).setValues(statement);
 			statement.execute();
-			for (int step = 1; step < this.stepCount; step++) {
+			for (int step = 1; step < stepCount; step++) {
 				statement.getMoreResults();
 			}
 			try (ResultSet result = statement.getResultSet()) {
@@ -254,7 +244,7 @@ public final class SqlStatement {
 				statement.unwrap(PGStatement.class).setPrepareThreshold(0);
 			}
 			int index = 0;
-			for (String name : this.parameters) {
+			for (String name : parameters()) {
 				StatementCreatorUtils.setParameterValue(statement, ++index, values.getSqlType(name),
 						values.getValue(name));
 			}
@@ -263,7 +253,24 @@ public final class SqlStatement {
 
 	@Override
 	public String toString() {
-		return this.source;
+		return source();
+	}
+
+	private String source() {
+		return this.parsed.get().source();
+	}
+
+	private record Parsed(String source, String text, List<String> parameters, int stepCount) {
+
+		static Parsed of(String source) {
+			List<String> names = new ArrayList<>();
+			String text = SqlText.rewriteCode(source, (code) -> PARAMETER.matcher(code).replaceAll((parameter) -> {
+				names.add(parameter.group(1));
+				return "?";
+			}));
+			return new Parsed(source, text, List.copyOf(names), SqlText.statements(source).size());
+		}
+
 	}
 
 }

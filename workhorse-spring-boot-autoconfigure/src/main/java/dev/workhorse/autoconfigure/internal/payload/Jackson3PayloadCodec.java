@@ -85,7 +85,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private final Supplier<JsonMapper> likeJackson2;
 
-	private final PayloadCodec jackson2 = new Jackson2PayloadCodec();
+	private final Supplier<PayloadCodec> jackson2 = lazyJackson2();
 
 	/**
 	 * Create a codec on a copy of a mapper.
@@ -129,6 +129,23 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 		this.strict = SingletonSupplier.of(() -> strictCopy(tolerant));
 	}
 
+	// Jackson finds its modules through the class loader of the thread, and the thread of
+	// the first tree may have another one.
+	private static Supplier<PayloadCodec> lazyJackson2() {
+		ClassLoader application = Thread.currentThread().getContextClassLoader();
+		return SingletonSupplier.of(() -> {
+			Thread thread = Thread.currentThread();
+			ClassLoader own = thread.getContextClassLoader();
+			thread.setContextClassLoader(application);
+			try {
+				return new Jackson2PayloadCodec();
+			}
+			finally {
+				thread.setContextClassLoader(own);
+			}
+		});
+	}
+
 	private static JsonMapper strictCopy(JsonMapper lenient) {
 		return lenient.rebuild()
 			.addModule(new Jackson3TypedDates())
@@ -152,7 +169,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	@Override
 	public String write(@Nullable Object value) {
 		if (value instanceof JsonNode) {
-			return this.jackson2.write(value);
+			return this.jackson2.get().write(value);
 		}
 		try {
 			return this.mapper.writeValueAsString(value);
@@ -165,7 +182,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	@Override
 	public void writeTo(@Nullable Object value, Writer target) throws IOException {
 		if (value instanceof JsonNode) {
-			this.jackson2.writeTo(value, target);
+			this.jackson2.get().writeTo(value, target);
 			return;
 		}
 		try {
@@ -188,7 +205,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 	@Override
 	public List<String> writeEquivalents(Object value) {
 		if (value instanceof JsonNode) {
-			return this.jackson2.writeEquivalents(value);
+			return this.jackson2.get().writeEquivalents(value);
 		}
 		ObjectWriter writer = this.mapper.writer();
 		return List.of(writeMarkingSets(writer, value),
@@ -257,7 +274,7 @@ final class Jackson3PayloadCodec implements PayloadCodec {
 
 	private @Nullable Object read(JsonMapper mapper, String json, Type type) {
 		if (type instanceof Class<?> declared && JsonNode.class.isAssignableFrom(declared)) {
-			return this.jackson2.read(json, type);
+			return this.jackson2.get().read(json, type);
 		}
 		try {
 			return readWithinOwnLimits(mapper, json, mapper.constructType(type));

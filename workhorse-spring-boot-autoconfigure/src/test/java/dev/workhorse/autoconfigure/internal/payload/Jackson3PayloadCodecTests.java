@@ -132,6 +132,21 @@ class Jackson3PayloadCodecTests {
 	}
 
 	@Test
+	void findsTheModulesForTreesWhateverThreadWritesTheFirst() {
+		JsonNode tree = new ObjectMapper().createObjectNode().putPOJO("at", Instant.EPOCH);
+		Thread thread = Thread.currentThread();
+		ClassLoader own = thread.getContextClassLoader();
+		thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+		try {
+			assertThat(this.codec.write(tree)).isEqualTo("{\"at\":\"1970-01-01T00:00:00Z\"}");
+			assertThat(thread.getContextClassLoader()).isSameAs(ClassLoader.getPlatformClassLoader());
+		}
+		finally {
+			thread.setContextClassLoader(own);
+		}
+	}
+
+	@Test
 	void saysWhatItCannotReadWithoutTheValue() {
 		assertThatExceptionOfType(PayloadException.class)
 			.isThrownBy(() -> this.codec.read("{\"number\":{}}", Line.class))
