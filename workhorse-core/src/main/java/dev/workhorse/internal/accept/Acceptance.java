@@ -1,5 +1,6 @@
 package dev.workhorse.internal.accept;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.key.KeyWait;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.transaction.CallerTransaction;
@@ -84,6 +86,7 @@ public final class Acceptance {
 		JobDefinition first = requests.get(0).definition();
 		EnqueueCall call = new EnqueueCall(first.queue(), first.type(), requests.size());
 		return this.interceptor.aroundEnqueue(call, () -> {
+			long began = NodeClock.nanos();
 			String trace = TraceContext.write(call.traceContext());
 			List<Decision> decisions = decide(
 					(trace != null) ? requests.stream().map((request) -> request.inTrace(trace)).toList() : requests,
@@ -95,7 +98,7 @@ public final class Acceptance {
 			}
 			call.decisions(decided);
 			this.transaction.afterCommit(() -> {
-				announce(decisions, decided, door);
+				announce(decisions, decided, door, age(requests, began));
 				startClaimed.run();
 			});
 			return decisions;
@@ -127,7 +130,15 @@ public final class Acceptance {
 		}
 	}
 
-	private void announce(List<Decision> decisions, List<EnqueueDecided> decided, Door door) {
+	/**
+	 * How long the jobs of a call have been due at most, now that it has committed.
+	 */
+	private static Duration age(List<JobRequest> requests, long began) {
+		boolean namesTime = requests.stream().anyMatch((request) -> request.definition().runAt() != null);
+		return (namesTime) ? WakeUps.ANY_AGE : Duration.ofNanos(NodeClock.nanos() - began);
+	}
+
+	private void announce(List<Decision> decisions, List<EnqueueDecided> decided, Door door, Duration age) {
 		for (int i = 0; i < decisions.size(); i++) {
 			Decision decision = decisions.get(i);
 			UUID superseded = decision.supersededId();
@@ -135,18 +146,18 @@ public final class Acceptance {
 				this.wakeUps.tell((listener) -> listener.onSuperseded(superseded));
 			}
 			if (decision.dueMillis() != null) {
-				wake(decided.get(i), decision.dueMillis());
+				wake(decided.get(i), decision.dueMillis(), age);
 			}
 			door.listener.accept(decided.get(i));
 		}
 	}
 
-	private void wake(EnqueueDecided job, long dueMillis) {
+	private void wake(EnqueueDecided job, long dueMillis, Duration age) {
 		if (dueMillis > 0) {
 			this.wakeUps.accepted(job.queue(), dueMillis);
 		}
 		else {
-			this.wakeUps.ready(job.queue(), List.of(job.type()));
+			this.wakeUps.ready(job.queue(), List.of(job.type()), age);
 		}
 	}
 

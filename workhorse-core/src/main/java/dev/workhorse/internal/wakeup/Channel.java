@@ -1,5 +1,8 @@
 package dev.workhorse.internal.wakeup;
 
+import java.time.Duration;
+import java.util.UUID;
+
 /**
  * Connects the wake-ups of one job store with those on other nodes.
  *
@@ -10,8 +13,13 @@ package dev.workhorse.internal.wakeup;
 record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeUps.Listener {
 
 	@Override
-	public void onReady(String queue) {
-		this.notifier.send(this.name, new Hint(Hint.Kind.READY, queue));
+	public void onReady(String queue, Duration age) {
+		this.notifier.send(this.name, new Hint(Hint.Kind.READY, queue, age));
+	}
+
+	@Override
+	public void onAwaited(UUID jobId) {
+		this.notifier.hurry(this.name);
 	}
 
 	@Override

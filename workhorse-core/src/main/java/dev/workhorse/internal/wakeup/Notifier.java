@@ -4,22 +4,21 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.transaction.OwnConnections;
+import dev.workhorse.internal.wakeup.Outbox.Message;
 
 /**
  * Notifies other nodes of new work. It sends {@code NOTIFY} after the commit, on
  * Workhorse's own connection, because a notification inside the caller's transaction
- * would serialize commits. Equal hints are sent once.
+ * would serialize commits.
  */
 public final class Notifier extends Loop {
 
-	private static final Duration COALESCE = Duration.ofMillis(5);
+	private static final Duration BETWEEN_URGENT_HINTS = Duration.ofMillis(5);
 
 	private static final Duration UNTIL_WOKEN = Duration.ofMinutes(1);
 
@@ -28,7 +27,7 @@ public final class Notifier extends Loop {
 	/** Identifies this node at the start of each message. */
 	final String sender = UUID.randomUUID().toString();
 
-	private final Set<Message> pending = ConcurrentHashMap.newKeySet();
+	private final Outbox outbox = new Outbox();
 
 	Notifier(OwnConnections connections) {
 		super("notifier");
@@ -36,22 +35,31 @@ public final class Notifier extends Loop {
 	}
 
 	void send(String channel, Hint hint) {
-		if (this.pending.add(new Message(channel, hint))) {
+		wake(this.outbox.add(channel, hint));
+	}
+
+	void hurry(String channel) {
+		if (this.outbox.onAwaited(channel)) {
 			wake();
 		}
 	}
 
 	@Override
 	protected Duration round() {
-		last();
-		LockSupport.parkNanos(COALESCE.toNanos());
+		List<Message> hints = this.outbox.take();
+		notifyOthers(hints);
+		if (!hints.stream().allMatch(Message::isOfReadyJob)) {
+			LockSupport.parkNanos(BETWEEN_URGENT_HINTS.toNanos());
+		}
 		return UNTIL_WOKEN;
 	}
 
 	@Override
 	protected void last() {
-		List<Message> hints = List.copyOf(this.pending);
-		hints.forEach(this.pending::remove);
+		notifyOthers(this.outbox.take());
+	}
+
+	private void notifyOthers(List<Message> hints) {
 		if (hints.isEmpty()) {
 			return;
 		}
@@ -66,9 +74,6 @@ public final class Notifier extends Loop {
 		catch (SQLException | RuntimeException ex) {
 			this.logger.debug("Could not notify the other nodes; they will find the jobs by polling", ex);
 		}
-	}
-
-	private record Message(String channel, Hint hint) {
 	}
 
 }

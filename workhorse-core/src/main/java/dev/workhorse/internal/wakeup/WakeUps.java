@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WakeUps {
 
+	/** The age of a job that may have been due for any time. */
+	public static final Duration ANY_AGE = Duration.ofDays(1);
+
 	private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
 	/**
@@ -43,7 +46,7 @@ public final class WakeUps {
 			scheduled(Duration.ofMillis(delayMillis));
 		}
 		else {
-			tell((listener) -> listener.onReady(queue));
+			tell((listener) -> listener.onReady(queue, ANY_AGE));
 		}
 	}
 
@@ -52,11 +55,20 @@ public final class WakeUps {
 	 * statement, and a claim on every other node.
 	 * @param queue their queue
 	 * @param types the type of each
+	 * @param age how long they have been due at most
 	 */
+	public void ready(String queue, List<String> types, Duration age) {
+		offer(queue, types, (listener) -> listener.onReady(queue, age));
+	}
+
 	public void ready(String queue, List<String> types) {
-		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue));
+		ready(queue, types, ANY_AGE);
+	}
+
+	private void offer(String queue, List<String> types, Consumer<Listener> news) {
+		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue, ANY_AGE));
 		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, passOn));
-		tell((listener) -> !(taken && listener instanceof Channel), (listener) -> listener.onReady(queue));
+		tell((listener) -> !(taken && listener instanceof Channel), news);
 	}
 
 	/**
@@ -116,8 +128,22 @@ public final class WakeUps {
 		/**
 		 * A queue has a job that is due.
 		 * @param queue the queue
+		 * @param age how long it has been due at most, which tells how far back to look
 		 */
-		default void onReady(String queue) {
+		default void onReady(String queue, Duration age) {
+		}
+
+		/**
+		 * Another node has told all nodes of a job that is due.
+		 */
+		default void onReadyElsewhere(String queue, Duration age) {
+			onReady(queue, age);
+		}
+
+		/**
+		 * A caller may be waiting for a job that another node has just told of.
+		 */
+		default void onHurry() {
 		}
 
 		/**
@@ -145,7 +171,7 @@ public final class WakeUps {
 		 * @param key the concurrency key that has capacity again
 		 */
 		default void onFreed(String queue, String key) {
-			onReady(queue);
+			onReady(queue, ANY_AGE);
 		}
 
 		/**

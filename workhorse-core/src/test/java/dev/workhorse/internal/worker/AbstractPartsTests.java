@@ -187,7 +187,7 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	private final class Spy implements WakeUps.Listener, WorkhorseListener {
 
 		@Override
-		public void onReady(String queue) {
+		public void onReady(String queue, Duration age) {
 			note("ready " + queue);
 		}
 

@@ -71,6 +71,8 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	private final HandlerSpeed speed = new HandlerSpeed();
 
+	private final HintBackOff hints = new HintBackOff();
+
 	public QueueDispatcher(String queue, QueueSettings settings, Function<QueueSettings, JobClaimer> claimers,
 			AttemptRunner runner, QueueSlots nodeSlots, QueuePauses pauses) {
 		super("dispatcher-" + queue);
@@ -97,9 +99,28 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	@Override
-	public void onReady(String queue) {
+	public void onReady(String queue, Duration age) {
 		if (queue.equals(this.queue)) {
 			claimer().onReady();
+			wake();
+		}
+	}
+
+	@Override
+	public void onReadyElsewhere(String queue, Duration age) {
+		if (queue.equals(this.queue)) {
+			this.hints.onHint();
+			wakeForHints();
+		}
+	}
+
+	private void wakeForHints() {
+		wake(this.hints.untilDue(inFlight(), slots()));
+	}
+
+	@Override
+	public void onHurry() {
+		if (this.hints.isPending()) {
 			wake();
 		}
 	}
@@ -314,7 +335,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		int free = freeInTurn();
 		if (free > 0) {
 			long sentAt = NodeClock.nanos();
-			SlotClaim claimed = claimer().forFreeSlots(free);
+			SlotClaim claimed = claimForFreeSlots(free);
 			this.moreToClaim = claimed.jobs().size() == free;
 			int taken = execute(claimed.jobs(), false, sentAt);
 			if (this.moreToClaim && taken < free) {
@@ -328,6 +349,20 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		this.moreToClaim = true;
 		// after that: a job that has ended meanwhile is seen, or has woken this loop
 		return (!wokenByEnds && free() > 0) ? Duration.ZERO : claimAhead();
+	}
+
+	private SlotClaim claimForFreeSlots(int free) {
+		if (this.hints.beginClaim()) {
+			// not sooner, or a limited queue would claim again by itself
+			claimer().onReady();
+		}
+		SlotClaim claimed = claimer().forFreeSlots(free);
+		this.hints.endClaim(!claimed.jobs().isEmpty());
+		if (this.hints.isPending()) {
+			// the gap may have shrunk since the hint came
+			wakeForHints();
+		}
+		return claimed;
 	}
 
 	private Duration claimAhead() {

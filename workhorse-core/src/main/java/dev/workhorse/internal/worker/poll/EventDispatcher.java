@@ -46,7 +46,8 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 		MapSqlParameterSource values = new MapSqlParameterSource("max_events", MAX_EVENTS).addValue("max_subscribers",
 				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
-			SqlValues.texts(row, "queues").forEach((queue) -> this.wakeUps.accepted(queue, 0));
+			SqlValues.texts(row, "queues")
+				.forEach((queue) -> this.wakeUps.tell((listener) -> listener.onReady(queue, Duration.ZERO)));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.scheduled(Duration.ZERO);
 			}

@@ -32,7 +32,7 @@ public record StoreDispatchers(Map<String, QueueDispatcher> queues, EventDispatc
 	void wake(String queue) {
 		QueueDispatcher own = this.queues.get(queue);
 		if (own != null) {
-			own.onReady(queue);
+			own.onReady(queue, Duration.ZERO);
 		}
 		else {
 			this.wakeUps.accepted(queue, 0);

@@ -103,7 +103,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	void onlyNewsOfItsOwnQueueWakesIt() {
 		QueueDispatcher dispatcher = dispatcher(1, slots(1));
 		step(dispatcher);
-		dispatcher.onReady("other");
+		dispatcher.onReady("other", Duration.ZERO);
 		dispatcher.onFreed("other", "a");
 		assertThat(isDue(dispatcher)).isFalse();
 		dispatcher.onFreed("q", "a");
@@ -273,7 +273,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void newsReachesTheRoundsOfALimitedQueue() {
 		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
-		dispatcher.onReady("q");
+		dispatcher.onReady("q", Duration.ZERO);
 		assertThat(KeyRounds.takeOutdated(dispatcher.claimer())).isTrue();
 		jobs(KeyRounds.KEYS_PER_CLAIM, "concurrency_key = job_id, type = 'unknown'");
 		job("concurrency_key = 'z'");

@@ -1,0 +1,106 @@
+package dev.workhorse.internal.wakeup;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.Hint.Kind;
+
+/**
+ * The hints that a node has yet to send, and when they are due. Equal hints are sent once.
+ * A hint of a ready job costs a claim on other nodes, so it waits for more of its kind,
+ * unless a caller may be waiting for that job. The wait counts from the previous one, so
+ * a lone job is announced at once.
+ */
+final class Outbox {
+
+	private static final Duration BETWEEN_READY_HINTS = Duration.ofMillis(20);
+
+	/**
+	 * A caller's wait and a hint that are so close may concern the same job. After that
+	 * time, other nodes have followed the hint anyway.
+	 */
+	private static final long RELATED = Duration.ofMillis(150).toNanos();
+
+	/** The greatest age of each hint. */
+	private final Map<Subject, Duration> pending = new HashMap<>();
+
+	/** By channel: when a caller last began to wait. */
+	private final Map<String, Long> awaitedAt = new HashMap<>();
+
+	/** By channel: when the last ready job was added that no hurry has followed. */
+	private final Map<String, Long> unhurriedAt = new HashMap<>();
+
+	private long readySentAt = NodeClock.nanos() - BETWEEN_READY_HINTS.toNanos();
+
+	/**
+	 * Add a hint.
+	 * @return how long it may wait
+	 */
+	synchronized Duration add(String channel, Hint hint) {
+		this.pending.merge(new Subject(channel, hint.kind(), hint.queue()), hint.age(),
+				(one, other) -> (one.compareTo(other) > 0) ? one : other);
+		if (hint.kind() != Kind.READY) {
+			return Duration.ZERO;
+		}
+		if (isRecent(this.awaitedAt, channel)) {
+			return add(channel, new Hint(Kind.HURRY));
+		}
+		long now = NodeClock.nanos();
+		this.unhurriedAt.put(channel, now);
+		return BETWEEN_READY_HINTS.minusNanos(now - this.readySentAt);
+	}
+
+	/**
+	 * Note that a caller has begun to wait.
+	 * @return whether hints must be sent now
+	 */
+	synchronized boolean onAwaited(String channel) {
+		this.awaitedAt.put(channel, NodeClock.nanos());
+		if (!isRecent(this.unhurriedAt, channel)) {
+			return false;
+		}
+		this.unhurriedAt.remove(channel);
+		add(channel, new Hint(Kind.HURRY));
+		return true;
+	}
+
+	private static boolean isRecent(Map<String, Long> times, String channel) {
+		Long time = times.get(channel);
+		return time != null && NodeClock.nanos() - time < RELATED;
+	}
+
+	/**
+	 * Remove all hints. A hurry comes after the ready jobs that it concerns.
+	 */
+	synchronized List<Message> take() {
+		List<Message> messages = new ArrayList<>();
+		this.pending.forEach((subject, age) -> messages
+			.add(new Message(subject.channel(), new Hint(subject.kind(), subject.queue(), age))));
+		this.pending.clear();
+		messages.sort(Comparator.comparing((message) -> !message.isOfReadyJob()));
+		long now = NodeClock.nanos();
+		if (messages.stream().anyMatch(Message::isOfReadyJob)) {
+			this.readySentAt = now;
+		}
+		this.awaitedAt.values().removeIf((time) -> now - time >= RELATED);
+		this.unhurriedAt.values().removeIf((time) -> now - time >= RELATED);
+		return messages;
+	}
+
+	private record Subject(String channel, Kind kind, String queue) {
+	}
+
+	record Message(String channel, Hint hint) {
+
+		boolean isOfReadyJob() {
+			return this.hint.kind() == Kind.READY;
+		}
+
+	}
+
+}
