@@ -65,6 +65,15 @@ public final class WakeUps {
 		ready(queue, types, ANY_AGE);
 	}
 
+	/**
+	 * A job has made room in a limited queue. As with new jobs, this node goes first.
+	 * @param key its concurrency key, {@code null} if only the whole queue has a limit
+	 */
+	public void freed(String queue, @Nullable String key) {
+		offer(queue, List.of(), (key != null) ? (listener) -> listener.onFreed(queue, key)
+				: (listener) -> listener.onReady(queue, Duration.ZERO));
+	}
+
 	private void offer(String queue, List<String> types, Consumer<Listener> news) {
 		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue, ANY_AGE));
 		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, passOn));
@@ -147,9 +156,10 @@ public final class WakeUps {
 		}
 
 		/**
-		 * Offer jobs that are due. {@link #onReady} follows in any case.
+		 * Offer jobs that are due. {@link #onReady} or {@link #onFreed} follows in any
+		 * case.
 		 * @param queue their queue
-		 * @param types the type of each
+		 * @param types the type of each, none for jobs that a limit has held back
 		 * @param passOn notifies the other nodes, if it turns out that they are needed
 		 * @return whether the listener expects to start them at once
 		 */

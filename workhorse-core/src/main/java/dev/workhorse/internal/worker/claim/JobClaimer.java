@@ -58,6 +58,8 @@ public final class JobClaimer {
 
 	private final Probes probes;
 
+	private final Peers peers;
+
 	private final OldSnapshot snapshot;
 
 	private final Lookback lookback;
@@ -79,6 +81,7 @@ public final class JobClaimer {
 		this.batches = new BatchClaims(queue, settings, claims, this.types);
 		this.linger = new BatchLinger(claims.jdbc(), queue, handlers);
 		this.probes = new Probes(claims, queue, this.types, settings);
+		this.peers = new Peers(() -> claims.hasUnlikePeer(queue));
 		this.repeatable = handlers.values()
 			.stream()
 			.filter((handler) -> handler.batching() == null)
@@ -132,12 +135,16 @@ public final class JobClaimer {
 		return !this.types.isEmpty();
 	}
 
+	public boolean handles(List<String> types) {
+		return this.types.containsAll(types);
+	}
+
 	/**
-	 * Whether only a lack of free slots can keep this node from claiming jobs of these
-	 * types.
+	 * Whether other nodes may be able to start a job that a claim with slots to spare has
+	 * left because of a limit, or of the job's type.
 	 */
-	public boolean claimsFreely(List<String> types) {
-		return this.limited == null && this.types.containsAll(types);
+	public boolean mayLeaveJobsToOthers() {
+		return this.limited != null && this.peers.differ();
 	}
 
 	/**

@@ -49,6 +49,9 @@ public final class PostgresClaims {
 
 	private static final SqlStatement POSTPONE_STARTS = SqlStatement.load(PostgresClaims.class, "postpone-starts.sql");
 
+	private static final SqlStatement FIND_UNLIKE_PEER = SqlStatement.load(PostgresClaims.class,
+			"find-unlike-peer.sql");
+
 	/** How many full keys a claim looks at before it leaves the rest to the next one. */
 	static final int MAX_SKIPPED_KEYS = 24;
 
@@ -161,6 +164,15 @@ public final class PostgresClaims {
 
 	OpenKeys openKeys(QueueSettings.Rate rate) {
 		return new OpenKeys(this.jdbc, rate);
+	}
+
+	/**
+	 * Whether another node could start a job of a queue that this one would not.
+	 */
+	boolean hasUnlikePeer(String queue) {
+		return this.jdbc.queryOne(FIND_UNLIKE_PEER,
+				new MapSqlParameterSource("queue", queue).addValue("worker", this.worker),
+				(row, index) -> row.getBoolean("unlike"));
 	}
 
 	void postponeStarts(String queue, Collection<String> keys, Instant since) {

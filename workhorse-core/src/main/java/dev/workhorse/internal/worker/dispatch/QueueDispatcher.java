@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import dev.workhorse.internal.loop.Loop;
@@ -66,8 +65,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	 */
 	private volatile boolean moreToClaim;
 
-	/** Notifies the other nodes of the jobs that were offered since the last claim. */
-	private final AtomicReference<@Nullable Runnable> offered = new AtomicReference<>();
+	private final Offers offers = new Offers();
 
 	private final HandlerSpeed speed = new HandlerSpeed();
 
@@ -127,10 +125,10 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	public boolean offer(String queue, List<String> types, Runnable passOn) {
-		if (!queue.equals(this.queue) || free() < types.size() || !claimer().claimsFreely(types)) {
+		if (!queue.equals(this.queue) || free() < types.size() || !claimer().handles(types)) {
 			return false;
 		}
-		this.offered.set(passOn);
+		this.offers.add(passOn);
 		return this.limits.areKnown() && isRunning() && !isFailing();
 	}
 
@@ -181,14 +179,8 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 
 	@Override
 	protected void last() {
-		passOn(this.offered.get());
+		this.offers.passOn();
 		this.lent.finish();
-	}
-
-	private static void passOn(@Nullable Runnable offer) {
-		if (offer != null) {
-			offer.run();
-		}
 	}
 
 	/**
@@ -278,16 +270,16 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	private Duration claimInTurn() {
-		Runnable offer = this.offered.getAndSet(null);
+		boolean offered = this.offers.beginClaim();
 		if (!this.nodeSlots.beginTurn(this)) {
-			passOn(offer);
+			this.offers.passOn();
 			return SlotClaim.UNTIL_WOKEN;
 		}
 		boolean needsSlots = false;
 		boolean leftJobs = true;
 		try {
 			Duration untilNext = (this.breaker.isOpen()) ? probe() : claim();
-			leftJobs = this.moreToClaim;
+			leftJobs = this.moreToClaim || (offered && claimer().mayLeaveJobsToOthers());
 			// at its own limit, it is woken when one of its jobs ends
 			boolean atOwnLimit = inFlight() >= usableSlots() && this.nodeSlots.free() > 0;
 			needsSlots = this.moreToClaim && !atOwnLimit && !this.runner.isSaturated();
@@ -296,7 +288,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 		finally {
 			this.nodeSlots.endTurn(this, needsSlots);
 			if (leftJobs) {
-				passOn(offer);
+				this.offers.passOn();
 			}
 		}
 	}

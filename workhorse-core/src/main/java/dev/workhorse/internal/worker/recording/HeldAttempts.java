@@ -143,7 +143,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 		}
 		ClaimedJob.Limited limited = attempt.job().limited();
 		if (limited != null && limited.holdsBackOthers()) {
-			freed(attempt);
+			this.wakeUps.freed(attempt.queue(), limited.key());
 		}
 		if (outcome == AttemptOutcome.SUSPENDED) {
 			this.wakeUps.scheduled(result.delay());
@@ -163,7 +163,8 @@ public final class HeldAttempts implements WakeUps.Listener {
 	}
 
 	/**
-	 * Announce that an attempt no longer holds back other jobs.
+	 * Announce to all nodes that a lingering handler has returned. It may have held back
+	 * a job of any type.
 	 */
 	void freed(Attempt attempt) {
 		String key = attempt.job().limitedKey();

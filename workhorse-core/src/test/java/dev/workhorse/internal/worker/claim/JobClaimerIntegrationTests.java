@@ -132,10 +132,9 @@ class JobClaimerIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
-	void claimsFreelyOnlyItsOwnTypesAndWithoutLimits() {
-		assertThat(claimer(QueueSettings.DEFAULTS).claimsFreely(List.of("work"))).isTrue();
-		assertThat(claimer(QueueSettings.DEFAULTS).claimsFreely(List.of("work", "unknown"))).isFalse();
-		assertThat(claimer(RATE).claimsFreely(List.of("work"))).isFalse();
+	void handlesOnlyItsOwnTypes() {
+		assertThat(claimer(RATE).handles(List.of("work"))).isTrue();
+		assertThat(claimer(RATE).handles(List.of("work", "unknown"))).isFalse();
 	}
 
 	@Test
