@@ -9,23 +9,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests which nodes need the indexes that look redundant.
+ * Tests that the bulk actions use the indexes that hold only a few rows.
  */
 @Tag(Kind.COST)
 class SparseIndexGrowthIntegrationTests extends AbstractGrowthTests {
 
 	@Test
-	void indexOfKeyHoldersStaysAsLongAsNodesOfVersion3AreSupported() {
-		// Without it, their bulk cancellation reads all runs for each concurrency key.
-		boolean needed = this.jdbc.queryForObject("select workhorse.oldest_supported_version() <= 3", Boolean.class);
-		assertThat(this.jdbc.queryForObject("select to_regclass('workhorse.job_run_holder_idx') is not null",
-				Boolean.class))
-			.as("job_run_holder_idx exists")
-			.isEqualTo(needed);
-	}
-
-	@Test
-	void cancellingTheJobsOfManyKeysNeedsNoIndexOfKeyHolders() {
+	void cancellingTheJobsOfManyKeysLooksUpEachKey() {
 		assertFlat("blocks for selecting the first job of a key", 100, (size) -> {
 			start((payload, job) -> null);
 			seedJobs("keyed", size);
@@ -35,10 +25,6 @@ class SparseIndexGrowthIntegrationTests extends AbstractGrowthTests {
 			long blocks = blocks(
 					() -> assertThat(this.node.jobs().prepareBulk(BulkAction.cancel(), JobSearch.all()).total())
 						.isEqualTo(size));
-			assertThat(this.jdbc.queryForObject(
-					"select coalesce(pg_stat_get_numscans(to_regclass('workhorse.job_run_holder_idx')), 0)",
-					Long.class))
-				.isZero();
 			return blocks / size;
 		});
 	}

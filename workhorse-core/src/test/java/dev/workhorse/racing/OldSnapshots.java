@@ -10,12 +10,12 @@ import dev.workhorse.runtime.WorkhorseBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a third of the rounds under an old snapshot, where nodes continue from their
- * cursors. Every rule of the other features must still hold.
+ * Runs half of the rounds under an old snapshot, where nodes continue from their cursors
+ * and track the open keys. Every rule of the other features must still hold.
  */
 final class OldSnapshots implements Feature {
 
-	private static final String SITUATION = "an old snapshot";
+	private static final String SITUATION = "an old snapshot, with most jobs in the queue ";
 
 	private static final int DEAD_ATTEMPTS = 15_000;
 
@@ -23,12 +23,14 @@ final class OldSnapshots implements Feature {
 
 	private Database database;
 
+	private String favouredQueue;
+
 	@Override
 	public void configure(WorkhorseBuilder node, Round round) {
-		// only a queue without limits has cursors
-		if (this.report != null || !round.favouredQueue.equals(Round.FREE)) {
+		if (this.report != null || !round.underAnOldSnapshot) {
 			return;
 		}
+		this.favouredQueue = round.favouredQueue;
 		this.database = round.database;
 		try {
 			this.report = round.application.getDataSource().getConnection();
@@ -47,7 +49,7 @@ final class OldSnapshots implements Feature {
 	public void check(History history, Verdict verdict) {
 		try (Connection held = this.report) {
 			if (held != null && DeadAttempts.areKept(this.database.jdbc(), DEAD_ATTEMPTS)) {
-				verdict.saw(SITUATION);
+				verdict.saw(SITUATION + this.favouredQueue);
 			}
 		}
 		catch (SQLException ex) {
@@ -57,7 +59,7 @@ final class OldSnapshots implements Feature {
 
 	@Override
 	public List<String> expected() {
-		return List.of(SITUATION);
+		return Round.QUEUES.stream().map(SITUATION::concat).toList();
 	}
 
 }

@@ -63,6 +63,8 @@ final class Round {
 
 	final String favouredQueue;
 
+	final boolean underAnOldSnapshot;
+
 	private final Random random;
 
 	private final Verdict verdict;
@@ -83,6 +85,7 @@ final class Round {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 		this.favouredType = Handlers.TYPES.get(this.random.nextInt(Handlers.TYPES.size()));
 		this.favouredQueue = QUEUES.get(this.random.nextInt(QUEUES.size()));
+		this.underAnOldSnapshot = seed % 2 == 0;
 		this.verdict = new Verdict(seed, this.history);
 	}
 

@@ -9,8 +9,8 @@ import dev.workhorse.internal.legacy.BlankHints;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message from one node to the others. It is sent as {@code <sender>:<kind> <queue>}.
- * A known age follows the sender as {@code +<milliseconds>}, where earlier releases ignore
+ * A message from one node to the others. It is sent as {@code <sender>:<kind> <queue>}. A
+ * known age follows the sender as {@code +<milliseconds>}, where earlier releases ignore
  * it.
  *
  * @param kind what has happened

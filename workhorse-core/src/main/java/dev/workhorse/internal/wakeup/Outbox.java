@@ -11,10 +11,10 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.Hint.Kind;
 
 /**
- * The hints that a node has yet to send, and when they are due. Equal hints are sent once.
- * A hint of a ready job costs a claim on other nodes, so it waits for more of its kind,
- * unless a caller may be waiting for that job. The wait counts from the previous one, so
- * a lone job is announced at once.
+ * The hints that a node has yet to send, and when they are due. Equal hints are sent
+ * once. A hint of a ready job costs a claim on other nodes, so it waits for more of its
+ * kind, unless a caller may be waiting for that job. The wait counts from the previous
+ * one, so a lone job is announced at once.
  */
 final class Outbox {
 
@@ -95,6 +95,12 @@ final class Outbox {
 	private record Subject(String channel, Kind kind, String queue) {
 	}
 
+	/**
+	 * A hint for the nodes of one job store.
+	 *
+	 * @param channel the store's schema
+	 * @param hint the hint
+	 */
 	record Message(String channel, Hint hint) {
 
 		boolean isOfReadyJob() {

@@ -2,6 +2,368 @@
 
 -- Generated from db/functions by .ci/generate-schema. Do not edit.
 --changeset workhorse:5-functions splitStatements:false
+drop function ${schema}.lock_jobs_by_priority(${schema}.key_claim, text[], integer[], uuid[]);
+
+drop function ${schema}.lock_next_keys(${schema}.key_claim, ${schema}.turn, integer);
+
+drop function ${schema}.next_turn(text, ${schema}.turn);
+
+create or replace function ${schema}.lock_jobs_by_priority(
+  claim ${schema}.key_claim, keys text[], ranks integer[], held_back uuid[], known_ranks integer[]
+)
+returns tid[]
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  moment timestamptz := ${schema}.clock();
+begin
+  return array(
+    with level as materialized (
+      select of_queue.rank from ${schema}.ranks_of(claim.queue, known_ranks) as of_queue
+    )
+    select jobs.row_id
+    from (select key, max(rank) as rank from unnest(keys, ranks) as given (key, rank) group by key) as locked
+    cross join ${schema}.key_capacity(claim, locked.key, moment) as capacity
+    cross join lateral (
+      select job.row_id
+      from level
+      cross join lateral (
+        select ready.row_id
+        from ${schema}.ready_by_key as ready
+        where ready.queue = claim.queue and ready.rank = level.rank and ready.key = locked.key
+          and ready.type = any (claim.types)
+          and ready.job_id <> all (held_back)
+        order by ready.run_at, ready.job_id
+        limit capacity.jobs
+        for no key update skip locked
+      ) as job
+      where level.rank <= locked.rank
+      limit greatest(0, capacity.jobs)
+    ) as jobs
+  );
+end
+$$;
+
+create or replace function ${schema}.lock_jobs_in_turns(
+  claim ${schema}.key_claim, start ${schema}.turn, max_skipped integer, freed_keys text[], held_back uuid[],
+  search jsonb, out row_ids tid[], out stop ${schema}.turn, out early boolean, out busy boolean,
+  out rate_free_at timestamptz, out report jsonb
+)
+language plpgsql volatile
+as $$
+declare
+  only_keys text[];
+  known_ranks integer[];
+  walk record;
+  keys text[];
+  ranks integer[];
+  freed text;
+begin
+  if search is not null then
+    select * into only_keys, known_ranks, report from ${schema}.search_keys(claim, freed_keys, search);
+  end if;
+  walk := ${schema}.lock_next_keys(claim, start, max_skipped, only_keys, known_ranks);
+  keys := walk.keys;
+  ranks := walk.ranks;
+  stop := walk.stop;
+  busy := walk.busy;
+  rate_free_at := walk.rate_free_at;
+  if walk.gave_up then
+    foreach freed in array freed_keys loop
+      if ${schema}.try_lock_key(claim.queue, freed) then
+        keys := keys || freed;
+        ranks := ranks || stop.rank;
+      else
+        busy := true;
+      end if;
+    end loop;
+  end if;
+  row_ids := case
+    when cardinality(keys) = 0 then '{}'
+    when claim.ordered then ${schema}.lock_jobs_in_order(claim, keys, held_back)
+    else ${schema}.lock_jobs_by_priority(claim, keys, ranks, held_back, known_ranks)
+  end;
+  early := walk.gave_up or (cardinality(walk.keys) >= claim.max_jobs and cardinality(row_ids) < claim.max_jobs);
+end
+$$;
+
+create or replace function ${schema}.lock_next_keys(
+  claim ${schema}.key_claim, start ${schema}.turn, max_skipped integer, only_keys text[], known_ranks integer[],
+  out keys text[], out ranks integer[], out stop ${schema}.turn, out gave_up boolean, out busy boolean,
+  out rate_free_at timestamptz
+)
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  moment timestamptz := ${schema}.clock();
+begin
+  stop := start;
+  with recursive walk (step, rank, round, key, keys, ranks, skipped, busy, rate_free_at) as (
+    select
+      0, start.rank, start.round, start.key, cast('{}' as text[]), cast('{}' as integer[]), 0, false,
+      cast(null as timestamptz)
+    union all
+    select
+      walk.step + 1, next.rank, next.round, next.key,
+      case when lock.taken then walk.keys || array_fill(next.key, array[jobs.count]) else walk.keys end,
+      case when lock.taken then walk.ranks || array_fill(next.rank, array[jobs.count]) else walk.ranks end,
+      walk.skipped + cast(next.first_type is not null and lock.taken is not true as integer),
+      walk.busy or lock.taken is false,
+      least(walk.rate_free_at, case when next.first_type is not null then capacity.rate_free_at end)
+    from walk
+    cross join ${schema}.next_turn(
+      claim.queue, (start.first_key, walk.rank, walk.round, walk.key), only_keys, known_ranks
+    ) as next
+    cross join ${schema}.key_capacity(claim, next.key, moment) as capacity
+    cross join ${schema}.startable_jobs(
+      claim, next.rank, next.key, next.first_type, capacity.jobs - cardinality(array_positions(walk.keys, next.key))
+    ) as jobs
+    cross join lateral (
+      select case when jobs.count > 0 then ${schema}.try_lock_key(claim.queue, next.key) end as taken offset 0
+    ) as lock
+    where cardinality(walk.keys) < claim.max_jobs
+      and walk.skipped < max_skipped
+  )
+  select
+    walk.keys, walk.ranks, walk.rank, walk.round, walk.key, walk.skipped = max_skipped, walk.busy, walk.rate_free_at
+  into keys, ranks, stop.rank, stop.round, stop.key, gave_up, busy, rate_free_at
+  from walk
+  order by walk.step desc
+  limit 1;
+end
+$$;
+
+create or replace function ${schema}.next_rank(of_queue text, after_rank integer, known_ranks integer[])
+returns table (rank integer)
+language sql stable
+as $$
+select next.rank
+from (
+  select coalesce((
+    select cast(ready.rank as integer)
+    from ${schema}.ready_by_key as ready
+    where ready.queue = of_queue and ready.rank > after_rank and ready.rank < coalesce(known.rank, 32768)
+    order by ready.rank
+    limit 1
+  ), known.rank) as rank
+  from (select known_ranks[width_bucket(after_rank, known_ranks) + 1] as rank) as known
+  offset 0
+) as next
+where next.rank is not null
+$$;
+
+create or replace function ${schema}.next_turn(of_queue text, turn ${schema}.turn, only_keys text[], known_ranks integer[])
+returns table (rank integer, round integer, key text, first_type text)
+language sql stable
+as $$
+select turn.rank, turn.round, following.key, following.type
+from (
+  (
+    select ready.key, ready.type
+    from ${schema}.ready_by_key as ready
+    where only_keys is null and ready.queue = of_queue and ready.rank = turn.rank and ready.key > turn.key
+    order by ready.key
+    limit 1
+  )
+  union all
+  select given.key, (
+    select ready.type
+    from ${schema}.ready_by_key as ready
+    where ready.queue = of_queue and ready.rank = turn.rank and ready.key = given.key
+    limit 1
+  )
+  from (select only_keys[width_bucket(turn.key, only_keys) + 1] as key) as given
+  where given.key is not null
+) as following
+where turn.round = 1 or following.key <= turn.first_key
+union all
+select turn.rank, 2, '', null where turn.round = 1
+union all
+select next.rank, 1, turn.first_key, null from ${schema}.next_rank(of_queue, turn.rank, known_ranks) as next
+limit 1
+$$;
+
+create or replace function ${schema}.key_capacity(claim ${schema}.key_claim, of_key text, moment timestamptz)
+returns table (jobs bigint, rate_free_at timestamptz)
+language sql stable
+as $$
+select
+  least(
+    claim.max_jobs,
+    claim.max_starts - coalesce(recent.count, 0),
+    case when claim.max_running is not null then
+      claim.max_running - coalesce(cardinality(array_positions(
+        (select ${schema}.lingering_keys(claim.queue) from ${schema}.lingering_handler limit 1), of_key
+      )), 0) - (
+        select count(*)
+        from (
+          select
+          from ${schema}.job_run
+          where job_run.queue = claim.queue and job_run.concurrency_key = of_key
+            and
+(job_run.holds_key or (job_run.state = 'running' and job_run.concurrency_key is not null))
+  and concat(job_run.state) = 'running'
+          limit claim.max_running
+        ) as running
+      )
+    end
+  ),
+  case when recent.count >= claim.max_starts then recent.fewer_at end
+from (select) as always
+left join ${schema}.recent_starts(claim.queue, of_key, claim.span_ms, moment) as recent on true
+offset 0
+$$;
+
+create or replace function ${schema}.open_keys(
+  claim ${schema}.key_claim, candidates text[], ranks integer[], moment timestamptz
+)
+returns table (keys text[], rate_holds boolean)
+language sql stable
+as $$
+select
+  coalesce((array_agg(waiting.key order by waiting.key) filter (where capacity.jobs > 0))[:claim.max_jobs], '{}'),
+  count(capacity.rate_free_at) > 0
+from (
+  select candidate.key
+  from (select distinct unnest(candidates) as key offset 0) as candidate
+  where case
+    when claim.ordered then (
+      select first.state = 'ready' and first.type = any (claim.types)
+      from ${schema}.first_in_order(claim.queue, candidate.key) as first
+    )
+    else (
+      select true
+      from unnest(ranks) as level (rank)
+      cross join lateral (
+        select
+        from ${schema}.ready_by_key as ready
+        where ready.queue = claim.queue and ready.rank = level.rank and ready.key = candidate.key
+          and ready.type = any (claim.types)
+        limit 1
+      ) as job
+      limit 1
+    )
+  end
+  offset 0
+) as waiting
+cross join ${schema}.key_capacity(claim, waiting.key, moment) as capacity
+$$;
+
+create or replace function ${schema}.ranks_of(of_queue text, known_ranks integer[]) returns table (rank integer)
+language sql stable
+as $$
+with recursive level (rank) as (
+  select first.rank from ${schema}.next_rank(of_queue, -32768, known_ranks) as first
+  union all
+  select next.rank from level cross join ${schema}.next_rank(of_queue, level.rank, known_ranks) as next
+)
+select level.rank from level
+$$;
+
+create or replace function ${schema}.search_keys(
+  claim ${schema}.key_claim, freed_keys text[], search jsonb, out keys text[], out ranks integer[], out report jsonb
+)
+language plpgsql volatile
+set enable_seqscan = off
+set enable_bitmapscan = off
+set plan_cache_mode = force_generic_plan
+set jit = off
+as $$
+declare
+  max_due constant integer := 500;
+  moment timestamptz := ${schema}.clock();
+  asked record;
+  slice record;
+  due_keys text[];
+  expired_keys text[] := '{}';
+  candidates text[];
+  next_expiry timestamptz;
+  rate_holds boolean;
+begin
+  select * into asked from jsonb_to_record(search) as (
+    types text[], keys text[], max_keys integer, ranks integer[], due_since timestamptz, expired_since timestamptz,
+    slice integer, after_rank integer, after_key text
+  );
+  slice := ${schema}.slice_of_keys(claim.queue, asked.after_rank, asked.after_key, asked.slice);
+  ranks := array(select level.rank from ${schema}.ranks_of(claim.queue, asked.ranks) as level);
+  due_keys := array(
+    select due.concurrency_key
+    from unnest(ranks) as level (rank)
+    cross join lateral (
+      select job_run.concurrency_key
+      from ${schema}.job_run
+      where job_run.queue = claim.queue
+        and job_run.state = 'ready'
+        and (job_run.concurrency_key is null) is false
+        and -job_run.priority = level.rank
+        and job_run.run_at >= asked.due_since
+      order by job_run.run_at desc
+      limit max_due
+    ) as due
+    limit max_due
+  );
+  if claim.max_starts is not null then
+    expired_keys := array(
+      select expired.concurrency_key
+      from (
+        select start_log.queue, start_log.concurrency_key
+        from ${schema}.start_log
+        where start_log.keep_until > asked.expired_since and start_log.keep_until <= moment
+        offset 0
+      ) as expired
+      where expired.queue = claim.queue
+    );
+    next_expiry := ${schema}.next_expiry(claim.queue, moment);
+  end if;
+  claim.types := asked.types;
+  claim.max_jobs := asked.max_keys + 1;
+  candidates := asked.keys || freed_keys || slice.keys || due_keys || expired_keys;
+  select case when cardinality(open.keys) <= asked.max_keys then open.keys end, open.rate_holds
+  into keys, rate_holds
+  from ${schema}.open_keys(claim, candidates, ranks, moment) as open;
+  report := jsonb_build_object(
+    'keys', keys, 'ranks', ranks, 'missed_jobs', cardinality(due_keys) = max_due, 'rate_holds', rate_holds,
+    'at', moment, 'next_expiry', next_expiry,
+    'sliced', cardinality(slice.keys), 'last_rank', slice.last_rank, 'last_key', slice.keys[cardinality(slice.keys)]
+  );
+end
+$$;
+
+create or replace function ${schema}.slice_of_keys(
+  of_queue text, after_rank integer, after_key text, max_keys integer, out keys text[], out last_rank integer
+)
+language plpgsql stable
+as $$
+begin
+  with recursive walk (step, rank, key) as (
+    select 0, after_rank, after_key
+    union all
+    select walk.step + 1, cast(next.rank as integer), next.key
+    from walk
+    cross join lateral (
+      select ready.rank, ready.key
+      from ${schema}.ready_by_key as ready
+      where ready.queue = of_queue and (ready.rank, ready.key) > (walk.rank, walk.key)
+      order by ready.rank, ready.key
+      limit 1
+    ) as next
+    where walk.step < max_keys
+  )
+  select coalesce(array_agg(walk.key order by walk.step), '{}'), max(walk.rank)
+  into keys, last_rank
+  from walk
+  where walk.step > 0;
+end
+$$;
+
 create or replace function ${schema}.start_failure_job(of_job uuid, of_type text, moment timestamptz) returns uuid
 language plpgsql
 set enable_seqscan = off
@@ -96,6 +458,84 @@ cross join lateral (
   values (of_job, new_id)
   on conflict (job_id) do update set failure_job_id = excluded.failure_job_id;
   return new_id;
+end
+$$;
+
+create or replace function ${schema}.lock_jobs_in_turns(
+  claim ${schema}.key_claim, start ${schema}.turn, max_skipped integer, freed_keys text[], held_back uuid[],
+  out row_ids tid[], out stop ${schema}.turn, out early boolean, out busy boolean, out rate_free_at timestamptz
+)
+language plpgsql volatile
+as $$
+declare
+  turn record := ${schema}.lock_jobs_in_turns(claim, start, max_skipped, freed_keys, held_back, null);
+begin
+  row_ids := turn.row_ids;
+  stop := turn.stop;
+  early := turn.early;
+  busy := turn.busy;
+  rate_free_at := turn.rate_free_at;
+end
+$$;
+
+create or replace function ${schema}.lock_queue(of_queue text, max_running integer, max_starts integer, span_ms bigint)
+returns ${schema}.capacity
+language plpgsql volatile
+as $$
+declare
+  limits record := ${schema}.lock_queue(of_queue, max_running, max_starts, span_ms, '-infinity');
+begin
+  return (limits.jobs, limits.rate_free_at);
+end
+$$;
+
+create or replace function ${schema}.lock_queue(
+  of_queue text, max_running integer, max_starts integer, span_ms bigint, running_since timestamptz,
+  out jobs integer, out rate_free_at timestamptz, out earliest_start timestamptz
+)
+language plpgsql volatile
+set enable_seqscan = off
+set jit = off
+as $$
+declare
+  moment timestamptz;
+  started integer;
+begin
+  perform pg_advisory_xact_lock(${schema}.limit_lock(of_queue, null));
+  moment := ${schema}.clock();
+  if max_running is not null then
+    select
+      max_running - count(*) - case
+        when exists (select from ${schema}.lingering_handler) then cardinality(${schema}.lingering_keys(of_queue))
+        else 0
+      end,
+      least(moment, min(job_run.started_at))
+    into jobs, earliest_start
+    from ${schema}.job_run
+    where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since;
+  end if;
+  if max_starts is not null then
+    select recent.count, case when recent.count >= max_starts then recent.fewer_at end into started, rate_free_at
+    from ${schema}.recent_starts(of_queue, '', span_ms, moment) as recent;
+  end if;
+  jobs := greatest(0, least(jobs, max_starts - coalesce(started, 0)));
+end
+$$;
+
+create or replace function ${schema}.next_expiry(of_queue text, moment timestamptz) returns timestamptz
+language plpgsql stable
+as $$
+begin
+  return (
+    select coalesce(min(expiring.keep_until) filter (where expiring.queue = of_queue), max(expiring.keep_until))
+    from (
+      select start_log.queue, start_log.keep_until
+      from ${schema}.start_log
+      where start_log.keep_until > moment
+      order by start_log.keep_until
+      limit 100
+    ) as expiring
+  );
 end
 $$;
 

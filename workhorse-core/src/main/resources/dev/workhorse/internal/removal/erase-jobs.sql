@@ -3,7 +3,7 @@
 -- error type "erased", so that its readers need no second lookup. An event gets a reserved name, which no subscription
 -- and no wait matches, and keeps its key.
 -- Locks: the caller has locked the jobs, their waits and their events. Skips locked rows that it merely tidies up.
--- Indexes: the primary keys, event_job_idx, job_origin_heir_idx, job_run_order_idx, job_run_running_idx. It scans
+-- Indexes: the primary keys, event_job_idx, job_origin_heir_idx, job_run_order_idx, job_run_holder_idx. It scans
 -- removed_recurring_job, which is small.
 with erasing as materialized (
   select job.*
@@ -109,7 +109,9 @@ unused_key as materialized (
     and (
       select true
       from workhorse.job_run
-      where job_run.state = 'running' and job_run.queue = used.queue and job_run.concurrency_key = used.concurrency_key
+      where job_run.queue = used.queue and job_run.concurrency_key = used.concurrency_key
+        and
+          \ir ../worker/running-with-key.part.sql
       limit 1
     ) is null
 ),

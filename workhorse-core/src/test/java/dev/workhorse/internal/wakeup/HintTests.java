@@ -1,5 +1,6 @@
 package dev.workhorse.internal.wakeup;
 
+import java.time.Duration;
 import java.util.Map;
 
 import dev.workhorse.internal.wakeup.Hint.Kind;
@@ -18,6 +19,14 @@ class HintTests {
 		assertThat(new Hint(Kind.READY, "mail").message("node")).isEqualTo("node:ready mail");
 		assertThat(Hint.parse("node:recall ")).isEqualTo(new Hint(Kind.RECALL));
 		RELEASED_TEXTS.values().forEach((hint) -> assertThat(Hint.parse(hint.message("node"))).isEqualTo(hint));
+	}
+
+	@Test
+	void ageStandsBeforeTheKindWhereEarlierReleasesIgnoreIt() {
+		Hint hint = new Hint(Kind.READY, "a+1:b", Duration.ofMillis(12));
+		assertThat(hint.message("node")).isEqualTo("node+12:ready a+1:b");
+		assertThat(Hint.parse("node+12:ready a+1:b")).isEqualTo(hint);
+		assertThat(Hint.parse("node:ready a+1:b").age()).isEqualTo(WakeUps.ANY_AGE);
 	}
 
 	@Test

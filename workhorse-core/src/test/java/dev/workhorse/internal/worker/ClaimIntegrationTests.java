@@ -140,7 +140,7 @@ class ClaimIntegrationTests {
 		Claim first = claim(behind(ClaimCursor.START, 2));
 		UUID urgent = database.queue().enqueue("place", 5, options.priority(9));
 		UUID older = database.queue().enqueue("place", 6, options.runAt(past.minusSeconds(60)));
-		Claim second = claim(behind(first.last(), 10));
+		Claim second = claim(behind(first.positions().get(first.positions().size() - 1), 10));
 		Claim third = claim(behind(ClaimCursor.START, 10));
 		assertThat(ids(first)).containsExactlyElementsOf(jobs.subList(0, 2));
 		assertThat(ids(second)).containsExactly(jobs.get(2), jobs.get(3), low);

@@ -14,6 +14,7 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.call.BatchBudget;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,8 @@ public final class BatchClaims {
 
 	private final Set<String> types;
 
+	private final Shortcuts shortcuts;
+
 	private final Map<String, BatchBudget> budgets = new HashMap<>();
 
 	private final Map<String, LimitedClaims> limited = new HashMap<>();
@@ -43,6 +46,11 @@ public final class BatchClaims {
 	private final Repeats failures = new Repeats();
 
 	public BatchClaims(String queue, QueueSettings settings, PostgresClaims claims, Set<String> types) {
+		this(queue, settings, claims, types, new Shortcuts(types, new OldSnapshot()));
+	}
+
+	BatchClaims(String queue, QueueSettings settings, PostgresClaims claims, Set<String> types, Shortcuts shortcuts) {
+		this.shortcuts = shortcuts;
 		this.queue = queue;
 		this.settings = settings;
 		this.claims = claims;
@@ -132,7 +140,7 @@ public final class BatchClaims {
 			return withinBudget.claim(request(type, wanted)).jobs();
 		}
 		LimitedClaims ofType = this.limited.computeIfAbsent(type,
-				(key) -> new LimitedClaims(withinBudget, this.settings));
+				(key) -> new LimitedClaims(withinBudget, this.settings, this.shortcuts));
 		return ofType.claim(request(type, ofType.maxJobs(wanted))).jobs();
 	}
 

@@ -44,6 +44,8 @@ public final class JobClaimer {
 
 	private final @Nullable LimitedClaims limited;
 
+	private final Shortcuts shortcuts;
+
 	private final boolean countsStarts;
 
 	private final LateStarts lateStarts;
@@ -74,11 +76,12 @@ public final class JobClaimer {
 		this.lookback = new Lookback(snapshot);
 		this.queue = queue;
 		this.claims = claims;
-		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings) : null;
+		this.shortcuts = new Shortcuts(handlers.keySet(), snapshot);
+		this.limited = (settings.hasLimits()) ? new LimitedClaims(claims, settings, this.shortcuts) : null;
 		this.countsStarts = settings.hasRate();
 		this.lateStarts = new LateStarts(claims, settings);
 		this.types = handlers.keySet();
-		this.batches = new BatchClaims(queue, settings, claims, this.types);
+		this.batches = new BatchClaims(queue, settings, claims, this.types, this.shortcuts);
 		this.linger = new BatchLinger(claims.jdbc(), queue, handlers);
 		this.probes = new Probes(claims, queue, this.types, settings);
 		this.peers = new Peers(() -> claims.hasUnlikePeer(queue));
@@ -104,6 +107,16 @@ public final class JobClaimer {
 	 */
 	public void onPromoted(Instant since) {
 		this.lookback.moveBack(since);
+		this.shortcuts.onPromoted(since);
+	}
+
+	/**
+	 * A job may be able to start that has been due for up to the given time.
+	 */
+	public void expect(Duration age) {
+		if (this.limited != null) {
+			this.shortcuts.expect(age);
+		}
 	}
 
 	/**
@@ -182,13 +195,7 @@ public final class JobClaimer {
 			return claimable.adjust(SlotClaim.NOTHING);
 		}
 		int maxJobs = Math.min(claimable.maxJobs(), (this.limited != null) ? this.limited.maxJobs(free) : free);
-		// Without an old snapshot, each of these claims is a sweep and needs no cursors.
-		boolean fromStart = this.limited == null && !this.snapshot.exists();
-		ClaimRequest request = new ClaimRequest(this.queue, claimable.types(), null, maxJobs,
-				(fromStart) ? ClaimRequest.FROM_START : cursors(Duration.ZERO));
-		SlotClaim claimed = (this.limited != null) ? this.limited.claim(request)
-				: new SlotClaim((fromStart) ? this.claims.claimFromStart(request) : claimAndAdvance(request).jobs(),
-						SlotClaim.UNTIL_WOKEN);
+		SlotClaim claimed = claim(claimable.types(), null, maxJobs);
 		List<ClaimedJob> jobs = claimed.jobs();
 		this.mayGoAhead = !this.countsStarts && jobs.size() == free && isRepeatable(jobs.get(free - 1));
 		return claimable.adjust(claimed);
@@ -201,21 +208,31 @@ public final class JobClaimer {
 		return this.probes.claim(breaker);
 	}
 
+	private SlotClaim claim(Set<String> types, @Nullable Set<String> ahead, int maxJobs) {
+		ClaimRequest fromStart = new ClaimRequest(this.queue, types, ahead, maxJobs, ClaimRequest.FROM_START);
+		if (this.limited != null) {
+			return this.limited.claim(fromStart);
+		}
+		if (ahead == null && !this.snapshot.exists()) {
+			// each of these claims is a sweep, and needs no cursors
+			return new SlotClaim(this.claims.claimFromStart(fromStart), SlotClaim.UNTIL_WOKEN);
+		}
+		Duration minSweepInterval = (ahead != null && maxJobs >= LARGE_CLAIM) ? LARGE_CLAIMS_SWEEP : Duration.ZERO;
+		ClaimRequest request = fromStart.from(this.cursors.begin(this.lookback.begin(minSweepInterval)));
+		return new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
+	}
+
 	private Claim claimAndAdvance(ClaimRequest request) {
 		Claim claim = this.claims.claim(request);
 		boolean full = claim.jobs().size() == request.maxJobs();
 		// a claim ahead that is not full may have left out jobs that need a free slot
 		if (request.types().size() == this.types.size() && (full || request.ahead() == null)) {
-			this.cursors.advance(claim, full);
+			this.cursors.advance(claim.positions(), full);
 		}
 		if (claim.leftSince() != null) {
 			this.lookback.moveBack(claim.leftSince());
 		}
 		return claim;
-	}
-
-	private List<ClaimCursor> cursors(Duration minSweepInterval) {
-		return this.cursors.begin(this.lookback.begin(minSweepInterval));
 	}
 
 	/**
@@ -231,10 +248,7 @@ public final class JobClaimer {
 	 */
 	public List<ClaimedJob> ahead(int capacity) {
 		int maxJobs = (this.limited != null) ? this.limited.maxJobs(capacity) : capacity;
-		ClaimRequest request = new ClaimRequest(this.queue, this.types, this.repeatable, maxJobs,
-				cursors((maxJobs >= LARGE_CLAIM) ? LARGE_CLAIMS_SWEEP : Duration.ZERO));
-		List<ClaimedJob> jobs = (this.limited != null) ? this.limited.claim(request).jobs()
-				: claimAndAdvance(request).jobs();
+		List<ClaimedJob> jobs = claim(this.types, this.repeatable, maxJobs).jobs();
 		this.mayGoAhead = jobs.size() == maxJobs;
 		return jobs;
 	}

@@ -7,15 +7,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.worker.claim.PostgresClaims.LimitedClaim;
-import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
-import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
  * Claims from a queue that has limits for all nodes together. Where they hold for each
  * concurrency key, keys take turns: a claim looks at a bounded number of keys that are
- * full, and the next one goes on from there, until all have been looked at. Where most
- * keys have used up their rate, it claims from the {@link OpenKeys} instead.
+ * full, and the next one goes on from there, until all have been looked at. Where that is
+ * costly, only the {@link OpenKeys} take turns.
  */
 final class LimitedClaims {
 
@@ -28,13 +27,13 @@ final class LimitedClaims {
 	private static final Duration PAUSE = Duration.ofMillis(5);
 
 	/** A higher rate is reached by several starts at a time. */
-	private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
-
-	private static final Duration TRACKING_BACKOFF = Duration.ofSeconds(1);
+	static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
 
 	private final PostgresClaims claims;
 
 	private final QueueSettings settings;
+
+	private final Shortcuts shortcuts;
 
 	private Turn turn = Turn.FIRST;
 
@@ -51,16 +50,10 @@ final class LimitedClaims {
 
 	private boolean ratesAdopted;
 
-	/** How many keys were skipped in a row by claims that met a used-up rate. */
-	private int skippedKeys;
-
-	private @Nullable OpenKeys openKeys;
-
-	private long mayTrackAt = NodeClock.nanos();
-
-	LimitedClaims(PostgresClaims claims, QueueSettings settings) {
+	LimitedClaims(PostgresClaims claims, QueueSettings settings, Shortcuts shortcuts) {
 		this.claims = claims;
 		this.settings = settings;
+		this.shortcuts = shortcuts;
 	}
 
 	void onReady() {
@@ -99,42 +92,9 @@ final class LimitedClaims {
 			this.claims.adoptRates(request.queue(), this.settings);
 			this.ratesAdopted = true;
 		}
-		OpenKeys open = trackOpenKeys(request);
-		return (open != null) ? claimFrom(open, request) : claimInTurns(request);
-	}
-
-	private @Nullable OpenKeys trackOpenKeys(ClaimRequest request) {
-		Rate rate = this.settings.ofKey().rate();
-		if (rate != null && this.skippedKeys >= OpenKeys.MIN_KEYS && NodeClock.nanos() - this.mayTrackAt >= 0) {
-			this.skippedKeys = 0;
-			this.openKeys = this.claims.openKeys(rate);
-		}
-		if (this.openKeys != null && !this.openKeys.refresh(request.queue())) {
-			this.openKeys = null;
-			this.outdated = true;
-			this.mayTrackAt = NodeClock.nanos() + TRACKING_BACKOFF.toNanos();
-		}
-		return this.openKeys;
-	}
-
-	private SlotClaim claimFrom(OpenKeys open, ClaimRequest request) {
-		this.freedKeys.clear();
-		LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, Turn.NONE, open.keys());
-		if (claim.capacity() == 0) {
-			return awaitQueue(claim);
-		}
-		// After starts, the next refresh tells when they expire.
-		boolean soon = claim.skippedBusyKey() || !claim.jobs().isEmpty();
-		return new SlotClaim(claim.jobs(), (soon) ? PAUSE : atLeast(SHORTEST_WAIT, open.untilNext()));
-	}
-
-	private static SlotClaim awaitQueue(LimitedClaim claim) {
-		return new SlotClaim(List.of(),
-				atLeast(SHORTEST_WAIT, Objects.requireNonNullElse(claim.untilRateAllows(), SlotClaim.UNTIL_WOKEN)));
-	}
-
-	private SlotClaim claimInTurns(ClaimRequest request) {
 		List<String> freed = this.freedKeys.stream().limit(MAX_FREED).toList();
+		MapSqlParameterSource values = new MapSqlParameterSource();
+		ClaimRequest fromCursors = this.shortcuts.begin(request, this.settings, values);
 		if (!this.resumes) {
 			this.outdated = false;
 			this.rateAllowsAt = NodeClock.nanos() + SlotClaim.UNTIL_WOKEN.toNanos();
@@ -143,17 +103,16 @@ final class LimitedClaims {
 			// this round may have passed them before
 			this.outdated = true;
 		}
-		// before the claim, so that a key that is freed meanwhile stays
-		this.freedKeys.removeAll(freed);
-		LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, this.turn, freed);
-		boolean enough = claim.jobs().size() == claim.capacity();
-		if (enough || claim.skippedBusyKey()) {
-			this.freedKeys.addAll(freed);
+		LimitedClaim claim = claim(fromCursors, freed, values);
+		if (this.resumes && this.shortcuts.findsNewKeys(claim)) {
+			// as with freed keys
+			this.outdated = true;
 		}
+		this.shortcuts.end(request, this.settings, claim, !this.resumes);
 		if (claim.capacity() == 0) {
 			return awaitQueue(claim);
 		}
-		if (claim.skippedBusyKey()) {
+		if (claim.skippedBusyKey() || freed.size() == MAX_FREED) {
 			this.outdated = true;
 		}
 		if (claim.untilRateAllows() != null) {
@@ -164,13 +123,38 @@ final class LimitedClaims {
 			awaitRate(this.settings.ofKey().rate().interval());
 		}
 		this.resumes = claim.stoppedEarly();
-		boolean onlySkipped = this.resumes && claim.untilRateAllows() != null
-				&& claim.jobs().stream().allMatch((job) -> Objects.requireNonNull(job.limited()).key() == null);
-		this.skippedKeys = (onlySkipped) ? this.skippedKeys + PostgresClaims.MAX_SKIPPED_KEYS : 0;
 		this.turn = (this.resumes) ? claim.stop() : Turn.behind(claim.stop().key());
 		// if there are more, the next claim finds out how long they have to wait
-		return new SlotClaim(claim.jobs(), (enough) ? Duration.ZERO : (this.resumes || this.outdated) ? PAUSE
-				: atLeast(PAUSE, Duration.ofNanos(this.rateAllowsAt - NodeClock.nanos())));
+		return new SlotClaim(claim.jobs(), (claim.isFull()) ? Duration.ZERO : untilNext());
+	}
+
+	private LimitedClaim claim(ClaimRequest request, List<String> freed, MapSqlParameterSource values) {
+		// before the claim, so that a key that is freed meanwhile stays
+		this.freedKeys.removeAll(freed);
+		boolean tried = false;
+		try {
+			LimitedClaim claim = this.claims.claimWithinLimits(request, this.settings, this.turn, freed, values);
+			KeyReport found = claim.progress().openKeys();
+			tried = (found != null && found.keys() != null) || !(claim.isFull() || claim.skippedBusyKey());
+			return claim;
+		}
+		finally {
+			if (!tried) {
+				this.freedKeys.addAll(freed);
+			}
+		}
+	}
+
+	private static SlotClaim awaitQueue(LimitedClaim claim) {
+		return new SlotClaim(List.of(),
+				atLeast(SHORTEST_WAIT, Objects.requireNonNullElse(claim.untilRateAllows(), SlotClaim.UNTIL_WOKEN)));
+	}
+
+	private Duration untilNext() {
+		if (this.resumes || this.outdated) {
+			return PAUSE;
+		}
+		return atLeast(PAUSE, this.shortcuts.limit(Duration.ofNanos(this.rateAllowsAt - NodeClock.nanos())));
 	}
 
 	private void awaitRate(Duration wait) {

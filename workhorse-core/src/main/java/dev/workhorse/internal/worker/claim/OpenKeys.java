@@ -1,121 +1,205 @@
 package dev.workhorse.internal.worker.claim;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.time.OffsetDateTime;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.sql.SqlArrays;
-import dev.workhorse.internal.sql.SqlStatement;
-import dev.workhorse.internal.sql.SqlValues;
-import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import dev.workhorse.internal.worker.scan.Lookback;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-
 /**
- * Tracks the few keys that may start a job while most keys of a queue have used up their
- * rate, so that claims need not visit them all. After one pass over all keys, it follows
- * expiring starts and new jobs. One slice of keys a second finds what these miss, such as
- * a job that appeared with an old due time.
+ * Tracks the few keys of a queue that may start a job, while visiting all of them is
+ * costly: many are at their limit or wait behind a retry, or an old snapshot keeps the
+ * entries of their ended jobs. After one pass over all keys, each claim checks the keys
+ * that were open or freed, have a new job, or whose starts have expired. Further
+ * {@linkplain KeyPasses passes} find what these miss. With many open keys it gives up,
+ * because claims then come upon them soon.
  */
 final class OpenKeys {
 
 	/** With fewer keys, visiting them all is cheap enough. */
-	static final int MIN_KEYS = 200;
+	static final int MIN_KEYS = 3 * PostgresClaims.MAX_SKIPPED_KEYS;
 
-	private static final SqlStatement FIND_OPEN_KEYS = SqlStatement.load(OpenKeys.class, "find-open-keys.sql");
+	/** Each claim checks all open keys again. */
+	static final int MAX_OPEN = 50;
 
-	/** A claim locks all open keys. */
-	private static final int MAX_OPEN = 50;
+	private static final Duration AFTER_GIVING_UP = Duration.ofSeconds(1);
 
-	private static final int SLICE = 1_000;
+	/** Without an old snapshot, the slow passes take the place of sweeps. */
+	private static final Duration NO_SWEEPS = Duration.ofDays(365);
 
-	private static final Duration SLICE_INTERVAL = Duration.ofSeconds(1);
+	private final Collection<String> types;
 
-	private final SchemaJdbc jdbc;
+	private final OldSnapshot snapshot;
 
-	private final Rate rate;
+	private final Lookback lookback;
+
+	private final KeyPasses passes;
+
+	/** The ranks at which it has seen jobs under an old snapshot. */
+	private final Set<Integer> ranks = new TreeSet<>(Set.of(0));
+
+	private boolean tracks;
+
+	private long mayTrackAt = NodeClock.nanos();
+
+	/** How many keys were skipped by the last claims, which all found no key's job. */
+	private int skippedKeys;
 
 	private List<String> keys = List.of();
 
-	private OffsetDateTime since = OffsetDateTime.MAX;
+	/** From when on jobs have become due that no claim has checked. */
+	private Instant dueSince = Instant.MAX;
 
-	/** The end of the last slice, {@code null} before the first key. */
-	private @Nullable String afterKey;
+	private @Nullable Instant checkedAt;
 
-	private boolean passedAll;
+	/** Whether a key may be waiting for its rate. */
+	private boolean rateHolds;
 
-	private long nextSlice = NodeClock.nanos();
+	private Duration untilExpiry = SlotClaim.UNTIL_WOKEN;
 
-	private Duration untilNext = Duration.ZERO;
-
-	OpenKeys(SchemaJdbc jdbc, Rate rate) {
-		this.jdbc = jdbc;
-		this.rate = rate;
-	}
-
-	List<String> keys() {
-		return this.keys;
+	/**
+	 * Track nothing yet.
+	 * @param types all job types that the node handles
+	 */
+	OpenKeys(Collection<String> types, OldSnapshot snapshot) {
+		this.types = types;
+		this.snapshot = snapshot;
+		this.lookback = new Lookback(snapshot);
+		this.passes = new KeyPasses(snapshot);
 	}
 
 	/**
-	 * How long until a refresh may find another key, unless a job arrives.
+	 * How far back it reads due times. Any thread may move that.
 	 */
-	Duration untilNext() {
-		return this.untilNext;
+	Lookback lookback() {
+		return this.lookback;
+	}
+
+	boolean include(@Nullable List<String> others) {
+		return others != null && this.keys.containsAll(others);
 	}
 
 	/**
-	 * Bring the keys up to date.
-	 * @return {@code false} if tracking no longer pays: many keys are open, or few are
-	 * left
+	 * Begin a claim.
+	 * @return what {@code search_keys.sql} is to check, {@code null} to visit all keys
 	 */
-	boolean refresh(String queue) {
-		boolean slices = !this.passedAll || NodeClock.nanos() - this.nextSlice >= 0;
-		Found found = find(queue, (slices) ? SLICE : 0);
-		this.keys = found.keys();
-		this.since = found.at();
-		if (slices) {
-			if (this.afterKey == null && found.visited() < MIN_KEYS) {
-				return false;
-			}
-			this.afterKey = found.lastKey();
-			this.passedAll |= this.afterKey == null;
-			this.nextSlice = NodeClock.nanos() + SLICE_INTERVAL.toNanos();
+	@Nullable String begin() {
+		boolean oldSnapshot = this.snapshot.exists();
+		Instant since = this.lookback.begin((oldSnapshot) ? Duration.ZERO : NO_SWEEPS);
+		if (since.isBefore(Instant.EPOCH)) {
+			// a pass finds the older jobs
+			requestPass();
+			since = this.snapshot.now().minus(Lookback.LONG_INTERVAL);
 		}
-		Duration untilSlice = (this.passedAll) ? Duration.ofNanos(this.nextSlice - NodeClock.nanos()) : Duration.ZERO;
-		this.untilNext = Collections.min(List.of(untilSlice, found.untilExpiry()));
-		return this.keys.size() <= MAX_OPEN;
+		this.dueSince = Collections.min(List.of(this.dueSince, since));
+		boolean pays = oldSnapshot || this.skippedKeys >= MIN_KEYS;
+		if (pays && !this.tracks && NodeClock.nanos() - this.mayTrackAt >= 0) {
+			track();
+			requestPass();
+			this.dueSince = since;
+		}
+		return (this.tracks) ? search().toString() : null;
 	}
 
-	private Found find(String queue, int slice) {
-		return this.jdbc.queryOne(FIND_OPEN_KEYS,
-				new MapSqlParameterSource("queue", queue).addValue("starts", this.rate.starts())
-					.addValue("span_ms", this.rate.span().toMillis())
-					.addValue("keys", SqlArrays.text(this.keys))
-					.addValue("since", this.since)
-					.addValue("after_key", Objects.requireNonNullElse(this.afterKey, Turn.BEFORE_ALL_KEYS))
-					.addValue("slice", slice)
-					.addValue("max_keys", MAX_OPEN + 1),
-				Found::read);
+	private ObjectNode search() {
+		ObjectNode search = JsonNodeFactory.instance.objectNode()
+			.put("max_keys", MAX_OPEN)
+			.put("due_since", Lookback.text(this.dueSince))
+			.put("expired_since", Lookback.text(Objects.requireNonNullElse(this.checkedAt, this.dueSince)));
+		this.types.forEach(search.putArray("types")::add);
+		this.keys.forEach(search.putArray("keys")::add);
+		if (this.snapshot.exists()) {
+			this.ranks.forEach(search.putArray("ranks")::add);
+		}
+		this.passes.begin(search);
+		return search;
 	}
 
-	private record Found(List<String> keys, @Nullable String lastKey, int visited, OffsetDateTime at,
-			Duration untilExpiry) {
+	private void requestPass() {
+		this.passes.request();
+		// the pass finds out again
+		this.rateHolds = false;
+	}
 
-		static Found read(ResultSet row, int index) throws SQLException {
-			OffsetDateTime at = row.getObject("at", OffsetDateTime.class);
-			OffsetDateTime expiry = row.getObject("next_expiry", OffsetDateTime.class);
-			return new Found(SqlValues.texts(row, "keys"), row.getString("last_key"), row.getInt("visited"), at,
-					(expiry != null) ? Duration.between(at, expiry) : SlotClaim.UNTIL_WOKEN);
+	private void track() {
+		this.tracks = true;
+		this.skippedKeys = 0;
+		this.checkedAt = null;
+		this.untilExpiry = SlotClaim.UNTIL_WOKEN;
+		this.passes.reset();
+	}
+
+	private void stop() {
+		this.tracks = false;
+		this.keys = List.of();
+	}
+
+	/**
+	 * End a claim that has checked the tracked keys.
+	 */
+	void onChecked(KeyReport found) {
+		this.dueSince = Instant.MAX;
+		this.checkedAt = found.at();
+		this.rateHolds |= found.rateHolds();
+		this.untilExpiry = found.untilExpiry();
+		if (this.snapshot.exists()) {
+			this.ranks.addAll(found.ranks());
 		}
+		if (found.missedJobs()) {
+			this.lookback.requestSweep();
+		}
+		boolean fewKeys = this.passes.end(found.slice()) && found.slice().size() < MIN_KEYS;
+		if (found.keys() == null) {
+			stop();
+			this.mayTrackAt = NodeClock.nanos() + AFTER_GIVING_UP.plus(this.snapshot.sweepInterval()).toNanos();
+		}
+		else if (fewKeys && !this.snapshot.exists()) {
+			stop();
+		}
+		else {
+			this.keys = found.keys();
+		}
+	}
 
+	/**
+	 * End a claim that has visited keys without tracking them.
+	 * @param onlySkipped whether it gave up after many keys, and found no job of any
+	 */
+	void onVisited(boolean onlySkipped) {
+		this.skippedKeys = (onlySkipped) ? this.skippedKeys + PostgresClaims.MAX_SKIPPED_KEYS : 0;
+	}
+
+	/**
+	 * One claim has visited all keys, and has started every job that can start. That is
+	 * as good as a pass, after which a busy queue might again have too many open keys.
+	 */
+	void onNoneOpen(boolean rateHolds) {
+		if (this.snapshot.exists()) {
+			track();
+			this.dueSince = Instant.MAX;
+			this.rateHolds = rateHolds;
+		}
+	}
+
+	/**
+	 * Shorten the wait after a claim, so that it ends when another key may be found.
+	 */
+	Duration limit(Duration wait) {
+		if (!this.tracks) {
+			return wait;
+		}
+		Duration untilRate = (this.rateHolds) ? this.untilExpiry : wait;
+		return this.lookback.limit(Collections.min(List.of(wait, untilRate, this.passes.untilNext())));
 	}
 
 }

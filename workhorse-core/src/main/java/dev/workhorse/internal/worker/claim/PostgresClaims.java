@@ -7,12 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -101,16 +98,19 @@ public final class PostgresClaims {
 	}
 
 	public Claim claim(ClaimRequest request) {
-		List<ClaimCursor> after = request.after();
+		return this.jdbc.extract(CLAIM_JOBS, addCursors(values(request), request.after()),
+				(rows) -> Claim.read(rows, request));
+	}
+
+	private static MapSqlParameterSource addCursors(MapSqlParameterSource values, List<ClaimCursor> after) {
 		List<Long> ranks = after.stream().map((cursor) -> (long) cursor.rank()).toList();
 		List<Long> endRanks = new ArrayList<>(ranks.subList(1, ranks.size()));
 		endRanks.add((long) Short.MAX_VALUE);
-		MapSqlParameterSource values = values(request).addValue("after_ranks", SqlArrays.bigint(ranks))
+		return values.addValue("after_ranks", SqlArrays.bigint(ranks))
 			.addValue("after_run_ats",
 					SqlArrays.text(after.stream().map(ClaimCursor::runAt).map(Lookback::text).toList()))
 			.addValue("after_ids", SqlArrays.uuid(after.stream().map(ClaimCursor::jobId).toList()))
 			.addValue("end_ranks", SqlArrays.bigint(endRanks));
-		return this.jdbc.extract(CLAIM_JOBS, values, (rows) -> Claim.read(rows, request));
 	}
 
 	/**
@@ -153,17 +153,16 @@ public final class PostgresClaims {
 	 * @param turn where to go on if they hold for each concurrency key
 	 * @param freedKeys keys that may be free again, tried once it has skipped many full
 	 * ones
+	 * @param shortcuts the parameters of {@link Shortcuts}
 	 */
 	LimitedClaim claimWithinLimits(ClaimRequest request, QueueSettings settings, Turn turn,
-			Collection<String> freedKeys) {
-		MapSqlParameterSource values = values(request, settings, turn).addValue("freed_keys", SqlArrays.text(freedKeys))
-			.addValue("max_skipped_keys", turn.equals(Turn.NONE) ? 0 : MAX_SKIPPED_KEYS);
+			Collection<String> freedKeys, MapSqlParameterSource shortcuts) {
+		MapSqlParameterSource values = addCursors(values(request, settings, turn), request.after())
+			.addValues(shortcuts.getValues())
+			.addValue("freed_keys", SqlArrays.text(freedKeys))
+			.addValue("max_skipped_keys", MAX_SKIPPED_KEYS);
 		return this.jdbc.extract(CLAIM_WITHIN_LIMITS, values,
 				(rows) -> LimitedClaim.read(rows, request.queue(), settings, turn));
-	}
-
-	OpenKeys openKeys(QueueSettings.Rate rate) {
-		return new OpenKeys(this.jdbc, rate);
 	}
 
 	/**
@@ -236,75 +235,23 @@ public final class PostgresClaims {
 	 * The answer to a claim.
 	 *
 	 * @param jobs the jobs, in their order
-	 * @param ranks their priorities, negated
-	 * @param last where the next claim can continue
+	 * @param positions their positions
 	 * @param leftSince the earliest due time of the jobs that a pause or a lingering
 	 * handler has kept from it, {@code null} for none
 	 */
-	public record Claim(List<ClaimedJob> jobs, Set<Integer> ranks, ClaimCursor last, @Nullable Instant leftSince) {
+	public record Claim(List<ClaimedJob> jobs, List<ClaimCursor> positions, @Nullable Instant leftSince) {
 
 		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
-			NavigableMap<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
-			Set<Integer> ranks = new HashSet<>();
+			Map<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
 			rows.next();
 			Instant leftSince = SqlValues.instantOrNull(rows, "left_since");
 			if (rows.getObject("job_id") != null) {
 				do {
-					ClaimCursor position = ClaimCursor.of(rows);
-					inOrder.put(position, ClaimedJob.of(rows, request.queue()));
-					ranks.add(position.rank());
+					inOrder.put(ClaimCursor.of(rows), ClaimedJob.of(rows, request.queue()));
 				}
 				while (rows.next());
 			}
-			ClaimCursor last = (inOrder.isEmpty()) ? request.after().get(0) : inOrder.lastKey();
-			return new Claim(List.copyOf(inOrder.values()), ranks, last, leftSince);
-		}
-
-	}
-
-	/**
-	 * The answer to a claim from a queue that has limits.
-	 *
-	 * @param jobs the jobs
-	 * @param capacity how many jobs the limits allowed
-	 * @param stop where the turns stopped
-	 * @param stoppedEarly whether it has not looked at all keys: it has skipped many full
-	 * ones, or others have taken jobs that it had found
-	 * @param skippedBusyKey whether it has skipped a key that others have locked, or jobs
-	 * that have just become ready
-	 * @param untilRateAllows how long until the used-up rate of the queue or of a skipped
-	 * key allows another start, {@code null} if none is used up
-	 */
-	record LimitedClaim(List<ClaimedJob> jobs, int capacity, Turn stop, boolean stoppedEarly, boolean skippedBusyKey,
-			@Nullable Duration untilRateAllows) {
-
-		private static LimitedClaim read(ResultSet rows, String queue, QueueSettings settings, Turn start)
-				throws SQLException {
-			if (!rows.next()) {
-				// the queue is paused
-				return new LimitedClaim(List.of(), 0, start, false, false, null);
-			}
-			String key = rows.getString("at_key");
-			Turn stop = (key != null) ? new Turn(start.firstKey(), rows.getInt("at_rank"), rows.getInt("at_round"), key)
-					: start;
-			long rateFree = rows.getLong("rate_free_ms");
-			Duration untilRateAllows = (rows.wasNull()) ? null : Duration.ofMillis(rateFree);
-			int capacity = rows.getInt("capacity");
-			boolean early = rows.getBoolean("early");
-			boolean busy = rows.getBoolean("busy");
-			return new LimitedClaim(readJobs(rows, queue, settings), capacity, stop, early, busy, untilRateAllows);
-		}
-
-		private static List<ClaimedJob> readJobs(ResultSet rows, String queue, QueueSettings settings)
-				throws SQLException {
-			List<ClaimedJob> jobs = new ArrayList<>();
-			if (rows.getObject("job_id") != null) {
-				do {
-					jobs.add(readJob(rows, queue, settings));
-				}
-				while (rows.next());
-			}
-			return jobs;
+			return new Claim(List.copyOf(inOrder.values()), List.copyOf(inOrder.keySet()), leftSince);
 		}
 
 	}

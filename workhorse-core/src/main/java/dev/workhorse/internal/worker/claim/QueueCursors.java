@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import dev.workhorse.internal.worker.scan.Lookback;
 
 /**
@@ -39,16 +38,18 @@ final class QueueCursors {
 	/**
 	 * Move past the jobs that a claim has read. The claim must have left out no job that
 	 * this node handles.
+	 * @param claimed the positions of its jobs, in their order
 	 * @param full whether it stopped because it had enough jobs
 	 */
-	void advance(Claim claim, boolean full) {
-		claim.ranks().forEach(this::add);
-		ClaimCursor last = claim.last();
-		NavigableMap<Integer, ClaimCursor> emptied = (full) ? this.cursors.headMap(last.rank(), false) : this.cursors;
-		emptied.replaceAll((rank, cursor) -> ClaimCursor.before(rank, Instant.MAX));
+	void advance(List<ClaimCursor> claimed, boolean full) {
+		claimed.forEach((position) -> add(position.rank()));
+		NavigableMap<Integer, ClaimCursor> emptied = this.cursors;
 		if (full) {
+			ClaimCursor last = claimed.get(claimed.size() - 1);
 			this.cursors.put(last.rank(), last);
+			emptied = this.cursors.headMap(last.rank(), false);
 		}
+		emptied.replaceAll((rank, cursor) -> ClaimCursor.before(rank, Instant.MAX));
 	}
 
 	private void add(int rank) {

@@ -16,11 +16,6 @@ record Turn(String firstKey, int rank, int round, String key) {
 
 	static final Turn FIRST = behind(BEFORE_ALL_KEYS);
 
-	/**
-	 * Visits no key, so a claim tries only the keys that it is given, at all priorities.
-	 */
-	static final Turn NONE = new Turn(BEFORE_ALL_KEYS, Short.MAX_VALUE, 2, BEFORE_ALL_KEYS);
-
 	static Turn behind(String firstKey) {
 		return new Turn(firstKey, Short.MIN_VALUE, 2, BEFORE_ALL_KEYS);
 	}

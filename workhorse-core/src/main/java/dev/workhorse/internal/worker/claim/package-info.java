@@ -7,6 +7,10 @@
  * Limits also count the rows of {@code lingering_handler}, which are inserted by the
  * transaction that ends an attempt whose handler still runs. An ordered key offers only
  * its first job, whatever its state, so order does not depend on the promoter.
+ * <p>
+ * {@code Shortcuts} only choose where a claim of a limited queue looks. Limits and order
+ * are decided under the locks, so a shortcut can delay a job but never start a wrong one.
+ * The exception is the count for a total limit, which {@code RunningJobs} keeps exact.
  */
 @NullMarked
 package dev.workhorse.internal.worker.claim;

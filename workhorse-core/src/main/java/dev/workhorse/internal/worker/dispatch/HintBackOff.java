@@ -62,8 +62,13 @@ final class HintBackOff {
 	}
 
 	synchronized void endClaim(boolean foundJobs) {
-		if (this.following) {
-			this.gap = (foundJobs) ? 0 : Math.min(LONGEST_GAP, Math.max(FIRST_GAP, this.gap * GROWTH));
+		if (this.following && foundJobs) {
+			// not to zero: in a steady flow, a claim after any gap is likely to find a
+			// job
+			this.gap = (this.gap / GROWTH >= FIRST_GAP) ? this.gap / GROWTH : 0;
+		}
+		else if (this.following) {
+			this.gap = Math.min(LONGEST_GAP, Math.max(FIRST_GAP, this.gap * GROWTH));
 		}
 	}
 

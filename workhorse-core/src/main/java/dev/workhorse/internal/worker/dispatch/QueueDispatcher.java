@@ -99,6 +99,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void onReady(String queue, Duration age) {
 		if (queue.equals(this.queue)) {
+			claimer().expect(age);
 			claimer().onReady();
 			wake();
 		}
@@ -107,6 +108,7 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void onReadyElsewhere(String queue, Duration age) {
 		if (queue.equals(this.queue)) {
+			claimer().expect(age);
 			this.hints.onHint();
 			wakeForHints();
 		}
@@ -149,6 +151,8 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void onRecall() {
 		this.dispatched.recall();
+		// a job that held up its key may be gone
+		claimer().expect(WakeUps.ANY_AGE);
 		wake();
 	}
 

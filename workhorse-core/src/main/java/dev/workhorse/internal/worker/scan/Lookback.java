@@ -24,6 +24,9 @@ public final class Lookback {
 
 	private static final Duration LONG_OVERLAP = Duration.ofSeconds(10);
 
+	/** How much closer together sweeps may be when a job is known to need one. */
+	private static final int REQUESTED_SWEEPS = 10;
+
 	private final OldSnapshot snapshot;
 
 	/** Where the next scan begins at the latest. */
@@ -34,6 +37,8 @@ public final class Lookback {
 	private long longAt = NodeClock.nanos();
 
 	private long sweptAt = NodeClock.nanos();
+
+	private boolean sweepRequested;
 
 	public Lookback(OldSnapshot snapshot) {
 		this.snapshot = snapshot;
@@ -63,9 +68,12 @@ public final class Lookback {
 	public synchronized Instant begin(Duration minSweepInterval) {
 		long nanos = NodeClock.nanos();
 		Instant now = this.snapshot.now();
-		if (nanos - this.sweptAt >= Math.max(minSweepInterval.toNanos(), this.snapshot.sweepInterval().toNanos())) {
+		long interval = (this.sweepRequested) ? requestedInterval()
+				: Math.max(minSweepInterval.toNanos(), this.snapshot.sweepInterval().toNanos());
+		if (nanos - this.sweptAt >= interval) {
 			moveBack(START);
 			this.sweptAt = nanos;
+			this.sweepRequested = false;
 		}
 		if (this.next.equals(START) || nanos - this.longAt >= LONG_INTERVAL.toNanos()) {
 			moveBack(this.nextLong);
@@ -86,6 +94,36 @@ public final class Lookback {
 		if (time.isBefore(this.next)) {
 			this.next = time;
 		}
+	}
+
+	/**
+	 * Let a scan find a row that has just been committed: the next scan if the row is
+	 * young, and otherwise an early sweep.
+	 * @param age how far back its time lies at most
+	 */
+	public synchronized void expect(Duration age) {
+		if (age.compareTo(LONG_OVERLAP) > 0) {
+			requestSweep();
+		}
+		else {
+			moveBack(this.snapshot.now().minus(age).minus(SHORT_OVERLAP));
+		}
+	}
+
+	public synchronized void requestSweep() {
+		this.sweepRequested = true;
+	}
+
+	/**
+	 * Shorten a wait, so that it ends when a requested sweep is due.
+	 */
+	public synchronized Duration limit(Duration wait) {
+		Duration untilSweep = Duration.ofNanos(Math.max(0, this.sweptAt + requestedInterval() - NodeClock.nanos()));
+		return (this.sweepRequested && this.snapshot.exists() && untilSweep.compareTo(wait) < 0) ? untilSweep : wait;
+	}
+
+	private long requestedInterval() {
+		return this.snapshot.sweepInterval().toNanos() / REQUESTED_SWEEPS;
 	}
 
 	/**

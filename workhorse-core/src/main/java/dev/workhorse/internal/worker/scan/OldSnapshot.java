@@ -40,7 +40,7 @@ public final class OldSnapshot {
 	/**
 	 * The time between two scans from the start; zero without an old snapshot.
 	 */
-	Duration sweepInterval() {
+	public Duration sweepInterval() {
 		Duration interval = Duration.ofSeconds(this.deadAttempts).dividedBy(DEAD_ATTEMPTS_PER_SECOND);
 		return Collections.min(List.of(interval, MAX_SWEEP_INTERVAL));
 	}

@@ -1,11 +1,11 @@
 -- Selects the jobs to start for keys that the claim has locked, and returns their ctids. Each key gives as many jobs as
 -- its limits allow, by priority and then due time, down to the lowest priority at which the key was found. Jobs in
 -- held_back are left out.
--- Locks the runs for no key update, and skips locked ones. Indexes: job_run_turn_idx, job_run_running_idx,
+-- Locks the runs for no key update, and skips locked ones. Indexes: job_run_turn_idx, job_run_holder_idx,
 -- start_log_pk.
 -- A function because its query takes a new snapshot, so it counts the jobs of every claim that held these keys before.
 create function workhorse.lock_jobs_by_priority(
-  claim workhorse.key_claim, keys text[], ranks integer[], held_back uuid[]
+  claim workhorse.key_claim, keys text[], ranks integer[], held_back uuid[], known_ranks integer[]
 )
 returns tid[]
 language plpgsql volatile
@@ -18,10 +18,8 @@ declare
   moment timestamptz := workhorse.clock();
 begin
   return array(
-    with recursive level (rank) as (
-      select first.rank from workhorse.next_rank(claim.queue, -32768) as first
-      union all
-      select next.rank from level cross join workhorse.next_rank(claim.queue, level.rank) as next
+    with level as materialized (
+      select of_queue.rank from workhorse.ranks_of(claim.queue, known_ranks) as of_queue
     )
     select jobs.row_id
     from (select key, max(rank) as rank from unnest(keys, ranks) as given (key, rank) group by key) as locked

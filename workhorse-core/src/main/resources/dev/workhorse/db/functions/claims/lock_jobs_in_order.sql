@@ -1,7 +1,7 @@
 -- Selects the first job of each locked key of an ordered queue, if that job is ready and the limits allow it, and
 -- returns the ctids. Jobs in held_back are left out.
 -- Locks the runs for no key update. If a first job is locked, it skips the key, so no other job overtakes it. Indexes:
--- job_run_order_idx, job_run_running_idx, start_log_pk.
+-- job_run_order_idx, job_run_holder_idx, start_log_pk.
 -- A function because its query takes a new snapshot, so it counts the jobs of every claim that held these keys before.
 create function workhorse.lock_jobs_in_order(claim workhorse.key_claim, keys text[], held_back uuid[]) returns tid[]
 language plpgsql volatile

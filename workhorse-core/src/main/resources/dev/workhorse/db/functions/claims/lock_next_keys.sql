@@ -1,12 +1,13 @@
 -- Visits the concurrency keys of a queue in turn, and locks those that have a job to start. It stops when it has found
 -- claim.max_jobs jobs, has skipped max_skipped keys (gave_up), or has seen every key. Returns the key and rank of each
 -- job found, the cursor (stop), whether another claim held a key (busy), and when a key's used-up rate next allows a
--- start. It counts before it locks, so the caller must count again.
+-- start. It counts before it locks, so the caller must count again. See next_turn for only_keys, and next_rank for
+-- known_ranks.
 -- Tries the advisory locks of the keys, and never waits. Indexes: job_run_turn_idx, job_run_order_idx,
--- job_run_running_idx, start_log_pk.
+-- job_run_holder_idx, start_log_pk.
 -- A function because it needs its own planner settings.
 create function workhorse.lock_next_keys(
-  claim workhorse.key_claim, start workhorse.turn, max_skipped integer,
+  claim workhorse.key_claim, start workhorse.turn, max_skipped integer, only_keys text[], known_ranks integer[],
   out keys text[], out ranks integer[], out stop workhorse.turn, out gave_up boolean, out busy boolean,
   out rate_free_at timestamptz
 )
@@ -33,7 +34,9 @@ begin
       walk.busy or lock.taken is false,
       least(walk.rate_free_at, case when next.first_type is not null then capacity.rate_free_at end)
     from walk
-    cross join workhorse.next_turn(claim.queue, (start.first_key, walk.rank, walk.round, walk.key)) as next
+    cross join workhorse.next_turn(
+      claim.queue, (start.first_key, walk.rank, walk.round, walk.key), only_keys, known_ranks
+    ) as next
     cross join workhorse.key_capacity(claim, next.key, moment) as capacity
     -- less the jobs of this key that it has found at a higher priority
     cross join workhorse.startable_jobs(

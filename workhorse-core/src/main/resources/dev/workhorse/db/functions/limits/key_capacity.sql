@@ -1,6 +1,6 @@
 -- Returns how many more jobs of a concurrency key may start, which can be negative, and when to try again if its rate
 -- is used up. Lingering handlers count as running. The result can be relied on only while the key is locked.
--- Locks nothing. Indexes: job_run_running_idx, start_log_pk.
+-- Locks nothing. Indexes: job_run_holder_idx, start_log_pk.
 -- A function because a claim counts both before and after it locks a key.
 create function workhorse.key_capacity(claim workhorse.key_claim, of_key text, moment timestamptz)
 returns table (jobs bigint, rate_free_at timestamptz)
@@ -18,7 +18,9 @@ select
         from (
           select
           from workhorse.job_run
-          where job_run.queue = claim.queue and job_run.concurrency_key = of_key and job_run.state = 'running'
+          where job_run.queue = claim.queue and job_run.concurrency_key = of_key
+            and
+              \ir ../../../internal/worker/running-with-key.part.sql
           limit claim.max_running
         ) as running
       )

@@ -1,35 +1,38 @@
 -- Returns how many more jobs of a queue may start under its concurrency and rate limits. If the rate is used up, it
 -- also returns when to try again. Lingering handlers count as running.
+-- It counts the running jobs that started at running_since or later, and returns such a time for the next count.
 -- Waits for the queue's advisory lock, and holds it until the transaction ends. Indexes: job_run_running_idx,
 -- start_log_pk.
 -- A function because its queries take new snapshots after the wait, so they count the jobs of every earlier claim.
-create function workhorse.lock_queue(of_queue text, max_running integer, max_starts integer, span_ms bigint)
-returns workhorse.capacity
+create function workhorse.lock_queue(
+  of_queue text, max_running integer, max_starts integer, span_ms bigint, running_since timestamptz,
+  out jobs integer, out rate_free_at timestamptz, out earliest_start timestamptz
+)
 language plpgsql volatile
 set enable_seqscan = off
 set jit = off
 as $$
 declare
   moment timestamptz;
-  jobs integer;
   started integer;
-  rate_free_at timestamptz;
 begin
   perform pg_advisory_xact_lock(workhorse.limit_lock(of_queue, null));
+  moment := workhorse.clock();
   if max_running is not null then
-    select max_running - count(*) - case
-      when exists (select from workhorse.lingering_handler) then cardinality(workhorse.lingering_keys(of_queue)) else 0
-    end
-    into jobs
-    from (
-      select from workhorse.job_run where job_run.queue = of_queue and job_run.state = 'running' limit max_running
-    ) as running;
+    select
+      max_running - count(*) - case
+        when exists (select from workhorse.lingering_handler) then cardinality(workhorse.lingering_keys(of_queue))
+        else 0
+      end,
+      least(moment, min(job_run.started_at))
+    into jobs, earliest_start
+    from workhorse.job_run
+    where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since;
   end if;
   if max_starts is not null then
-    moment := workhorse.clock();
     select recent.count, case when recent.count >= max_starts then recent.fewer_at end into started, rate_free_at
     from workhorse.recent_starts(of_queue, '', span_ms, moment) as recent;
   end if;
-  return (greatest(0, least(jobs, max_starts - coalesce(started, 0))), rate_free_at);
+  jobs := greatest(0, least(jobs, max_starts - coalesce(started, 0)));
 end
 $$;

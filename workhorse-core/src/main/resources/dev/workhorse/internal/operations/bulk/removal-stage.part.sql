@@ -27,9 +27,8 @@ cross join lateral (
         and (
           select true
           from workhorse.job_run as holder
-          where holder.state = 'running' and holder.queue = own.queue and holder.concurrency_key = own.concurrency_key
-            -- the cast rules out job_run_holder_idx, which stays only for nodes of schema version 3
-            and cast(holder.holds_key as integer) = 1
+          where holder.holds_key and holder.queue = own.queue and holder.concurrency_key = own.concurrency_key
+            and concat(holder.state) = 'running'
           limit 1
         ) is null
       ) as blocks

@@ -4,7 +4,7 @@
 -- An action that removes jobs goes newest first too, within the stages of removal-stage.part.sql. A stage is longer
 -- than all due times.
 -- Locks: the action.
--- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk, job_run_order_idx, job_run_running_idx, job_child_uq,
+-- Indexes: job_pk, job_run_pk, job_outcome_pk, bulk_action_pk, job_run_order_idx, job_run_holder_idx, job_child_uq,
 -- event_pk.
 with selected as (
   insert into workhorse.bulk_action_job (action_id, turn, place, job_id, replacements)

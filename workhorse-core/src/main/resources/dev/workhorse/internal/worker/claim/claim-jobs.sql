@@ -1,6 +1,5 @@
 -- Claims ready jobs of a queue without limits: by priority, then due time, then id. Claims nothing while the queue is
--- paused. Reads stretches of that order, each from a cursor up to the priority of the next one, to skip the index
--- entries of earlier claims that await vacuum. Returns at least one row. The caller sorts the jobs.
+-- paused. Begins at the given cursors. Returns at least one row. The caller sorts the jobs.
 -- left_since is the earliest due time of the jobs that a pause or a lingering handler has kept from this claim, so that
 -- no cursor passes them.
 -- For a lone job, most of the cost is setting up each plan node and column, even those that never run. So one scan
@@ -14,23 +13,7 @@ picked as materialized (
   from queue_state
   cross join (values (true), (false)) as kind (keyless)
   cross join lateral (
-    select ready.*
-    from (
-      select
-        unnest(cast(:after_ranks as bigint[])) as rank, unnest(cast(:after_run_ats as timestamptz[])) as run_at,
-        unnest(cast(:after_ids as uuid[])) as job_id, unnest(cast(:end_ranks as bigint[])) as end_rank
-    ) as stretch
-    cross join lateral (
-      \ir ready-jobs.part.sql
-        and (job_run.concurrency_key is null) = kind.keyless
-        and
-          \ir within-stretch.part.sql
-      order by -job_run.priority, job_run.run_at, job_run.job_id
-      -- With limits that it cannot know, the planner expects few rows, and finds them again without reading job_run.
-      limit queue_state.capacity
-      for no key update skip locked
-    ) as ready
-    limit queue_state.capacity
+    \ir next-in-line.part.sql
   ) as of_kind
   order by of_kind.rank, of_kind.run_at, of_kind.job_id
   limit :max_jobs

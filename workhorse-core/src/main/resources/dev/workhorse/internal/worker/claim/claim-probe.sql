@@ -10,8 +10,8 @@
 -- Returns where the walk over the keys stopped, or null if it has seen all, with the job if there is one.
 -- Locks: the caller has locked the queue's row in queue_control. The queue's advisory lock if the whole queue has a
 -- limit, and waits for it; then the run and its key's advisory lock, and skips those that are locked.
--- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_order_idx, job_run_running_idx, job_run_pk, queue_control_pk,
--- start_log_pk, job_pk.
+-- Indexes: job_run_ready_idx, job_run_turn_idx, job_run_order_idx, job_run_running_idx, job_run_holder_idx, job_run_pk,
+-- queue_control_pk, start_log_pk, job_pk.
 with recursive queue_state as materialized (
   select
     breaker.probes as turn, breaker.probed,
@@ -20,7 +20,7 @@ with recursive queue_state as materialized (
   from (select probes, probed from workhorse.queue_control where queue = :queue offset 0) as breaker
   where case
     when cast(:running as integer) is null and cast(:starts as integer) is null then true
-    else (workhorse.lock_queue(:queue, :running, :starts, :period_ms)).jobs > 0
+    else (workhorse.lock_queue(:queue, :running, :starts, :period_ms, '-infinity')).jobs > 0
   end
 ),
 \ir probe-candidates.part.sql,
@@ -88,7 +88,7 @@ picked as materialized (
     select case when :ordered then chosen.row_id = any (turn.row_ids) else cardinality(turn.row_ids) > 0 end
     from workhorse.lock_jobs_in_turns(
       (:queue, :types, 1, :running_per_key, :starts_per_key, :period_ms_per_key, :ordered), ('', 32767, 2, ''), 0,
-      array[chosen.key], (select queue_state.held_back from queue_state)
+      array[chosen.key], (select queue_state.held_back from queue_state), null
     ) as turn
   ) end
 ),

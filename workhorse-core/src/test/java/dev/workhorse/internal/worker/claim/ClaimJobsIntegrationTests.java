@@ -163,7 +163,7 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 		Claim claim = claimAndRead();
 		assertThat(claim.jobs()).extracting((job) -> job.lease().jobId())
 			.containsExactly(first, second, third, fourth, last);
-		assertThat(claim.last()).isEqualTo(new ClaimCursor(0, NOW, last));
+		assertThat(claim.positions()).last().isEqualTo(new ClaimCursor(0, NOW, last));
 	}
 
 	@Test

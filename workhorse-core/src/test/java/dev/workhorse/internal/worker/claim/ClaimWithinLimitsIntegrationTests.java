@@ -348,6 +348,11 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 			.with("rank", Short.MIN_VALUE)
 			.with("round", 2)
 			.with("key", "")
+			.with("after_ranks", List.of(Short.MIN_VALUE))
+			.with("after_run_ats", List.of("-infinity"))
+			.with("after_ids", List.of(NODE))
+			.with("end_ranks", List.of(Short.MAX_VALUE))
+			.with("running_since", "-infinity")
 			.with("freed_keys", List.of())
 			.with("max_skipped_keys", 24)
 			.with("max_crashes", 3);

@@ -5,16 +5,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.worker.AbstractPartsTests;
-import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +35,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	@BeforeEach
 	void onePerKey() {
-		this.limited = new LimitedClaims(this.claims, ONE_PER_KEY);
+		this.limited = limitedBy(ONE_PER_KEY);
 	}
 
 	@Test
@@ -69,7 +67,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void keysTakeTurnsFromClaimToClaim() {
 		Stream.of("a", "a", "b").forEach((key) -> job("concurrency_key = ?", key));
-		this.limited = new LimitedClaims(this.claims, QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
+		this.limited = limitedBy(QueueSettings.DEFAULTS.withKeyLimits(new Limits(2, null)));
 		assertThat(claim(1).untilNext()).isZero();
 		assertThat(claim(1).jobs()).extracting(ClaimedJob::limitedKey).containsExactly("b");
 	}
@@ -100,8 +98,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void queueWhoseRateIsUsedUpWaitsForItButNotTooBriefly() {
-		this.limited = new LimitedClaims(this.claims,
-				QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))));
+		this.limited = limitedBy(QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))));
 		job();
 		assertThat(claim(5).jobs().get(0).limited().holdsBackOthers()).isFalse();
 		assertThat(claim(5).untilNext()).isEqualTo(MINUTE.plusMillis(500));
@@ -111,40 +108,11 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void startOfAKeyWithARateIsFollowedByAClaimThatFindsHowLongToWait() {
-		this.limited = new LimitedClaims(this.claims,
+		this.limited = limitedBy(
 				QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(2, Duration.ofSeconds(20)))));
 		jobs(3, "concurrency_key = 'a'");
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofSeconds(10));
 		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(Duration.ofMillis(20_500));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "198, 0, false", "200, 50, true", "200, 51, false" })
-	void openKeysAreTrackedOnlyAmongManyKeysOfWhichFewAreOpen(int keys, int open, boolean pays) {
-		usedUpKeys(keys - open);
-		jobs(open, "concurrency_key = job_id");
-		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
-		assertThat(tracked.refresh("q") && tracked.keys().size() == open).isEqualTo(pays);
-	}
-
-	@Test
-	void sliceFindsAKeyWhoseJobAppearedWithAnOldDueTime() {
-		usedUpKeys(OpenKeys.MIN_KEYS);
-		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
-		tracked.refresh("q");
-		assertThat(tracked.untilNext()).isLessThanOrEqualTo(LONG);
-		job("concurrency_key = 'old', run_at = ?", at(-900));
-		NodeClock.advance(LONG);
-		tracked.refresh("q");
-		assertThat(tracked.keys()).containsExactly("old");
-	}
-
-	@Test
-	void claimsTurnToTheOpenKeysAfterManyHaveUsedUpTheirRate() {
-		UUID last = trackOpenKeys();
-		SlotClaim open = claim(5);
-		assertThat(ids(open.jobs())).containsExactly(last);
-		assertThat(open.untilNext()).isEqualTo(PAUSE);
 	}
 
 	@Test
@@ -153,7 +121,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		execute(used);
 		claim(1);
 		assertThat(this.database.count("start_rate")).isOne();
-		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
+		this.limited = limitedBy(ONE_A_MINUTE);
 		claim(1);
 		execute(used);
 		claim(1);
@@ -169,14 +137,13 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void claimWithoutStartsDoesNotWaitForARate() {
-		this.limited = new LimitedClaims(this.claims,
-				QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(1_000, MINUTE))));
+		this.limited = limitedBy(QueueSettings.DEFAULTS.withKeyLimits(new Limits(null, new Rate(1_000, MINUTE))));
 		assertThat(claim(1).untilNext()).isGreaterThan(LONG);
 	}
 
 	@Test
 	void earlierOfTwoRatesEndsTheWait() {
-		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
+		this.limited = limitedBy(ONE_A_MINUTE);
 		usedUpKeys(1);
 		this.database.clock().advance(Duration.ofSeconds(50));
 		job("concurrency_key = 'z'");
@@ -190,62 +157,10 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 		assertThat(claim(5)).isEqualTo(SlotClaim.NOTHING);
 	}
 
-	@Test
-	void openKeysFollowNewJobsAndExpiringStartsAfterOnePassInSlices() {
-		usedUpKeys(1_100);
-		job("concurrency_key = 'z', run_at = ?", at(-900));
-		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
-		assertThat(tracked.refresh("q")).isTrue();
-		assertThat(tracked.keys()).isEmpty();
-		assertThat(tracked.untilNext()).isZero();
-		assertThat(tracked.refresh("q")).isTrue();
-		assertThat(tracked.keys()).containsExactly("z");
-		job("concurrency_key = 'zz', run_at = ?", at(1));
-		execute("update workhorse.start_log set keep_until = ?", NOW.plusMillis(1));
-		tracked.refresh("q");
-		assertThat(tracked.keys()).containsExactlyInAnyOrder("z", "zz");
-		assertThat(tracked.untilNext()).isLessThanOrEqualTo(Duration.ofMillis(1));
-	}
-
-	@Test
-	void openKeyThatIsBusyIsTriedAgainSoon() {
-		trackOpenKeys();
-		assertThat(whileLocked("select workhorse.try_lock_key('q', 'z')", () -> claim(5)))
-			.isEqualTo(new SlotClaim(List.of(), PAUSE));
-	}
-
-	@Test
-	void claimsReturnToTheTurnsOnceManyKeysAreOpen() {
-		trackOpenKeys();
-		claim(5);
-		this.database.clock().advance(MINUTE.multipliedBy(2));
-		assertThat(claim(5).untilNext()).isZero();
-	}
-
-	@Test
-	void nextSliceWaitsOnceAllKeysWereSeen() {
-		usedUpKeys(OpenKeys.MIN_KEYS);
-		OpenKeys tracked = this.claims.openKeys(new Rate(1, MINUTE));
-		tracked.refresh("q");
-		assertThat(FrozenClock.during(() -> {
-			NodeClock.advance(LONG);
-			tracked.refresh("q");
-			return tracked.untilNext();
-		})).isPositive();
-	}
-
-	/**
-	 * Skip so many keys that the next claim tracks the open ones. Returns the job of the
-	 * only one, {@code z}.
-	 */
-	private UUID trackOpenKeys() {
-		this.limited = new LimitedClaims(this.claims, ONE_A_MINUTE);
-		usedUpKeys(2 * OpenKeys.MIN_KEYS);
-		UUID last = job("concurrency_key = 'z'");
-		for (int skipped = 0; skipped < OpenKeys.MIN_KEYS; skipped += PostgresClaims.MAX_SKIPPED_KEYS) {
-			assertThat(claim(5).jobs()).isEmpty();
-		}
-		return last;
+	private LimitedClaims limitedBy(QueueSettings settings) {
+		OldSnapshot none = new OldSnapshot();
+		none.onClock(NOW);
+		return new LimitedClaims(this.claims, settings, new Shortcuts(List.of("work"), none));
 	}
 
 	private void usedUpKeys(int keys) {

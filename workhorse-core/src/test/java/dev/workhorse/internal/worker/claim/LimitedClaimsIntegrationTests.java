@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.internal.sql.SchemaJdbc;
-import dev.workhorse.internal.worker.claim.PostgresClaims.LimitedClaim;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import dev.workhorse.testsupport.Polling;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -185,8 +187,10 @@ class LimitedClaimsIntegrationTests {
 	}
 
 	private LimitedClaim claim(QueueSettings settings, @Nullable Collection<String> ahead, int most) {
-		return this.claims.claimWithinLimits(new ClaimRequest("default", TYPES, ahead, most, ClaimRequest.FROM_START),
-				settings, Turn.FIRST, List.of());
+		MapSqlParameterSource values = new MapSqlParameterSource();
+		ClaimRequest request = new Shortcuts(TYPES, new OldSnapshot())
+			.begin(new ClaimRequest("default", TYPES, ahead, most, ClaimRequest.FROM_START), settings, values);
+		return this.claims.claimWithinLimits(request, settings, Turn.FIRST, List.of(), values);
 	}
 
 	private static List<UUID> ids(LimitedClaim claim) {

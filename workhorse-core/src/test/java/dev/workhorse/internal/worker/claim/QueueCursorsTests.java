@@ -2,10 +2,8 @@ package dev.workhorse.internal.worker.claim;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
-import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import dev.workhorse.internal.worker.scan.Lookback;
 import org.junit.jupiter.api.Test;
 
@@ -29,20 +27,20 @@ class QueueCursorsTests {
 
 	@Test
 	void fullClaimPassesHigherPrioritiesAndLeavesLowerOnes() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-2, -1), LAST, null), true);
+		this.cursors.advance(List.of(ClaimCursor.before(-2, SINCE), LAST), true);
 		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-2, SINCE), LAST);
 	}
 
 	@Test
 	void shortClaimPassesEveryKnownPriorityAndTheDefaultOne() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST, null), false);
+		this.cursors.advance(List.of(LAST), false);
 		assertThat(this.cursors.begin(SINCE)).containsExactly(ClaimCursor.START, ClaimCursor.before(-1, SINCE),
 				ClaimCursor.before(0, SINCE));
 	}
 
 	@Test
 	void cursorGoesBackToTheOverlapAndASweepResetsIt() {
-		this.cursors.advance(new Claim(List.of(), Set.of(-1), LAST, null), true);
+		this.cursors.advance(List.of(LAST), true);
 		assertThat(this.cursors.begin(LAST.runAt())).containsExactly(ClaimCursor.START,
 				ClaimCursor.before(-1, LAST.runAt()));
 		assertThat(this.cursors.begin(Lookback.START)).containsExactly(ClaimCursor.START);

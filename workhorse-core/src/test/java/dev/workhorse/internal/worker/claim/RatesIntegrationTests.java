@@ -16,6 +16,7 @@ import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -105,7 +106,7 @@ class RatesIntegrationTests {
 				: QueueSettings.DEFAULTS.withQueueLimits(limits);
 		PostgresClaims claims = new PostgresClaims(new SchemaJdbc(database.dataSource(), "workhorse"),
 				UUID.randomUUID(), HOUR, 10_000);
-		return new LimitedClaims(claims, settings)
+		return new LimitedClaims(claims, settings, new Shortcuts(List.of("work"), new OldSnapshot()))
 			.claim(new ClaimRequest(this.queue, List.of("work"), null, 50, ClaimRequest.FROM_START));
 	}
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
 import dev.workhorse.internal.worker.claim.KeyRounds;
@@ -16,6 +18,7 @@ import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
 import dev.workhorse.operations.QueueLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,6 +100,116 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		};
 		assertThatException().isThrownBy(dispatcher::runOnce).withRootCauseInstanceOf(IllegalStateException.class);
 		assertThat(this.told).containsExactly("passed on");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			slots = 5                                        | 0
+			types = '{}'                                     | 0
+			queue_limits = '{"q": {"concurrency": 9}}'       | 0
+			types = '{work,mail}', queues = '{other}'        | 0
+			types = '{work,mail}', alive_until = started_at  | 0
+			types = '{work,mail}'                            | 1
+			queue_limits = '{"q": {"totalConcurrency": 9}}'  | 1
+			queue_limits = null                              | 1
+			batch_linger = '{"work": {"size": 5}}'           | 1
+			""", quoteCharacter = '`')
+	void offerInALimitedQueueIsPassedOnOnlyIfAnotherNodeCouldStartMore(String peer, int notifications) {
+		twoNodes(peer);
+		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
+		assertThat(offer(dispatcher, "q", List.of())).isTrue();
+		step(dispatcher);
+		assertThat(this.told).hasSize(notifications);
+	}
+
+	@Test
+	void nodeThatJoinsIsNotifiedAfterASecond() {
+		twoNodes("slots = 5");
+		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
+		offer(dispatcher, "q", WORK);
+		step(dispatcher);
+		node(newId(), at(30));
+		NodeClock.advance(Duration.ofSeconds(1));
+		offer(dispatcher, "q", WORK);
+		step(dispatcher);
+		assertThat(this.told).containsExactly("passed on");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void jobThatWaitsForARateIsPassedOnOnceThisNodeIsFullOrStops(boolean stops) {
+		twoNodes("slots = 5");
+		QueueSlots slots = slots(10);
+		QueueDispatcher dispatcher = dispatcher(
+				QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))), slots);
+		jobs(2, "priority = 0");
+		offer(dispatcher, "q", WORK);
+		step(dispatcher);
+		assertThat(this.told).isEmpty();
+		if (stops) {
+			dispatcher.stop();
+		}
+		slots.take(9);
+		step(dispatcher);
+		assertThat(this.told).containsExactly("passed on");
+	}
+
+	private void twoNodes(String differenceOfTheOther) {
+		node(NODE, at(30));
+		node(newId(), at(30));
+		execute("update workhorse.worker set queue_limits = '{\"q\": {\"concurrency\": 1}}', batch_linger = '{}'");
+		execute("update workhorse.worker set %s where id <> ?".formatted(differenceOfTheOther), NODE);
+	}
+
+	@Test
+	void hintAfterEmptyClaimsWaitsUnlessACallerHurriesIt() {
+		QueueDispatcher dispatcher = dispatcher(1, slots(1));
+		FrozenClock.during(() -> {
+			for (int i = 0; i < 4; i++) {
+				NodeClock.advance(Duration.ofMillis(100));
+				dispatcher.onReadyElsewhere("q", Duration.ZERO);
+				step(dispatcher);
+			}
+			dispatcher.onHurry();
+			dispatcher.onReadyElsewhere("other", Duration.ZERO);
+			assertThat(isDue(dispatcher)).isFalse();
+			long before = System.nanoTime();
+			dispatcher.onReadyElsewhere("q", Duration.ZERO);
+			Duration wait = dispatcher.overdue().negated();
+			assertThat(wait).isLessThanOrEqualTo(Duration.ofMillis(100));
+			assertThat(wait.plusNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(99));
+			dispatcher.onHurry();
+			assertThat(dispatcher.overdue().isNegative()).isFalse();
+			return null;
+		});
+	}
+
+	@Test
+	void hintDuringAClaimCausesAnother() {
+		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
+		this.duringNextClaim = () -> dispatcher.onReadyElsewhere("q", Duration.ZERO);
+		step(dispatcher);
+		assertThat(isDue(dispatcher)).isTrue();
+		step(dispatcher);
+		assertThat(isDue(dispatcher)).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "this node", "another node", "recall" })
+	void newsOfAnyAgeLetsALimitedQueueSweepEarly(String source) {
+		this.snapshot.onCount(100_000_000);
+		this.snapshot.onClock(NOW);
+		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
+		step(dispatcher);
+		job("concurrency_key = 'a', run_at = ?", at(-900));
+		switch (source) {
+			case "this node" -> dispatcher.onReady("q", WakeUps.ANY_AGE);
+			case "another node" -> dispatcher.onReadyElsewhere("q", WakeUps.ANY_AGE);
+			case "recall" -> dispatcher.onRecall();
+		}
+		NodeClock.advance(Duration.ofSeconds(6));
+		step(dispatcher);
+		assertThat(dispatcher.inFlight()).isOne();
 	}
 
 	@Test

@@ -1,0 +1,122 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.scan.OldSnapshot;
+
+/**
+ * Goes over all keys of a queue that have ready jobs, a slice with each claim. A
+ * requested pass is quick. Otherwise it reads about one slice a second, and none under an
+ * old snapshot, where sweeps request passes.
+ */
+final class KeyPasses {
+
+	static final int SLICE = 1_000;
+
+	/** For each key of a slice, so that requests cannot keep the database busy. */
+	private static final Duration PAUSE = Duration.ofNanos(100_000);
+
+	/**
+	 * Less than the usual poll interval, so that a slice comes with each poll's claim.
+	 */
+	private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
+
+	/** More than the usual poll interval, so that it needs no claim of its own. */
+	private static final Duration LONGEST_INTERVAL = Duration.ofMillis(1_100);
+
+	private final OldSnapshot snapshot;
+
+	private int afterRank = Short.MIN_VALUE;
+
+	private String afterKey = Turn.BEFORE_ALL_KEYS;
+
+	/** How often it must still reach the end to have answered all requests. */
+	private int requestedEnds;
+
+	private long slicedAt = NodeClock.nanos();
+
+	private int lastSize;
+
+	private boolean slicing;
+
+	KeyPasses(OldSnapshot snapshot) {
+		this.snapshot = snapshot;
+	}
+
+	/**
+	 * Let it read every key from now on. A pass that is under way goes on, or frequent
+	 * requests would keep it from the last keys.
+	 */
+	void request() {
+		this.requestedEnds = (isAtStart()) ? 1 : 2;
+	}
+
+	void reset() {
+		this.afterRank = Short.MIN_VALUE;
+		this.afterKey = Turn.BEFORE_ALL_KEYS;
+		this.requestedEnds = 0;
+		this.lastSize = 0;
+	}
+
+	private boolean isAtStart() {
+		return this.afterRank == Short.MIN_VALUE;
+	}
+
+	void begin(ObjectNode search) {
+		this.slicing = (this.requestedEnds > 0) ? untilNext().isZero()
+				: !this.snapshot.exists() && after(SHORTEST_INTERVAL).isZero();
+		search.put("slice", (this.slicing) ? SLICE : 0)
+			.put("after_rank", this.afterRank)
+			.put("after_key", this.afterKey);
+	}
+
+	/**
+	 * Move past the slice that a claim has read.
+	 * @return whether it was a whole pass
+	 */
+	boolean end(Slice slice) {
+		if (!this.slicing) {
+			return false;
+		}
+		boolean whole = isAtStart() && slice.size() < SLICE;
+		this.slicedAt = NodeClock.nanos();
+		this.lastSize = slice.size();
+		if (slice.size() < SLICE) {
+			this.afterRank = Short.MIN_VALUE;
+			this.afterKey = Turn.BEFORE_ALL_KEYS;
+			this.requestedEnds = Math.max(0, this.requestedEnds - 1);
+		}
+		else {
+			this.afterRank = slice.lastRank();
+			this.afterKey = slice.lastKey();
+		}
+		return whole;
+	}
+
+	/**
+	 * How long until the next slice must be read.
+	 */
+	Duration untilNext() {
+		if (this.requestedEnds > 0) {
+			return after(PAUSE.multipliedBy(this.lastSize));
+		}
+		return (this.snapshot.exists()) ? SlotClaim.UNTIL_WOKEN : after(LONGEST_INTERVAL);
+	}
+
+	private Duration after(Duration interval) {
+		return Duration.ofNanos(Math.max(0, this.slicedAt + interval.toNanos() - NodeClock.nanos()));
+	}
+
+	/**
+	 * The keys that one claim has read.
+	 *
+	 * @param size their number
+	 * @param lastRank the priority of the last one, negated
+	 * @param lastKey the last one
+	 */
+	record Slice(int size, int lastRank, String lastKey) {
+	}
+
+}

@@ -1,0 +1,51 @@
+package dev.workhorse.internal.worker.claim;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.workhorse.internal.worker.claim.KeyPasses.Slice;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report of {@code search_keys.sql}.
+ *
+ * @param keys the open keys, {@code null} if there are too many
+ * @param ranks the ranks that it has read
+ * @param missedJobs whether it could not check the keys of all new jobs
+ * @param rateHolds whether a used-up rate holds back a key that it has checked
+ * @param at the database's time
+ * @param untilExpiry how long until a start stops counting
+ * @param slice the slice that it has read
+ */
+record KeyReport(@Nullable List<String> keys, List<Integer> ranks, boolean missedJobs, boolean rateHolds, Instant at,
+		Duration untilExpiry, Slice slice) {
+
+	static KeyReport of(JsonNode json) {
+		Instant at = time(json.path("at"));
+		JsonNode expiry = json.path("next_expiry");
+		Duration untilExpiry = (expiry.isNull()) ? SlotClaim.UNTIL_WOKEN
+				: Collections.max(List.of(LimitedClaims.SHORTEST_WAIT, Duration.between(at, time(expiry))));
+		JsonNode keys = json.path("keys");
+		return new KeyReport((keys.isNull()) ? null : list(keys, JsonNode::asText),
+				list(json.path("ranks"), JsonNode::asInt), json.path("missed_jobs").asBoolean(),
+				json.path("rate_holds").asBoolean(), at, untilExpiry,
+				new Slice(json.path("sliced").asInt(), json.path("last_rank").asInt(), json.path("last_key").asText()));
+	}
+
+	private static Instant time(JsonNode text) {
+		return OffsetDateTime.parse(text.asText()).toInstant();
+	}
+
+	private static <T> List<T> list(JsonNode array, Function<JsonNode, T> element) {
+		List<T> list = new ArrayList<>();
+		array.forEach((each) -> list.add(element.apply(each)));
+		return list;
+	}
+
+}

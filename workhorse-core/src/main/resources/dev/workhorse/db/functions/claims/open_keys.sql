@@ -1,0 +1,38 @@
+-- Returns the open keys among the given ones, up to claim.max_jobs, and sorts them. A key is open if it has a job at one
+-- of the ranks that the claim could start. rate_holds means that a used-up rate holds back such a job.
+-- Locks nothing. Indexes: job_run_turn_idx, job_run_order_idx, job_run_holder_idx, start_log_pk.
+-- A function because it names one step of search_keys.
+create function workhorse.open_keys(
+  claim workhorse.key_claim, candidates text[], ranks integer[], moment timestamptz
+)
+returns table (keys text[], rate_holds boolean)
+language sql stable
+as $$
+select
+  coalesce((array_agg(waiting.key order by waiting.key) filter (where capacity.jobs > 0))[:claim.max_jobs], '{}'),
+  count(capacity.rate_free_at) > 0
+from (
+  select candidate.key
+  from (select distinct unnest(candidates) as key offset 0) as candidate
+  where case
+    when claim.ordered then (
+      select first.state = 'ready' and first.type = any (claim.types)
+      from workhorse.first_in_order(claim.queue, candidate.key) as first
+    )
+    else (
+      select true
+      from unnest(ranks) as level (rank)
+      cross join lateral (
+        select
+        from workhorse.ready_by_key as ready
+        where ready.queue = claim.queue and ready.rank = level.rank and ready.key = candidate.key
+          and ready.type = any (claim.types)
+        limit 1
+      ) as job
+      limit 1
+    )
+  end
+  offset 0
+) as waiting
+cross join workhorse.key_capacity(claim, waiting.key, moment) as capacity
+$$;

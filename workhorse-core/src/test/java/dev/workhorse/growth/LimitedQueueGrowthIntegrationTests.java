@@ -1,0 +1,110 @@
+package dev.workhorse.growth;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.worker.FrozenClock;
+import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
+import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A limited queue costs no more for the ended jobs of other keys that an old snapshot
+ * keeps, or for keys that cannot start a job.
+ */
+@Tag(Kind.COST)
+class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
+
+	private static final String END_JOBS = """
+			insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key)
+			select id, queue, type, 'ready', 0, created_at, 'key-' || nullif(mod(cast(payload as integer), 1000), 0)
+			from workhorse.job;
+			update workhorse.job_run
+			set state = 'running', attempt = 1, worker = job_id, started_at = run_at, lease_until = run_at;
+			delete from workhorse.job_run;
+			delete from workhorse.job""";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ordered", "per key", "total", "rate", "rate per key" })
+	void loneJobReadsNoEndedJobsOfOtherKeys(String limit) {
+		assertFlat("blocks for a job under an old snapshot, " + limit, 2_000, (size) -> {
+			try (Connection report = this.database.database().newConnection();
+					Statement statement = report.createStatement()) {
+				statement.execute("begin isolation level repeatable read; select 1");
+				seedJobs("ended", size);
+				this.jdbc.execute(END_JOBS);
+				start((payload, job) -> null, (builder) -> limit(builder, limit));
+				return FrozenClock.during(this::blocksPerJob);
+			}
+			catch (SQLException ex) {
+				throw new IllegalStateException(ex);
+			}
+		});
+	}
+
+	private static WorkhorseBuilder limit(WorkhorseBuilder builder, String limit) {
+		return switch (limit) {
+			case "ordered" -> builder.ordered("default");
+			case "per key" -> builder.limitPerKey("default", 1);
+			case "total" -> builder.limitTotal("default", 100);
+			case "rate" -> builder.limitRate("default", 100, Duration.ofMinutes(1));
+			default -> builder.limitRatePerKey("default", 100, Duration.ofMinutes(1));
+		};
+	}
+
+	/** The median leaves out the first claim, which is a sweep. */
+	private long blocksPerJob() {
+		poll();
+		assertThat(this.loops.parts().snapshot().exists()).isTrue();
+		return LongStream.range(0, 7).map((i) -> {
+			UUID job = this.node.queue()
+				.enqueue("work", "", EnqueueOptions.defaults().concurrencyKey("key-%d-new".formatted(i)));
+			return blocks(() -> assertThat(this.loops.claim("default", 10)).containsExactly(job));
+		}).sorted().toArray()[3];
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 3_000 })
+	void idleNodeSendsTwoStatementsASecondForKeysBehindRetriesAndReadsOneSlice(int keys) {
+		start((payload, job) -> null, (builder) -> builder.ordered("default"));
+		seedJobs("work", 2 * keys);
+		sql("""
+				insert into workhorse.job_run (job_id, queue, type, state, priority, run_at, concurrency_key, holds_key)
+				select id, queue, type, case when retries then 'scheduled' else 'ready' end, 0,
+				  case when retries then now() + interval '1 day' else created_at end, 'key-' || (n + 1) / 2, retries
+				from workhorse.job, cast(payload as integer) as n, lateral (select mod(n, 2) = 0 as retries) as kind""");
+		long blocks = FrozenClock.during(() -> {
+			idle(3);
+			this.counter.reset();
+			return blocks(() -> idle(10));
+		});
+		assertThat(this.counter.statements()).as("statements in ten seconds").isEqualTo(20);
+		assertThat(blocks / 10).as("blocks a second").isBetween(100L, 8_000L);
+	}
+
+	/** Poll once a second, and claim after each poll and whenever the dispatcher asks. */
+	private void idle(int seconds) {
+		QueueDispatcher dispatcher = this.loops.parts().dispatchers().get("default");
+		for (int second = 0; second < seconds; second++) {
+			poll();
+			Duration left = Duration.ofSeconds(1);
+			for (Duration wait = dispatcher.runOnce(); wait.compareTo(left) < 0; wait = dispatcher.runOnce()) {
+				NodeClock.advance(wait);
+				left = left.minus(wait);
+			}
+			NodeClock.advance(left);
+		}
+	}
+
+}

@@ -1,0 +1,97 @@
+package dev.workhorse.internal.wakeup;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.Hint.Kind;
+import dev.workhorse.internal.wakeup.Outbox.Message;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class OutboxTests {
+
+	private static final Hint READY = new Hint(Kind.READY, "mail");
+
+	private Outbox outbox;
+
+	@BeforeEach
+	void stopTheClock() {
+		NodeClock.freeze();
+		this.outbox = new Outbox();
+	}
+
+	@AfterEach
+	void thaw() {
+		NodeClock.thaw();
+	}
+
+	@Test
+	void loneJobIsAnnouncedAtOnceAndTheNextAfterTwentyMilliseconds() {
+		assertThat(this.outbox.add("store", READY)).isLessThanOrEqualTo(Duration.ZERO);
+		this.outbox.take();
+		NodeClock.advance(Duration.ofMillis(5));
+		assertThat(this.outbox.add("store", READY)).isBetween(Duration.ofMillis(14), Duration.ofMillis(15));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
+	void otherHintsNeitherWaitNorDelayAJob(Kind kind) {
+		this.outbox.add("store", READY);
+		this.outbox.take();
+		assertThat(this.outbox.add("store", new Hint(kind))).isZero();
+		NodeClock.advance(Duration.ofMillis(20));
+		this.outbox.take();
+		assertThat(this.outbox.add("store", READY)).isLessThanOrEqualTo(Duration.ZERO);
+	}
+
+	@Test
+	void hintsOfAQueueAreSentOnceWithTheGreatestAge() {
+		List.of(1, 9, 2)
+			.forEach((age) -> this.outbox.add("store", new Hint(Kind.READY, "mail", Duration.ofSeconds(age))));
+		this.outbox.add("other", READY);
+		assertThat(this.outbox.take()).containsExactlyInAnyOrder(new Message("other", READY),
+				new Message("store", new Hint(Kind.READY, "mail", Duration.ofSeconds(9))));
+		assertThat(this.outbox.take()).isEmpty();
+	}
+
+	@Test
+	void callerThatWaitsHurriesAHintThatWasJustSentOnce() {
+		this.outbox.add("store", READY);
+		this.outbox.take();
+		assertThat(
+				List.of(this.outbox.onAwaited("other"), this.outbox.onAwaited("store"), this.outbox.onAwaited("store")))
+			.containsExactly(false, true, false);
+		assertThat(kinds()).containsExactly(Kind.HURRY);
+	}
+
+	@Test
+	void hintsAfterACallerBeganToWaitAreUrgentAndPrecedeTheirHurry() {
+		assertThat(this.outbox.onAwaited("store")).isFalse();
+		for (char queue = 'a'; queue <= 'z'; queue++) {
+			assertThat(this.outbox.add("store", new Hint(Kind.READY, "queue-" + queue))).isZero();
+			assertThat(kinds()).containsExactly(Kind.READY, Kind.HURRY);
+		}
+		assertThat(this.outbox.onAwaited("store")).isFalse();
+	}
+
+	@Test
+	void waitsAndHintsThatAreFarApartCauseNoHurry() {
+		this.outbox.add("store", READY);
+		NodeClock.advance(Duration.ofMillis(150));
+		assertThat(this.outbox.onAwaited("store")).isFalse();
+		NodeClock.advance(Duration.ofMillis(150));
+		this.outbox.add("store", READY);
+		assertThat(kinds()).containsExactly(Kind.READY);
+	}
+
+	private List<Kind> kinds() {
+		return this.outbox.take().stream().map((message) -> message.hint().kind()).toList();
+	}
+
+}
