@@ -23,7 +23,7 @@ final class CrashRun extends CrashHook {
 
 	private final List<Point> passed = new ArrayList<>();
 
-	private @Nullable JobContext victim;
+	private @Nullable Victim victim;
 
 	/**
 	 * Create a run.
@@ -56,7 +56,8 @@ final class CrashRun extends CrashHook {
 			return false;
 		}
 		this.passed.add(point);
-		this.victim = (this.crashesAfter.test(this.passed)) ? job : null;
+		this.victim = (this.crashesAfter.test(this.passed)) ? new Victim(job, new Throwable("The node died here"))
+				: null;
 		return this.victim != null;
 	}
 
@@ -83,8 +84,18 @@ final class CrashRun extends CrashHook {
 	/**
 	 * The attempt that has crashed, {@code null} if none has.
 	 */
-	@Nullable JobContext victim() {
+	@Nullable Victim victim() {
 		return this.victim;
+	}
+
+	/**
+	 * An attempt that has crashed.
+	 *
+	 * @param job its job
+	 * @param stack how its handler came to the point, whose line may be in a shared
+	 * method or a fake
+	 */
+	record Victim(JobContext job, Throwable stack) {
 	}
 
 }

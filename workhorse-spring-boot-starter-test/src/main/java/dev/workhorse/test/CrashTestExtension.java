@@ -139,12 +139,14 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 				ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
 			CrashRun run = new CrashRun(context.getRequiredTestClass(), this::isReached);
 			Throwable failure = failureOf(test, run);
-			JobContext victim = run.victim();
+			CrashRun.Victim victim = run.victim();
 			if (failure instanceof TestAbortedException) {
 				throw failure;
 			}
 			if (victim != null && failure != null) {
-				throw new AssertionError(explain(run.passed(), victim, failure), failure);
+				AssertionError explained = new AssertionError(explain(run.passed(), victim.job(), failure), failure);
+				explained.addSuppressed(victim.stack());
+				throw explained;
 			}
 			if (victim == null && !wasSpared(run.passed())) {
 				throw new AssertionError(explainMiss(run.passed()), failure);
@@ -185,14 +187,14 @@ final class CrashTestExtension implements TestTemplateInvocationContextProvider 
 			String lastAttempt = (victim.attempt() < victim.maxAttempts()) ? ""
 					: " A crash uses up an attempt, and this was the job's last; raise maxAttempts to let it run again.";
 			return "The test fails if the node dies in job %s%s.%s To run only this point, use @CrashTest(at = %d).%n%s"
-				.formatted(point, (visits > 1) ? " (visit %d)".formatted(visits) : "", lastAttempt, this.number,
-						(failure instanceof AssertionError) ? failure.getMessage() : failure);
+				.formatted(point, (visits > 1) ? " (visit %d of this point)".formatted(visits) : "", lastAttempt,
+						this.number, (failure instanceof AssertionError) ? failure.getMessage() : failure);
 		}
 
 		private String explainMiss(List<Point> passed) {
 			if (this.counted == null) {
-				return "There is no crash point %d, because this test passes only %d".formatted(this.number,
-						passed.size());
+				return "There is no crash point %d, because this test has only %d. Remove 'at' to run them all"
+					.formatted(this.number, passed.size());
 			}
 			return ("This run did not reach point %d, %s, which the first run had passed. Let each run start from the "
 					+ "same state: reset tables, fakes and caches before each test")

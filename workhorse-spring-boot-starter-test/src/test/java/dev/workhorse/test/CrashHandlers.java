@@ -120,6 +120,21 @@ class CrashHandlers {
 		}
 	}
 
+	@JobHandler("crash.twice")
+	void callTwice() {
+		callFake();
+		secondCall();
+	}
+
+	private void secondCall() {
+		callFake();
+	}
+
+	private void callFake() {
+		CrashPoint.reach("before the call");
+		calls.add("call");
+	}
+
 	@JobHandler("crash.swallow")
 	void swallowErrors() {
 		try {

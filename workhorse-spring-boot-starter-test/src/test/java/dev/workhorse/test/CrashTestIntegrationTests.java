@@ -1,6 +1,7 @@
 package dev.workhorse.test;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -151,8 +152,16 @@ class CrashTestIntegrationTests {
 			assertThat(reminders()).isOne();
 		}
 
+		@CrashTest(at = 2)
+		@Fails(value = "crash 2",
+				saying = "(?s)\\(visit 2 of this point\\).*CrashHandlers.callFake.*CrashHandlers.secondCall")
+		void failureShowsHowTheHandlerCameToItsPoint() {
+			CrashTestIntegrationTests.this.jobs.run("crash.twice", null);
+			assertThat(CrashTestIntegrationTests.this.calls).hasSize(2);
+		}
+
 		@CrashTest(at = 3)
-		@Fails(value = "crash 3", saying = "no crash point 3, because this test passes only 2")
+		@Fails(value = "crash 3", saying = "no crash point 3, because this test has only 2. Remove 'at'")
 		void pointThatDoesNotExistFails() {
 			CrashTestIntegrationTests.this.jobs.run("crash.book", null);
 		}
@@ -185,7 +194,9 @@ class CrashTestIntegrationTests {
 		@CrashTest
 		void crashIsNeitherAFailureNorARunOfItsOwn() {
 			UUID job = this.shop.queue.enqueue("crash.book");
+			Instant start = this.shop.jobs.now();
 			assertThat(this.shop.jobs.runDue()).isOne();
+			assertThat(this.shop.jobs.now()).isEqualTo(start);
 			assertThat(state(job)).isEqualTo(JobState.SUCCEEDED);
 			assertThat(reminders()).isOne();
 		}

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -35,8 +36,12 @@ final class Verdicts implements InvocationInterceptor, AfterAllCallback {
 		}
 		catch (AssertionError ex) {
 			ofMethod.add(new Failure(context.getDisplayName().replaceAll("^crash \\d+: '.*?' | at \\S+:\\d+$", ""),
-					ex.getMessage()));
+					ex.getMessage() + suppressedFrames(ex)));
 		}
+	}
+
+	private static List<StackTraceElement> suppressedFrames(Throwable failure) {
+		return Stream.of(failure.getSuppressed()).flatMap((each) -> Stream.of(each.getStackTrace())).toList();
 	}
 
 	@Override
@@ -61,7 +66,7 @@ final class Verdicts implements InvocationInterceptor, AfterAllCallback {
 
 		String[] value();
 
-		/** A pattern in the message of the first failure. */
+		/** A pattern in the first failure's message, or in the stack of its crash. */
 		String saying() default "";
 
 	}
