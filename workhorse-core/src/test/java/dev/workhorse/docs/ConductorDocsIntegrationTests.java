@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -17,8 +15,6 @@ import dev.workhorse.conductor.InvokeOutcome;
 import dev.workhorse.conductor.InvokeRequest;
 import dev.workhorse.conductor.InvokeResult;
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.handler.JobHandler;
-import dev.workhorse.runtime.Workhorse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,10 +28,6 @@ class ConductorDocsIntegrationTests {
 	private static final CoreDatabase database = CoreDatabase.frozenAt(START);
 
 	private final Conductor conductor = database.conductor();
-
-	private final Map<Long, Instant> appointments = new HashMap<>();
-
-	private final List<String> mailIds = new ArrayList<>();
 
 	private final List<Integer> pages = new ArrayList<>();
 
@@ -53,63 +45,6 @@ class ConductorDocsIntegrationTests {
 		assertThat(paid).isEqualTo(pending);
 		assertThat(database.payload(Objects.requireNonNull(paid))).contains("paid");
 	}
-
-	@Test
-	void reminderMovesWithItsAppointment() {
-		UUID reminder = move(7, "2026-06-10T09:00:00Z");
-		assertThat(move(7, "2026-06-20T09:00:00Z")).isEqualTo(reminder);
-		assertThat(database.runAt(reminder)).isEqualTo("2026-06-19T09:00:00Z");
-		assertThat(move(7, "2026-06-05T09:00:00Z")).isEqualTo(reminder);
-		assertThat(database.runAt(reminder)).isEqualTo("2026-06-04T09:00:00Z");
-	}
-
-	@Test
-	void repeatAfterTheReminderSendsNoSecondOne() {
-		Workhorse node = database.builder()
-			.manual()
-			.handler(HandlerDefinition.of("appointment.remind", Long.class, (id, job) -> {
-				send(id);
-				return null;
-			}))
-			.build();
-		node.start();
-		try {
-			assertThat(node.run(move(8, "2026-06-02T09:00:00Z"))).isPresent();
-			assertThat(node.run(remind(8))).isPresent();
-			assertThat(this.mailIds).hasSize(2).containsOnly("8@2026-06-02T09:00:00Z");
-		}
-		finally {
-			node.stop(Duration.ZERO);
-		}
-	}
-
-	private UUID move(long appointmentId, String startsAt) {
-		this.appointments.put(appointmentId, Instant.parse(startsAt));
-		return remind(appointmentId);
-	}
-
-	private Instant startOf(long appointmentId) {
-		return this.appointments.get(appointmentId);
-	}
-
-	private void mailOnce(String id) {
-		this.mailIds.add(id);
-	}
-
-	// tag::move[]
-	UUID remind(long appointmentId) {
-		// read from your table, so that a late repeat cannot restore an earlier time
-		InvokeOptions dayBefore = InvokeOptions.latest("appointment-" + appointmentId)
-			.runAt(startOf(appointmentId).minus(Duration.ofDays(1)));
-		return this.conductor.invoke("appointment.remind", appointmentId, dayBefore);
-	}
-
-	@JobHandler("appointment.remind")
-	void send(long appointmentId) {
-		// the mail's id changes only if the appointment moves
-		mailOnce(appointmentId + "@" + startOf(appointmentId));
-	}
-	// end::move[]
 
 	@Test
 	void waitingExecutionRunsWithTheLastPayload() {

@@ -1,7 +1,6 @@
 package dev.workhorse.docs;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -73,25 +72,6 @@ class DurableDocsIntegrationTests {
 	private int importFile(String file) {
 		this.effects.add(file);
 		return 1;
-	}
-
-	// tag::children[]
-	int report(List<String> regions, JobContext job) {
-		List<String> names = new ArrayList<>();
-		for (String region : regions) {
-			job.invokeChild("sales in " + region, "sales", region, ChildOptions.defaults().cancelWithParent());
-			names.add("sales in " + region);
-		}
-		return job.awaitAll(names, Integer.class).stream().mapToInt(Integer::intValue).sum();
-	}
-	// end::children[]
-
-	@Test
-	void parentAddsUpWhatItsChildrenFound() {
-		start(HandlerDefinition.of("report", new ParameterizedTypeReference<List<String>>() {
-		}, this::report), HandlerDefinition.of("sales", String.class, (region, job) -> region.length()));
-		UUID job = this.workhorse.queue().enqueue("report", List.of("north", "south", "east"));
-		assertThat(await(job, JobState.SUCCEEDED).result()).isEqualTo("14");
 	}
 
 	@Test

@@ -32,16 +32,15 @@ class ReactiveParcels {
 		return Mono.fromCallable(() -> this.queue.enqueue(parcel)).subscribeOn(Schedulers.boundedElastic());
 	}
 
-	@JobHandler
-	void book(Parcel parcel) {
-		// the carrier's idempotency key is the same for every attempt and every repeat
-		this.carrier.book("parcel-" + parcel.id()).block(Duration.ofSeconds(30));
-	}
-
 	@JobType("parcel.book")
 	record Parcel(@JobKey long id) {
 	}
 	// end::reactive[]
+
+	@JobHandler
+	void book(Parcel parcel) {
+		this.carrier.book("parcel-" + parcel.id()).block(Duration.ofSeconds(30));
+	}
 
 	interface Carrier {
 

@@ -2,6 +2,7 @@ package dev.workhorse.docs.examples;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ContextConfiguration(classes = { Outside.class, Outside.Mails.class, Fulfilment.class, InvoiceHandlers.class,
 		PaymentBookings.class, Reports.class, Shipments.class, Reminders.class, Reminders.Invoices.class,
 		OrderEvents.Checkout.class, OrderEvents.Receipts.class, OrderEvents.Stock.class,
-		OrderPayments.PaymentService.class, OrderPayments.Receipts.class, OrderPayments.Labels.class })
+		OrderPayments.PaymentService.class, OrderPayments.Receipts.class, OrderPayments.Labels.class,
+		Appointments.class, Sales.class, ParcelBookings.class })
 class ExamplesIntegrationTests {
 
 	@Autowired
@@ -160,6 +162,36 @@ class ExamplesIntegrationTests {
 		this.queue.enqueue("order.fulfil", new Fulfilment.Order("7"));
 		this.jobs.advance(Duration.ofHours(1));
 		assertThat(this.outside.calls()).containsExactly("reserve 7", "charge 7", "release reserve 7");
+	}
+
+	@CrashTest
+	void reminderMovesWithItsAppointmentAndGoesOutOnce(@Autowired Appointments appointments) {
+		Instant start = this.jobs.now().plus(Duration.ofDays(5));
+		UUID reminder = appointments.move(7, start.minus(Duration.ofDays(2)));
+		assertThat(appointments.move(7, start.plus(Duration.ofDays(10)))).isEqualTo(reminder);
+		assertThat(appointments.move(7, start)).isEqualTo(reminder);
+		assertThat(this.jobs.advance(Duration.ofDays(4).minusSeconds(1))).isZero();
+		assertThat(this.jobs.advance(Duration.ofSeconds(1))).isOne();
+		appointments.remind(7);
+		assertThat(this.jobs.runDue()).as("the job of the late repeat").isOne();
+		assertThat(this.outside.calls()).containsExactly("remind 7@" + start);
+	}
+
+	@CrashTest
+	void parentStartsEachChildOnceAndAddsThemUp(@Autowired Jobs operations) {
+		UUID report = this.queue.enqueue("sales.report", List.of("north", "east"));
+		this.jobs.runDue();
+		assertThat(this.outside.calls()).containsExactlyInAnyOrder("count north", "count east");
+		assertThat(operations.find(report).orElseThrow().result()).isEqualTo("9");
+	}
+
+	@CrashTest
+	void parcelIsBookedOnce() {
+		this.queue.enqueue(new ParcelBookings.Parcel(7));
+		this.jobs.advance(Duration.ofDays(2));
+		this.queue.enqueue(new ParcelBookings.Parcel(7));
+		assertThat(this.jobs.runDue()).as("the job of the late repeat").isOne();
+		assertThat(this.outside.calls()).containsExactly("book a parcel");
 	}
 
 }
