@@ -29,25 +29,11 @@ final class OldSnapshotLimitsWorkload implements Workload {
 	/** How many times {@code --millis} is measured: by default, two sweeps. */
 	private static final int LENGTH = 5;
 
-	/** Each start of a lone job leaves an old version of its rate's row. */
-	private static final String COUNT_STARTS = """
-			do $$
-			declare
-			  versions tid[];
-			begin
-			  set local enable_seqscan = off;
-			  with rate as (
-			    insert into workhorse.start_rate (queue, concurrency_key, full_at)
-			    select '%1$s', %2$s, now() from generate_series(1, %3$d) as i
-			    on conflict (queue, concurrency_key) do update set full_at = now()
-			    returning ctid
-			  )
-			  select array_agg(ctid) into versions from rate;
-			  for turn in 2 .. %4$d / %3$d loop
-			    with rate as (update workhorse.start_rate set full_at = now() where ctid = any (versions) returning ctid)
-			    select array_agg(ctid) into versions from rate;
-			  end loop;
-			end $$""";
+	/** Each start of a lone job is logged, and removed by a clean-up. */
+	private static final String LOG_STARTS = """
+			insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
+			select queue, %s, created_at, 0, 1, created_at + interval '1 second' from workhorse.job;
+			delete from workhorse.start_log""";
 
 	@Override
 	public String name() {
@@ -65,7 +51,7 @@ final class OldSnapshotLimitsWorkload implements Workload {
 				""", ended));
 		for (QueueLimit limit : arguments.cases().of(LIMITS)) {
 			database.truncate();
-			database.jdbc().execute("truncate workhorse.start_rate");
+			database.jdbc().execute("truncate workhorse.start_log");
 			Cost without = measure(database, arguments, limit);
 			database.truncate();
 			try (Connection report = database.pool(1).getConnection()) {
@@ -83,11 +69,8 @@ final class OldSnapshotLimitsWorkload implements Workload {
 	private static void endJobs(BenchmarkDatabase database, QueueLimit limit, int jobs) {
 		String key = "'key-' || abs(mod(hashtext(id::text), %d))".formatted(FleetNode.KEYS);
 		database.jdbc().execute(OldSnapshotWorkload.endWorkhorseJobs(queue(limit), key).formatted(jobs));
-		if (limit == QueueLimit.RATE) {
-			database.jdbc().execute(COUNT_STARTS.formatted(queue(limit), "''", 1, jobs));
-		}
-		if (limit == QueueLimit.RATE_PER_KEY) {
-			database.jdbc().execute(COUNT_STARTS.formatted(queue(limit), "'key-' || (i - 1)", FleetNode.KEYS, jobs));
+		if (limit == QueueLimit.RATE || limit == QueueLimit.RATE_PER_KEY) {
+			database.jdbc().execute(LOG_STARTS.formatted((limit == QueueLimit.RATE) ? "''" : key));
 		}
 		database.jdbc().execute("analyze");
 	}
