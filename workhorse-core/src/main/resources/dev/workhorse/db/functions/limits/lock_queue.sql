@@ -24,10 +24,15 @@ begin
         when exists (select from workhorse.lingering_handler) then cardinality(workhorse.lingering_keys(of_queue))
         else 0
       end,
-      least(moment, min(job_run.started_at))
+      least(moment, min(running.started_at))
     into jobs, earliest_start
-    from workhorse.job_run
-    where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since;
+    from (
+      select job_run.started_at
+      from workhorse.job_run
+      where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since
+      order by job_run.started_at
+      limit max_running
+    ) as running;
   end if;
   if max_starts is not null then
     select recent.count, case when recent.count >= max_starts then recent.fewer_at end into started, rate_free_at
