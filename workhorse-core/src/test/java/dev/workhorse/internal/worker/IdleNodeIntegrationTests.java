@@ -2,6 +2,7 @@ package dev.workhorse.internal.worker;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,14 +100,20 @@ class IdleNodeIntegrationTests {
 				// a transaction has a begin and an end
 				int sent = all.statements() + 2 * (all.commits() + all.rollbacks());
 				double minutes = (double) (NodeClock.nanos() - start) / Duration.ofMinutes(1).toNanos();
-				assertThat(sent).as("%s",
-						all.sql().stream().collect(Collectors.groupingBy(Function.identity(), Collectors.counting())))
+				assertThat(sent).as("%s", byBeginning(all))
 					.isBetween(60, (int) (90 * minutes) - ECHOES_PER_MINUTE);
 			}
 			finally {
 				node.stop(Duration.ZERO);
 			}
 		}
+	}
+
+	private static Map<String, Long> byBeginning(StatementCounter counter) {
+		return counter.sql()
+			.stream()
+			.map((sql) -> StringUtils.truncate(sql.replaceAll("\\s+", " "), 80))
+			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
 	}
 
 	private static void passMinute(Loops loops) {
@@ -155,7 +164,7 @@ class IdleNodeIntegrationTests {
 			long polls = Duration.ofNanos(NodeClock.nanos() - start).toSeconds() + 1;
 			// Loops that run once or twice a minute may fall into the time.
 			this.budgets.assertThat((long) statements)
-				.as("statements of %d polls: %s, pause: %s", polls, content, pause)
+				.as("statements of %d polls: %s, pause: %s: %s", polls, content, pause, byBeginning(this.counter))
 				.isLessThanOrEqualTo(polls * budget(content, pause) + 4);
 		}
 	}
@@ -165,7 +174,8 @@ class IdleNodeIntegrationTests {
 			case NONE -> (content == Content.BLOCKED_JOBS) ? 2 : 1;
 			case OPERATOR -> 1;
 			case UNTIL_A_TIME, HANDLER, BREAKER -> 2;
-			case PROBE_DUE -> (content == Content.EMPTY) ? 2 : 4;
+			// it also asks whether it is another node's turn, locks the breaker and claims
+			case PROBE_DUE -> (content == Content.EMPTY) ? 2 : 5;
 		};
 	}
 

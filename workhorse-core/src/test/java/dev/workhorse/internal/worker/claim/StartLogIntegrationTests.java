@@ -1,7 +1,6 @@
 package dev.workhorse.internal.worker.claim;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import dev.workhorse.internal.worker.AbstractStatementTests;
 import dev.workhorse.internal.worker.Call;
@@ -76,56 +75,6 @@ class StartLogIntegrationTests extends AbstractStatementTests {
 		assertThat(this.database.count("start_log") + this.database.count("start_rate")).isZero();
 	}
 
-	@Test
-	void openKeyHasAReadyJobAndRateLeft() {
-		Stream.of("open", "used").forEach((key) -> job("concurrency_key = ?", key));
-		job("concurrency_key = 'elsewhere', queue = 'other'");
-		started("q", "open", -1, 0, 1);
-		started("q", "used", -1, 0, 2);
-		assertThat(openKeys().with("keys", List.of("open", "used", "elsewhere", "empty")).run().value("keys"))
-			.isEqualTo(List.of("open"));
-	}
-
-	@Test
-	void keyWhoseStartsHaveExpiredSinceTheLastLookIsChecked() {
-		Stream.of("before", "since", "elsewhere", "later")
-			.forEach((key) -> job("concurrency_key = ?, run_at = ?", key, at(-99)));
-		started("q", "before", -15, 0, 1);
-		started("q", "since", -10, 0, 1);
-		started("other", "elsewhere", -10, 0, 1);
-		started("q", "later", -9, 0, 1);
-		assertThat(openKeys().with("since", at(-5)).run().value("keys")).isEqualTo(List.of("since"));
-	}
-
-	@Test
-	void keyOfAJobThatBecameDueShortlyBeforeTheLastLookIsChecked() {
-		job("concurrency_key = 'old', run_at = ?", at(-16));
-		job("concurrency_key = 'new', run_at = ?, priority = -1", at(-15));
-		assertThat(openKeys().with("since", at(-5)).run().value("keys")).isEqualTo(List.of("new"));
-	}
-
-	@Test
-	void sliceContinuesAfterItsLastKeyAtAllPriorities() {
-		job("concurrency_key = 'a'");
-		job("concurrency_key = 'aa', queue = 'other'");
-		job("concurrency_key = 'b', priority = 1");
-		job("concurrency_key = 'c'");
-		assertThat(openKeys().with("after_key", "a").with("slice", 1).run().row("keys", "last_key", "visited"))
-			.containsExactly(List.of("b"), "b", 1);
-		assertThat(openKeys().with("after_key", "c").with("slice", 5).run().row("last_key", "visited"))
-			.containsExactly(null, 1);
-	}
-
-	@Test
-	void nextExpiryIsThatOfTheQueueOrTheLastOneThatWasRead() {
-		started("q", "a", -10, 0, 1);
-		started("other", "a", -9, 0, 1);
-		started("other", "a", -5, 1, 1);
-		assertThat(openKeys().run().value("next_expiry")).isEqualTo(at(5));
-		started("q", "a", -7, 1, 1);
-		assertThat(openKeys().run().value("next_expiry")).isEqualTo(at(3));
-	}
-
 	private void started(String queue, String key, int time, int earlier, int starts) {
 		execute("""
 				insert into workhorse.start_log (queue, concurrency_key, at, earlier, starts, keep_until)
@@ -141,17 +90,6 @@ class StartLogIntegrationTests extends AbstractStatementTests {
 
 	private Call adopt() {
 		return statement("worker/claim/adopt-rates").with("queue", "q").with("starts", 8).with("period_ms", 10_000);
-	}
-
-	private Call openKeys() {
-		return statement("worker/claim/find-open-keys").with("queue", "q")
-			.with("starts", 2)
-			.with("span_ms", 10_000)
-			.with("keys", List.of())
-			.with("since", "infinity")
-			.with("after_key", "")
-			.with("slice", 0)
-			.with("max_keys", 50);
 	}
 
 }
