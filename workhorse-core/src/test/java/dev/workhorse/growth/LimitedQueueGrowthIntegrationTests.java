@@ -90,7 +90,7 @@ class LimitedQueueGrowthIntegrationTests extends AbstractGrowthTests {
 			return blocks(() -> idle(10));
 		});
 		assertThat(this.counter.statements()).as("statements in ten seconds").isEqualTo(20);
-		assertThat(blocks / 10).as("blocks a second").isBetween(100L, 8_000L);
+		assertThat(blocks / 10).as("blocks a second").isBetween(100L, 15_000L);
 	}
 
 	/** Poll once a second, and claim after each poll and whenever the dispatcher asks. */

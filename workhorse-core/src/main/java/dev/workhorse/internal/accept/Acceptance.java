@@ -14,6 +14,7 @@ import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.maintenance.RetentionSettings;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.observation.EnqueueCall;
 import dev.workhorse.observation.RequestOutcome;
@@ -98,7 +99,7 @@ public final class Acceptance {
 			}
 			call.decisions(decided);
 			this.transaction.afterCommit(() -> {
-				announce(decisions, decided, door, age(requests, began));
+				announce(decisions, decided, door, door.lead(requests, began));
 				startClaimed.run();
 			});
 			return decisions;
@@ -130,15 +131,7 @@ public final class Acceptance {
 		}
 	}
 
-	/**
-	 * How long the jobs of a call have been due at most, now that it has committed.
-	 */
-	private static Duration age(List<JobRequest> requests, long began) {
-		boolean namesTime = requests.stream().anyMatch((request) -> request.definition().runAt() != null);
-		return (namesTime) ? WakeUps.ANY_AGE : Duration.ofNanos(NodeClock.nanos() - began);
-	}
-
-	private void announce(List<Decision> decisions, List<EnqueueDecided> decided, Door door, Duration age) {
+	private void announce(List<Decision> decisions, List<EnqueueDecided> decided, Door door, Lead lead) {
 		for (int i = 0; i < decisions.size(); i++) {
 			Decision decision = decisions.get(i);
 			UUID superseded = decision.supersededId();
@@ -146,18 +139,18 @@ public final class Acceptance {
 				this.wakeUps.tell((listener) -> listener.onSuperseded(superseded));
 			}
 			if (decision.dueMillis() != null) {
-				wake(decided.get(i), decision.dueMillis(), age);
+				wake(decided.get(i), decision.dueMillis(), lead);
 			}
 			door.listener.accept(decided.get(i));
 		}
 	}
 
-	private void wake(EnqueueDecided job, long dueMillis, Duration age) {
+	private void wake(EnqueueDecided job, long dueMillis, Lead lead) {
 		if (dueMillis > 0) {
 			this.wakeUps.accepted(job.queue(), dueMillis);
 		}
 		else {
-			this.wakeUps.ready(job.queue(), List.of(job.type()), age);
+			this.wakeUps.ready(job.queue(), List.of(job.type()), lead);
 		}
 	}
 
@@ -166,8 +159,22 @@ public final class Acceptance {
 	 *
 	 * @param outcome how it calls an outcome
 	 * @param listener told of each request after the commit
+	 * @param urgent whether another job is likely to wait for its jobs
 	 */
-	record Door(Function<Decision, RequestOutcome> outcome, Consumer<EnqueueDecided> listener) {
+	record Door(Function<Decision, RequestOutcome> outcome, Consumer<EnqueueDecided> listener, boolean urgent) {
+
+		Door(Function<Decision, RequestOutcome> outcome, Consumer<EnqueueDecided> listener) {
+			this(outcome, listener, false);
+		}
+
+		/**
+		 * Lead to the jobs of a call that has just committed.
+		 */
+		private Lead lead(List<JobRequest> requests, long began) {
+			boolean namesTime = requests.stream().anyMatch((request) -> request.definition().runAt() != null);
+			return new Lead((namesTime) ? Lead.ANY_AGE : Duration.ofNanos(NodeClock.nanos() - began), List.of(),
+					this.urgent);
+		}
 
 		private EnqueueDecided decided(JobRequest request, Decision decision) {
 			UUID jobId = (decision.outcome() != RequestOutcome.THROTTLED) ? decision.jobId() : null;

@@ -41,7 +41,7 @@ public final class Children {
 			if (decided.outcome() == RequestOutcome.ACCEPTED) {
 				listeners.tell((listener) -> listener.onEnqueue(decided));
 			}
-		});
+		}, true);
 	}
 
 	/**

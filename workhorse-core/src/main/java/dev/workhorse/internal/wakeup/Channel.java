@@ -1,6 +1,5 @@
 package dev.workhorse.internal.wakeup;
 
-import java.time.Duration;
 import java.util.UUID;
 
 /**
@@ -13,8 +12,13 @@ import java.util.UUID;
 record Channel(String name, WakeUps wakeUps, Notifier notifier) implements WakeUps.Listener {
 
 	@Override
-	public void onReady(String queue, Duration age) {
-		this.notifier.send(this.name, new Hint(Hint.Kind.READY, queue, age));
+	public void onReady(String queue, Lead lead) {
+		this.notifier.send(this.name, new Hint(Hint.Kind.READY, queue, lead));
+	}
+
+	@Override
+	public void onRemoved(Lead lead) {
+		this.notifier.send(this.name, new Hint(Hint.Kind.REMOVED, "", lead));
 	}
 
 	@Override

@@ -2,31 +2,37 @@ package dev.workhorse.internal.wakeup;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.legacy.BlankHints;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message from one node to the others. It is sent as {@code <sender>:<kind> <queue>}. A
- * known age follows the sender as {@code +<milliseconds>}, where earlier releases ignore
- * it.
+ * A message from one node to the others. It is sent as
+ * {@code <sender><lead>:<kind> <queue>}, so earlier releases take the lead for a part of
+ * the sender. The lead is {@code !} if it is urgent or else {@code +}, the age in
+ * milliseconds, and a comma before each predecessor. Without one, it is
+ * {@link Lead#ANYWHERE}.
  *
  * @param kind what has happened
  * @param queue the queue of {@link Kind#READY}, otherwise empty
- * @param age how long the job of {@link Kind#READY} has been due at most
+ * @param lead the lead of {@link Kind#READY} and {@link Kind#REMOVED}
  */
-record Hint(Kind kind, String queue, Duration age) {
+record Hint(Kind kind, String queue, Lead lead) {
 
-	private static final Pattern AGE = Pattern.compile("[^ +]*\\+(\\d{1,9}):");
+	private static final Pattern LEAD = Pattern
+		.compile("[^ !+]*([!+])(\\d{1,9})((?:,\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})*):");
 
 	Hint(Kind kind) {
 		this(kind, "");
 	}
 
 	Hint(Kind kind, String queue) {
-		this(kind, queue, WakeUps.ANY_AGE);
+		this(kind, queue, Lead.ANYWHERE);
 	}
 
 	/**
@@ -40,26 +46,52 @@ record Hint(Kind kind, String queue, Duration age) {
 		String label = (colon >= 0) ? message.substring(colon + 1, space) : BlankHints.kindOf(text);
 		for (Kind kind : Kind.values()) {
 			if (kind.label().equals(label)) {
-				return (kind == Kind.READY) ? new Hint(kind, text, ageOf(message)) : new Hint(kind);
+				return new Hint(kind, (kind == Kind.READY) ? text : "", leadOf(message));
 			}
 		}
 		return null;
 	}
 
-	private static Duration ageOf(String message) {
-		Matcher age = AGE.matcher(message);
-		return (age.lookingAt()) ? Duration.ofMillis(Long.parseLong(age.group(1))) : WakeUps.ANY_AGE;
+	private static Lead leadOf(String message) {
+		Matcher lead = LEAD.matcher(message);
+		if (!lead.lookingAt()) {
+			return Lead.ANYWHERE;
+		}
+		return new Lead(Duration.ofMillis(Long.parseLong(lead.group(2))),
+				Stream.of(lead.group(3).split(",")).skip(1).map(UUID::fromString).toList(), lead.group(1).equals("!"));
 	}
 
 	String message(String sender) {
 		String text = (this.kind == Kind.READY) ? this.queue : BlankHints.textOf(this.kind.label());
-		String knownAge = (this.age.compareTo(WakeUps.ANY_AGE) < 0) ? "+" + this.age.toMillis() : "";
-		return sender + knownAge + ":" + this.kind.label() + " " + text;
+		return sender + leadText() + ":" + this.kind.label() + " " + text;
+	}
+
+	private String leadText() {
+		if (this.lead.equals(Lead.ANYWHERE)) {
+			return "";
+		}
+		return ((this.lead.urgent()) ? "!" : "+") + this.lead.age().toMillis()
+				+ this.lead.predecessors().stream().map((jobId) -> "," + jobId).collect(Collectors.joining());
+	}
+
+	/**
+	 * Whether it may wait for others, so that one notification tells of them all.
+	 */
+	boolean mayWait() {
+		return (this.kind == Kind.READY && !this.lead.urgent()) || this.kind == Kind.REMOVED;
 	}
 
 	void deliverTo(WakeUps.Listener listener) {
 		switch (this.kind) {
-			case READY -> listener.onReadyElsewhere(this.queue, this.age);
+			case READY -> {
+				if (this.lead.urgent()) {
+					listener.onReady(this.queue, this.lead);
+				}
+				else {
+					listener.onReadyElsewhere(this.queue, this.lead);
+				}
+			}
+			case REMOVED -> listener.onRemoved(this.lead);
 			case HURRY -> listener.onHurry();
 			case EVENTS -> listener.onEvent();
 			case RECALL -> listener.onRecall();
@@ -81,6 +113,9 @@ record Hint(Kind kind, String queue, Duration age) {
 
 		/** A caller waits, so nodes must follow the earlier hints at once. */
 		HURRY,
+
+		/** Jobs are gone that may have held up their keys. */
+		REMOVED,
 
 		/** Events wait to be dispatched. */
 		EVENTS,

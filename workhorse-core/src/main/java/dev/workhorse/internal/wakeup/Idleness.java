@@ -78,7 +78,7 @@ public final class Idleness implements WakeUps.Listener {
 	}
 
 	@Override
-	public void onReady(String queue, Duration age) {
+	public void onReady(String queue, Lead lead) {
 		onChange();
 	}
 

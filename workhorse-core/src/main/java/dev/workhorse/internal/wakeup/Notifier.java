@@ -48,7 +48,7 @@ public final class Notifier extends Loop {
 	protected Duration round() {
 		List<Message> hints = this.outbox.take();
 		notifyOthers(hints);
-		if (!hints.stream().allMatch(Message::isOfReadyJob)) {
+		if (!hints.stream().allMatch((message) -> message.hint().mayWait())) {
 			LockSupport.parkNanos(BETWEEN_URGENT_HINTS.toNanos());
 		}
 		return UNTIL_WOKEN;

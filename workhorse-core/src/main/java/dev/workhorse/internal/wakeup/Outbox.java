@@ -12,13 +12,13 @@ import dev.workhorse.internal.wakeup.Hint.Kind;
 
 /**
  * The hints that a node has yet to send, and when they are due. Equal hints are sent
- * once. A hint of a ready job costs a claim on other nodes, so it waits for more of its
+ * once. A hint of a new job costs a claim on other nodes, so it waits for more of its
  * kind, unless a caller may be waiting for that job. The wait counts from the previous
  * one, so a lone job is announced at once.
  */
 final class Outbox {
 
-	private static final Duration BETWEEN_READY_HINTS = Duration.ofMillis(20);
+	private static final Duration INTERVAL = Duration.ofMillis(20);
 
 	/**
 	 * A caller's wait and a hint that are so close may concern the same job. After that
@@ -26,33 +26,30 @@ final class Outbox {
 	 */
 	private static final long RELATED = Duration.ofMillis(150).toNanos();
 
-	/** The greatest age of each hint. */
-	private final Map<Subject, Duration> pending = new HashMap<>();
+	private final Map<Subject, Lead> pending = new HashMap<>();
 
 	/** By channel: when a caller last began to wait. */
 	private final Map<String, Long> awaitedAt = new HashMap<>();
 
-	/** By channel: when the last ready job was added that no hurry has followed. */
+	/** By channel: when the last new job was added that is not urgent. */
 	private final Map<String, Long> unhurriedAt = new HashMap<>();
 
-	private long readySentAt = NodeClock.nanos() - BETWEEN_READY_HINTS.toNanos();
+	private long sentAt = NodeClock.nanos() - INTERVAL.toNanos();
 
 	/**
 	 * Add a hint.
 	 * @return how long it may wait
 	 */
 	synchronized Duration add(String channel, Hint hint) {
-		this.pending.merge(new Subject(channel, hint.kind(), hint.queue()), hint.age(),
-				(one, other) -> (one.compareTo(other) > 0) ? one : other);
-		if (hint.kind() != Kind.READY) {
-			return Duration.ZERO;
-		}
-		if (isRecent(this.awaitedAt, channel)) {
-			return add(channel, new Hint(Kind.HURRY));
-		}
 		long now = NodeClock.nanos();
-		this.unhurriedAt.put(channel, now);
-		return BETWEEN_READY_HINTS.minusNanos(now - this.readySentAt);
+		boolean newJob = hint.kind() == Kind.READY && hint.mayWait();
+		boolean awaited = newJob && isRecent(this.awaitedAt, channel);
+		if (newJob && !awaited) {
+			this.unhurriedAt.put(channel, now);
+		}
+		this.pending.merge(new Subject(channel, hint.kind(), hint.queue()),
+				(awaited) ? hint.lead().asUrgent() : hint.lead(), Lead::and);
+		return (hint.mayWait() && !awaited) ? INTERVAL.minusNanos(now - this.sentAt) : Duration.ZERO;
 	}
 
 	/**
@@ -79,13 +76,13 @@ final class Outbox {
 	 */
 	synchronized List<Message> take() {
 		List<Message> messages = new ArrayList<>();
-		this.pending.forEach((subject, age) -> messages
-			.add(new Message(subject.channel(), new Hint(subject.kind(), subject.queue(), age))));
+		this.pending.forEach((subject, lead) -> messages
+			.add(new Message(subject.channel(), new Hint(subject.kind(), subject.queue(), lead))));
 		this.pending.clear();
-		messages.sort(Comparator.comparing((message) -> !message.isOfReadyJob()));
+		messages.sort(Comparator.comparing((message) -> message.hint().kind() == Kind.HURRY));
 		long now = NodeClock.nanos();
-		if (messages.stream().anyMatch(Message::isOfReadyJob)) {
-			this.readySentAt = now;
+		if (messages.stream().anyMatch((message) -> message.hint().mayWait())) {
+			this.sentAt = now;
 		}
 		this.awaitedAt.values().removeIf((time) -> now - time >= RELATED);
 		this.unhurriedAt.values().removeIf((time) -> now - time >= RELATED);
@@ -102,11 +99,6 @@ final class Outbox {
 	 * @param hint the hint
 	 */
 	record Message(String channel, Hint hint) {
-
-		boolean isOfReadyJob() {
-			return this.hint.kind() == Kind.READY;
-		}
-
 	}
 
 }

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WakeUps {
 
-	/** The age of a job that may have been due for any time. */
-	public static final Duration ANY_AGE = Duration.ofDays(1);
-
 	private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
 	/**
@@ -46,7 +43,7 @@ public final class WakeUps {
 			scheduled(Duration.ofMillis(delayMillis));
 		}
 		else {
-			tell((listener) -> listener.onReady(queue, ANY_AGE));
+			tell((listener) -> listener.onReady(queue, Lead.ANYWHERE));
 		}
 	}
 
@@ -55,29 +52,42 @@ public final class WakeUps {
 	 * statement, and a claim on every other node.
 	 * @param queue their queue
 	 * @param types the type of each
-	 * @param age how long they have been due at most
 	 */
-	public void ready(String queue, List<String> types, Duration age) {
-		offer(queue, types, (listener) -> listener.onReady(queue, age));
+	public void ready(String queue, List<String> types, Lead lead) {
+		offer(queue, types, lead, (listener) -> listener.onReady(queue, lead));
 	}
 
 	public void ready(String queue, List<String> types) {
-		ready(queue, types, ANY_AGE);
+		ready(queue, types, Lead.ANYWHERE);
 	}
 
 	/**
 	 * A job has made room in a limited queue. As with new jobs, this node goes first.
 	 * @param key its concurrency key, {@code null} if only the whole queue has a limit
 	 */
-	public void freed(String queue, @Nullable String key) {
-		offer(queue, List.of(), (key != null) ? (listener) -> listener.onFreed(queue, key)
-				: (listener) -> listener.onReady(queue, Duration.ZERO));
+	public void freed(String queue, UUID jobId, @Nullable String key) {
+		if (key != null) {
+			offer(queue, List.of(), Lead.behind(jobId), (listener) -> listener.onFreed(queue, key));
+		}
+		else {
+			ready(queue, List.of(), Lead.IN_LINE);
+		}
 	}
 
-	private void offer(String queue, List<String> types, Consumer<Listener> news) {
-		Runnable passOn = () -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue, ANY_AGE));
-		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, passOn));
-		tell((listener) -> !(taken && listener instanceof Channel), news);
+	private void offer(String queue, List<String> types, Lead lead, Consumer<Listener> newsForThisNode) {
+		Consumer<Lead> passOn = (all) -> tell(Channel.class::isInstance, (listener) -> listener.onReady(queue, all));
+		boolean taken = this.listeners.stream().anyMatch((listener) -> listener.offer(queue, types, lead, passOn));
+		tell((listener) -> !(listener instanceof Channel), newsForThisNode);
+		if (!taken) {
+			passOn.accept(lead);
+		}
+	}
+
+	/**
+	 * Jobs were cancelled, purged or erased while they may have held up their keys.
+	 */
+	public void removed(Lead lead) {
+		tell((listener) -> listener.onRemoved(lead));
 	}
 
 	/**
@@ -137,16 +147,15 @@ public final class WakeUps {
 		/**
 		 * A queue has a job that is due.
 		 * @param queue the queue
-		 * @param age how long it has been due at most, which tells how far back to look
 		 */
-		default void onReady(String queue, Duration age) {
+		default void onReady(String queue, Lead lead) {
 		}
 
 		/**
-		 * Another node has told all nodes of a job that is due.
+		 * Another node has told all nodes of a job that is due, and is not urgent.
 		 */
-		default void onReadyElsewhere(String queue, Duration age) {
-			onReady(queue, age);
+		default void onReadyElsewhere(String queue, Lead lead) {
+			onReady(queue, lead);
 		}
 
 		/**
@@ -163,7 +172,7 @@ public final class WakeUps {
 		 * @param passOn notifies the other nodes, if it turns out that they are needed
 		 * @return whether the listener expects to start them at once
 		 */
-		default boolean offer(String queue, List<String> types, Runnable passOn) {
+		default boolean offer(String queue, List<String> types, Lead lead, Consumer<Lead> passOn) {
 			return false;
 		}
 
@@ -181,7 +190,14 @@ public final class WakeUps {
 		 * @param key the concurrency key that has capacity again
 		 */
 		default void onFreed(String queue, String key) {
-			onReady(queue, ANY_AGE);
+			onReady(queue, Lead.ANYWHERE);
+		}
+
+		/**
+		 * Jobs are gone that may have held up their keys, in any queue. The next poll is
+		 * soon enough to look.
+		 */
+		default void onRemoved(Lead lead) {
 		}
 
 		/**

@@ -290,7 +290,7 @@ declare
 begin
   select * into asked from jsonb_to_record(search) as (
     types text[], keys text[], max_keys integer, ranks integer[], due_since timestamptz, expired_since timestamptz,
-    slice integer, after_rank integer, after_key text
+    predecessors uuid[], slice integer, after_rank integer, after_key text
   );
   slice := ${schema}.slice_of_keys(claim.queue, asked.after_rank, asked.after_key, asked.slice);
   ranks := array(select level.rank from ${schema}.ranks_of(claim.queue, asked.ranks) as level);
@@ -325,7 +325,10 @@ begin
   end if;
   claim.types := asked.types;
   claim.max_jobs := asked.max_keys + 1;
-  candidates := asked.keys || freed_keys || slice.keys || due_keys || expired_keys;
+  candidates := asked.keys || freed_keys || slice.keys || due_keys || expired_keys || array(
+    select (select job.concurrency_key from ${schema}.job where job.id = given.id)
+    from unnest(asked.predecessors) as given (id)
+  );
   select case when cardinality(open.keys) <= asked.max_keys then open.keys end, open.rate_holds
   into keys, rate_holds
   from ${schema}.open_keys(claim, candidates, ranks, moment) as open;

@@ -1,7 +1,11 @@
 package dev.workhorse.internal.wakeup;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.workhorse.internal.wakeup.Hint.Kind;
 import org.junit.jupiter.api.Test;
@@ -22,11 +26,45 @@ class HintTests {
 	}
 
 	@Test
-	void ageStandsBeforeTheKindWhereEarlierReleasesIgnoreIt() {
-		Hint hint = new Hint(Kind.READY, "a+1:b", Duration.ofMillis(12));
-		assertThat(hint.message("node")).isEqualTo("node+12:ready a+1:b");
-		assertThat(Hint.parse("node+12:ready a+1:b")).isEqualTo(hint);
-		assertThat(Hint.parse("node:ready a+1:b").age()).isEqualTo(WakeUps.ANY_AGE);
+	void leadStandsBeforeTheKindWhereEarlierReleasesIgnoreIt() {
+		UUID job = UUID.randomUUID();
+		Map.of("node+12:ready a+1:b", new Hint(Kind.READY, "a+1:b", Lead.toNewJobs(Duration.ofMillis(12))),
+				"node:ready a+1:b", new Hint(Kind.READY, "a+1:b", Lead.ANYWHERE), "node!0," + job + ":removed  ",
+				new Hint(Kind.REMOVED, "", Lead.behind(job)))
+			.forEach((message, hint) -> {
+				assertThat(hint.message("node")).isEqualTo(message);
+				assertThat(Hint.parse(message)).isEqualTo(hint);
+			});
+	}
+
+	@Test
+	void leadOfManyJobsFitsANotificationAndLeadsAnywhere() {
+		List<UUID> jobs = Stream.generate(UUID::randomUUID).limit(500).toList();
+		Hint hint = new Hint(Kind.READY, "mail", jobs.stream().map(Lead::behind).reduce(Lead::and).orElseThrow());
+		assertThat(hint.lead()).isEqualTo(new Lead(Lead.ANY_AGE, jobs.subList(450, 500), true));
+		assertThat(Hint.parse(hint.message("node"))).isEqualTo(hint);
+		assertThat(hint.message("node")).hasSizeLessThan(2_000);
+	}
+
+	@Test
+	void onlyAHintOfANewJobMayBeFollowedLater() {
+		List<String> followed = new ArrayList<>();
+		WakeUps.Listener listener = new WakeUps.Listener() {
+
+			@Override
+			public void onReady(String queue, Lead lead) {
+				followed.add(queue + " at once");
+			}
+
+			@Override
+			public void onReadyElsewhere(String queue, Lead lead) {
+				followed.add(queue + " later");
+			}
+
+		};
+		Stream.of("node+1:ready new", "node!1:ready urgent", "node:ready released")
+			.forEach((message) -> Hint.parse(message).deliverTo(listener));
+		assertThat(followed).containsExactly("new later", "urgent at once", "released at once");
 	}
 
 	@Test

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class OutboxTests {
 
-	private static final Hint READY = new Hint(Kind.READY, "mail");
+	private static final Hint READY = new Hint(Kind.READY, "mail", Lead.toNewJobs(Duration.ZERO));
 
 	private Outbox outbox;
 
@@ -40,8 +40,8 @@ class OutboxTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
-	void otherHintsNeitherWaitNorDelayAJob(Kind kind) {
+	@EnumSource(names = "REMOVED", mode = EnumSource.Mode.EXCLUDE)
+	void urgentHintsNeitherWaitNorDelayAJob(Kind kind) {
 		this.outbox.add("store", READY);
 		this.outbox.take();
 		assertThat(this.outbox.add("store", new Hint(kind))).isZero();
@@ -53,10 +53,11 @@ class OutboxTests {
 	@Test
 	void hintsOfAQueueAreSentOnceWithTheGreatestAge() {
 		List.of(1, 9, 2)
-			.forEach((age) -> this.outbox.add("store", new Hint(Kind.READY, "mail", Duration.ofSeconds(age))));
+			.forEach((age) -> this.outbox.add("store",
+					new Hint(Kind.READY, "mail", Lead.toNewJobs(Duration.ofSeconds(age)))));
 		this.outbox.add("other", READY);
 		assertThat(this.outbox.take()).containsExactlyInAnyOrder(new Message("other", READY),
-				new Message("store", new Hint(Kind.READY, "mail", Duration.ofSeconds(9))));
+				new Message("store", new Hint(Kind.READY, "mail", Lead.toNewJobs(Duration.ofSeconds(9)))));
 		assertThat(this.outbox.take()).isEmpty();
 	}
 
@@ -71,13 +72,22 @@ class OutboxTests {
 	}
 
 	@Test
-	void hintsAfterACallerBeganToWaitAreUrgentAndPrecedeTheirHurry() {
-		assertThat(this.outbox.onAwaited("store")).isFalse();
+	void hurryFollowsTheHintsThatItConcerns() {
 		for (char queue = 'a'; queue <= 'z'; queue++) {
-			assertThat(this.outbox.add("store", new Hint(Kind.READY, "queue-" + queue))).isZero();
+			NodeClock.advance(Duration.ofSeconds(1));
+			this.outbox.add("store", new Hint(Kind.READY, "queue-" + queue, READY.lead()));
+			this.outbox.onAwaited("store");
 			assertThat(kinds()).containsExactly(Kind.READY, Kind.HURRY);
 		}
+	}
+
+	@Test
+	void hintAfterACallerBeganToWaitIsUrgent() {
 		assertThat(this.outbox.onAwaited("store")).isFalse();
+		assertThat(this.outbox.add("store", READY)).isZero();
+		assertThat(this.outbox.onAwaited("store")).isFalse();
+		assertThat(this.outbox.take())
+			.containsExactly(new Message("store", new Hint(Kind.READY, "mail", Lead.IN_LINE)));
 	}
 
 	@Test
@@ -87,7 +97,7 @@ class OutboxTests {
 		assertThat(this.outbox.onAwaited("store")).isFalse();
 		NodeClock.advance(Duration.ofMillis(150));
 		this.outbox.add("store", READY);
-		assertThat(kinds()).containsExactly(Kind.READY);
+		assertThat(this.outbox.take()).containsExactly(new Message("store", READY));
 	}
 
 	private List<Kind> kinds() {

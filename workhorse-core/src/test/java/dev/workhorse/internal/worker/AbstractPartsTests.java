@@ -15,6 +15,7 @@ import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.observation.Listeners;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
@@ -187,7 +188,7 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 	private final class Spy implements WakeUps.Listener, WorkhorseListener {
 
 		@Override
-		public void onReady(String queue, Duration age) {
+		public void onReady(String queue, Lead lead) {
 			note("ready " + queue);
 		}
 

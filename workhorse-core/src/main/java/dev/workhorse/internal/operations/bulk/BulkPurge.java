@@ -5,6 +5,7 @@ import java.time.Duration;
 import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.transaction.Session;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 /**
@@ -32,6 +33,7 @@ record BulkPurge(WakeUps wakeUps) implements BulkOperation {
 		if (claimed) {
 			this.wakeUps.tell(WakeUps.Listener::onRecall);
 		}
+		this.wakeUps.removed(Lead.ANYWHERE);
 		this.wakeUps.scheduled(Duration.ZERO);
 	}
 

@@ -7,6 +7,7 @@ import dev.workhorse.internal.removal.JobLocks;
 import dev.workhorse.internal.removal.JobRemoval;
 import dev.workhorse.internal.sql.AuditValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.CancelOutcome;
@@ -36,6 +37,9 @@ public final class JobControl {
 			this.transaction
 				.afterCommit(() -> this.wakeUps.tell((listener) -> listener.onCancelRequested(jobId, interrupt)));
 			this.transaction.afterCommit(() -> this.wakeUps.tell(WakeUps.Listener::onRecall));
+		}
+		if (outcome == CancelOutcome.CANCELLED) {
+			this.transaction.afterCommit(() -> this.wakeUps.removed(Lead.behind(jobId)));
 		}
 		return outcome;
 	}

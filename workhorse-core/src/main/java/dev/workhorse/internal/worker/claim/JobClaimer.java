@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.job.JobDefinition;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
 import dev.workhorse.internal.worker.pause.Breaker;
@@ -111,11 +112,11 @@ public final class JobClaimer {
 	}
 
 	/**
-	 * A job may be able to start that has been due for up to the given time.
+	 * Let the next claims follow a lead.
 	 */
-	public void expect(Duration age) {
+	public void expect(Lead lead) {
 		if (this.limited != null) {
-			this.shortcuts.expect(age);
+			this.shortcuts.expect(lead);
 		}
 	}
 

@@ -13,7 +13,8 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
  */
 final class KeyPasses {
 
-	static final int SLICE = 1_000;
+	/** Decides how soon it finds a key that has opened without any news. */
+	static final int SLICE = 2_500;
 
 	/** For each key of a slice, so that requests cannot keep the database busy. */
 	private static final Duration PAUSE = Duration.ofNanos(100_000);

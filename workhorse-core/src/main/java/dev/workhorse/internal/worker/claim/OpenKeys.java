@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.scan.Lookback;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,9 @@ final class OpenKeys {
 	/** Each claim checks all open keys again. */
 	static final int MAX_OPEN = 50;
 
+	/** They pile up while the node has no free slot. */
+	private static final int MAX_PREDECESSORS = 200;
+
 	private static final Duration AFTER_GIVING_UP = Duration.ofSeconds(1);
 
 	/** Without an old snapshot, the slow passes take the place of sweeps. */
@@ -47,6 +53,12 @@ final class OpenKeys {
 
 	/** The ranks at which it has seen jobs under an old snapshot. */
 	private final Set<Integer> ranks = new TreeSet<>(Set.of(0));
+
+	/** Jobs that have left their keys on other nodes. Any thread adds them. */
+	private final Set<UUID> predecessors = ConcurrentHashMap.newKeySet();
+
+	/** Those that the current claim checks. */
+	private List<UUID> checking = List.of();
 
 	private boolean tracks;
 
@@ -78,11 +90,18 @@ final class OpenKeys {
 		this.passes = new KeyPasses(snapshot);
 	}
 
-	/**
-	 * How far back it reads due times. Any thread may move that.
-	 */
-	Lookback lookback() {
-		return this.lookback;
+	void expect(Lead lead) {
+		this.lookback.expect(lead.age());
+		if (this.predecessors.size() < MAX_PREDECESSORS) {
+			this.predecessors.addAll(lead.predecessors());
+		}
+		else if (!lead.predecessors().isEmpty()) {
+			this.lookback.requestSweep();
+		}
+	}
+
+	void onPromoted(Instant since) {
+		this.lookback.moveBack(since);
 	}
 
 	boolean include(@Nullable List<String> others) {
@@ -108,6 +127,11 @@ final class OpenKeys {
 			requestPass();
 			this.dueSince = since;
 		}
+		this.checking = List.copyOf(this.predecessors);
+		if (!this.tracks) {
+			// the turns visit their keys, too
+			this.checking.forEach(this.predecessors::remove);
+		}
 		return (this.tracks) ? search().toString() : null;
 	}
 
@@ -118,6 +142,7 @@ final class OpenKeys {
 			.put("expired_since", Lookback.text(Objects.requireNonNullElse(this.checkedAt, this.dueSince)));
 		this.types.forEach(search.putArray("types")::add);
 		this.keys.forEach(search.putArray("keys")::add);
+		this.checking.stream().map(UUID::toString).forEach(search.putArray("predecessors")::add);
 		if (this.snapshot.exists()) {
 			this.ranks.forEach(search.putArray("ranks")::add);
 		}
@@ -149,6 +174,7 @@ final class OpenKeys {
 	 */
 	void onChecked(KeyReport found) {
 		this.dueSince = Instant.MAX;
+		this.checking.forEach(this.predecessors::remove);
 		this.checkedAt = found.at();
 		this.rateHolds |= found.rateHolds();
 		this.untilExpiry = found.untilExpiry();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.scan.Lookback;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
@@ -38,17 +39,14 @@ final class Shortcuts {
 		this.lookback = new Lookback(snapshot);
 	}
 
-	/**
-	 * A job may be able to start that has been due for up to the given time.
-	 */
-	void expect(Duration age) {
-		this.lookback.expect(age);
-		this.openKeys.lookback().expect(age);
+	void expect(Lead lead) {
+		this.lookback.expect(lead.age());
+		this.openKeys.expect(lead);
 	}
 
 	void onPromoted(Instant since) {
 		this.lookback.moveBack(since);
-		this.openKeys.lookback().moveBack(since);
+		this.openKeys.onPromoted(since);
 	}
 
 	/**

@@ -1,5 +1,10 @@
 package dev.workhorse.internal.worker.dispatch;
 
+import java.time.Duration;
+import java.util.function.Consumer;
+
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.wakeup.Lead;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Offers {
 
-	private @Nullable Runnable notification;
+	private @Nullable Pending pending;
 
 	private boolean unclaimed;
 
-	synchronized void add(Runnable notification) {
-		this.notification = notification;
+	synchronized void add(Lead lead, Consumer<Lead> notifier) {
+		this.pending = new Pending((this.pending != null) ? this.pending.leadNow().and(lead) : lead, notifier,
+				NodeClock.nanos());
 		this.unclaimed = true;
 	}
 
@@ -32,14 +38,22 @@ final class Offers {
 	 * Notify the other nodes, unless that was done after the last offer.
 	 */
 	void passOn() {
-		Runnable due;
+		Pending due;
 		synchronized (this) {
-			due = this.notification;
-			this.notification = null;
+			due = this.pending;
+			this.pending = null;
 		}
 		if (due != null) {
-			due.run();
+			due.notifier().accept(due.leadNow());
 		}
+	}
+
+	private record Pending(Lead lead, Consumer<Lead> notifier, long since) {
+
+		Lead leadNow() {
+			return this.lead.after(Duration.ofNanos(NodeClock.nanos() - this.since));
+		}
+
 	}
 
 }

@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.internal.wakeup.FreeSlot;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
@@ -97,18 +99,18 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	@Override
-	public void onReady(String queue, Duration age) {
+	public void onReady(String queue, Lead lead) {
 		if (queue.equals(this.queue)) {
-			claimer().expect(age);
+			claimer().expect(lead);
 			claimer().onReady();
 			wake();
 		}
 	}
 
 	@Override
-	public void onReadyElsewhere(String queue, Duration age) {
+	public void onReadyElsewhere(String queue, Lead lead) {
 		if (queue.equals(this.queue)) {
-			claimer().expect(age);
+			claimer().expect(lead);
 			this.hints.onHint();
 			wakeForHints();
 		}
@@ -126,11 +128,11 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	}
 
 	@Override
-	public boolean offer(String queue, List<String> types, Runnable passOn) {
+	public boolean offer(String queue, List<String> types, Lead lead, Consumer<Lead> passOn) {
 		if (!queue.equals(this.queue) || free() < types.size() || !claimer().handles(types)) {
 			return false;
 		}
-		this.offers.add(passOn);
+		this.offers.add(lead, passOn);
 		return this.limits.areKnown() && isRunning() && !isFailing();
 	}
 
@@ -151,9 +153,12 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Override
 	public void onRecall() {
 		this.dispatched.recall();
-		// a job that held up its key may be gone
-		claimer().expect(WakeUps.ANY_AGE);
 		wake();
+	}
+
+	@Override
+	public void onRemoved(Lead lead) {
+		claimer().expect(lead);
 	}
 
 	@Override

@@ -6,6 +6,7 @@ import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.wakeup.WakeUps;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
@@ -47,7 +48,8 @@ public final class EventDispatcher extends Loop implements WakeUps.Listener {
 				MAX_SUBSCRIBERS);
 		return this.jdbc.queryOne(DISPATCH_EVENTS, values, (row, index) -> {
 			SqlValues.texts(row, "queues")
-				.forEach((queue) -> this.wakeUps.tell((listener) -> listener.onReady(queue, Duration.ZERO)));
+				.forEach((queue) -> this.wakeUps
+					.tell((listener) -> listener.onReady(queue, Lead.toNewJobs(Duration.ZERO))));
 			if (row.getBoolean("awaited")) {
 				this.wakeUps.scheduled(Duration.ZERO);
 			}

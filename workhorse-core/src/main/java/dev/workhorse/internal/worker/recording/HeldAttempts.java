@@ -143,7 +143,7 @@ public final class HeldAttempts implements WakeUps.Listener {
 		}
 		ClaimedJob.Limited limited = attempt.job().limited();
 		if (limited != null && limited.holdsBackOthers()) {
-			this.wakeUps.freed(attempt.queue(), limited.key());
+			this.wakeUps.freed(attempt.queue(), attempt.jobId(), limited.key());
 		}
 		if (outcome == AttemptOutcome.SUSPENDED) {
 			this.wakeUps.scheduled(result.delay());

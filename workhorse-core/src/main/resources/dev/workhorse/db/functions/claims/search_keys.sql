@@ -1,7 +1,7 @@
 -- Finds the open keys of a queue for a node that tracks them (OpenKeys, which also describes search and report). It
--- checks the given keys, those of jobs that have become due or whose starts have expired, and a slice of all keys.
--- Returns them sorted, or null if there are too many, and the ranks at which they may have jobs.
--- Locks nothing. Indexes: job_run_ready_idx, start_log_kept_idx, and those of the functions that it calls.
+-- checks the given keys, those of the given jobs and of jobs that have become due, those whose starts have expired, and
+-- a slice of all keys. Returns them sorted, or null if there are too many, and the ranks at which they may have jobs.
+-- Locks nothing. Indexes: job_run_ready_idx, start_log_kept_idx, job_pk, and those of the functions that it calls.
 -- A function because few claims need it, and as a subquery it would be set up for each.
 create function workhorse.search_keys(
   claim workhorse.key_claim, freed_keys text[], search jsonb, out keys text[], out ranks integer[], out report jsonb
@@ -25,7 +25,7 @@ declare
 begin
   select * into asked from jsonb_to_record(search) as (
     types text[], keys text[], max_keys integer, ranks integer[], due_since timestamptz, expired_since timestamptz,
-    slice integer, after_rank integer, after_key text
+    predecessors uuid[], slice integer, after_rank integer, after_key text
   );
   slice := workhorse.slice_of_keys(claim.queue, asked.after_rank, asked.after_key, asked.slice);
   ranks := array(select level.rank from workhorse.ranks_of(claim.queue, asked.ranks) as level);
@@ -60,7 +60,10 @@ begin
   end if;
   claim.types := asked.types;
   claim.max_jobs := asked.max_keys + 1;
-  candidates := asked.keys || freed_keys || slice.keys || due_keys || expired_keys;
+  candidates := asked.keys || freed_keys || slice.keys || due_keys || expired_keys || array(
+    select (select job.concurrency_key from workhorse.job where job.id = given.id)
+    from unnest(asked.predecessors) as given (id)
+  );
   select case when cardinality(open.keys) <= asked.max_keys then open.keys end, open.rate_holds
   into keys, rate_holds
   from workhorse.open_keys(claim, candidates, ranks, moment) as open;

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.claim.QueueSettings.Limits;
 import dev.workhorse.internal.worker.claim.QueueSettings.Rate;
@@ -80,9 +80,9 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		UUID old = job(key + ", " + OLD);
 		execute("update workhorse.job_run set concurrency_key = concurrency_key || job_id");
 		assertThat(claimed(5)).isEmpty();
-		this.shortcuts.expect(Duration.ofSeconds(5));
+		this.shortcuts.expect(Lead.toNewJobs(Duration.ofSeconds(5)));
 		assertThat(claimed(5)).containsExactly(late);
-		this.shortcuts.expect(WakeUps.ANY_AGE);
+		this.shortcuts.expect(Lead.ANYWHERE);
 		assertThat(claim(5).untilNext()).isBetween(EARLY_SWEEP.minusMillis(1), EARLY_SWEEP);
 		pass(EARLY_SWEEP);
 		assertThat(claimed(5)).containsExactly(old);
@@ -135,6 +135,26 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 				assertThatException().isThrownBy(() -> this.limited.claim(request(List.of("\0"), 5)));
 		}
 		assertThat(claimed(5)).containsExactly(next);
+	}
+
+	@Test
+	void keyThatAJobHasLeftOnAnotherNodeGoesOnAtOnce() {
+		underAnOldSnapshot(ONE_PER_KEY);
+		UUID ended = finished("succeeded");
+		setJob(ended, "concurrency_key = 'a'");
+		UUID next = job("concurrency_key = 'a', " + OLD);
+		this.shortcuts.expect(Lead.behind(ended).and(Lead.behind(newId())));
+		pause("source = 'operator'");
+		claim(5);
+		execute("delete from workhorse.queue_control");
+		assertThat(claimed(5)).containsExactly(next);
+	}
+
+	@Test
+	void predecessorsThatPileUpGiveWayToASweep() {
+		underAnOldSnapshot(ONE_PER_KEY);
+		IntStream.range(0, 201).forEach((i) -> this.shortcuts.expect(Lead.behind(newId())));
+		assertThat(claim(5).untilNext()).isLessThanOrEqualTo(EARLY_SWEEP);
 	}
 
 	@Test
@@ -267,7 +287,7 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void amongManyBlockedKeysNewAndFreedOnesStartWithTheNextClaim() {
 		amongBlockedKeys(KeyPasses.SLICE + 100);
-		UUID recent = job("concurrency_key = 'z'");
+		UUID recent = job("concurrency_key = 'z', run_at = workhorse.clock()");
 		UUID freed = job("concurrency_key = 'y', " + OLD);
 		UUID unnoticed = job("concurrency_key = 'x', " + OLD);
 		this.limited.onFreed("y");
@@ -288,9 +308,9 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		pass(Duration.ofSeconds(1));
 		claim(5);
 		UUID behind = job("concurrency_key = '0', " + OLD);
-		this.shortcuts.expect(WakeUps.ANY_AGE);
+		this.shortcuts.expect(Lead.ANYWHERE);
 		List<UUID> found = new ArrayList<>();
-		assertThat(settle(found)).isLessThan(Duration.ofMillis(300));
+		assertThat(settle(found)).isLessThan(Duration.ofMillis(600));
 		assertThat(found).containsExactly(behind);
 	}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import dev.workhorse.internal.loop.NodeClock;
-import dev.workhorse.internal.wakeup.WakeUps;
+import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.FrozenClock;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
@@ -30,6 +30,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 
 	private static final List<String> WORK = List.of("work");
+
+	private static final Lead NEW_JOB = Lead.toNewJobs(Duration.ZERO);
 
 	@Test
 	void newNodeClaimsNothingAndTakesNoOfferBeforeItsFirstPoll() {
@@ -154,6 +156,22 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		assertThat(this.told).containsExactly("passed on");
 	}
 
+	@Test
+	void offersThatArePassedOnLaterLeadToAllTheirJobs() {
+		List<Lead> leads = new ArrayList<>();
+		Offers offers = new Offers();
+		offers.add(Lead.behind(NODE), leads::add);
+		NodeClock.advance(MINUTE);
+		offers.add(NEW_JOB, leads::add);
+		NodeClock.advance(MINUTE);
+		offers.passOn();
+		offers.passOn();
+		assertThat(leads).singleElement().satisfies((lead) -> {
+			assertThat(lead.age()).isGreaterThanOrEqualTo(MINUTE.multipliedBy(2));
+			assertThat(lead.predecessors()).containsExactly(NODE);
+		});
+	}
+
 	private void twoNodes(String differenceOfTheOther) {
 		node(NODE, at(30));
 		node(newId(), at(30));
@@ -167,14 +185,14 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		FrozenClock.during(() -> {
 			for (int i = 0; i < 4; i++) {
 				NodeClock.advance(Duration.ofMillis(100));
-				dispatcher.onReadyElsewhere("q", Duration.ZERO);
+				dispatcher.onReadyElsewhere("q", NEW_JOB);
 				step(dispatcher);
 			}
 			dispatcher.onHurry();
-			dispatcher.onReadyElsewhere("other", Duration.ZERO);
+			dispatcher.onReadyElsewhere("other", NEW_JOB);
 			assertThat(isDue(dispatcher)).isFalse();
 			long before = System.nanoTime();
-			dispatcher.onReadyElsewhere("q", Duration.ZERO);
+			dispatcher.onReadyElsewhere("q", NEW_JOB);
 			Duration wait = dispatcher.overdue().negated();
 			assertThat(wait).isLessThanOrEqualTo(Duration.ofMillis(100));
 			assertThat(wait.plusNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(99));
@@ -187,7 +205,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void hintDuringAClaimCausesAnother() {
 		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
-		this.duringNextClaim = () -> dispatcher.onReadyElsewhere("q", Duration.ZERO);
+		this.duringNextClaim = () -> dispatcher.onReadyElsewhere("q", NEW_JOB);
 		step(dispatcher);
 		assertThat(isDue(dispatcher)).isTrue();
 		step(dispatcher);
@@ -195,7 +213,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "this node", "another node", "recall" })
+	@ValueSource(strings = { "this node", "another node", "removal" })
 	void newsOfAnyAgeLetsALimitedQueueSweepEarly(String source) {
 		this.snapshot.onCount(100_000_000);
 		this.snapshot.onClock(NOW);
@@ -203,9 +221,9 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 		step(dispatcher);
 		job("concurrency_key = 'a', run_at = ?", at(-900));
 		switch (source) {
-			case "this node" -> dispatcher.onReady("q", WakeUps.ANY_AGE);
-			case "another node" -> dispatcher.onReadyElsewhere("q", WakeUps.ANY_AGE);
-			case "recall" -> dispatcher.onRecall();
+			case "this node" -> dispatcher.onReady("q", Lead.ANYWHERE);
+			case "another node" -> dispatcher.onReadyElsewhere("q", Lead.ANYWHERE);
+			case "removal" -> dispatcher.onRemoved(Lead.ANYWHERE);
 		}
 		NodeClock.advance(Duration.ofSeconds(6));
 		step(dispatcher);
@@ -216,7 +234,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	void onlyNewsOfItsOwnQueueWakesIt() {
 		QueueDispatcher dispatcher = dispatcher(1, slots(1));
 		step(dispatcher);
-		dispatcher.onReady("other", Duration.ZERO);
+		dispatcher.onReady("other", Lead.IN_LINE);
 		dispatcher.onFreed("other", "a");
 		assertThat(isDue(dispatcher)).isFalse();
 		dispatcher.onFreed("q", "a");
@@ -386,7 +404,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	@Test
 	void newsReachesTheRoundsOfALimitedQueue() {
 		QueueDispatcher dispatcher = dispatcher(QueueSettings.DEFAULTS.inOrder(), slots(10));
-		dispatcher.onReady("q", Duration.ZERO);
+		dispatcher.onReady("q", Lead.IN_LINE);
 		assertThat(KeyRounds.takeOutdated(dispatcher.claimer())).isTrue();
 		jobs(KeyRounds.KEYS_PER_CLAIM, "concurrency_key = job_id, type = 'unknown'");
 		job("concurrency_key = 'z'");
@@ -424,7 +442,7 @@ class QueueDispatcherIntegrationTests extends AbstractDispatcherTests {
 	}
 
 	private boolean offer(QueueDispatcher dispatcher, String queue, List<String> types) {
-		return dispatcher.offer(queue, types, () -> this.told.add("passed on"));
+		return dispatcher.offer(queue, types, NEW_JOB, (lead) -> this.told.add("passed on"));
 	}
 
 }
