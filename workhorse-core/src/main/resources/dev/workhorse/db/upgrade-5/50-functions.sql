@@ -519,7 +519,7 @@ begin
       from ${schema}.job_run
       where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since
       order by job_run.started_at
-      limit max_running
+      limit greatest(max_running, 1)
     ) as running;
   end if;
   if max_starts is not null then

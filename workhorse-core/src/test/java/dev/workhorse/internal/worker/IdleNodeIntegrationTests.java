@@ -100,8 +100,7 @@ class IdleNodeIntegrationTests {
 				// a transaction has a begin and an end
 				int sent = all.statements() + 2 * (all.commits() + all.rollbacks());
 				double minutes = (double) (NodeClock.nanos() - start) / Duration.ofMinutes(1).toNanos();
-				assertThat(sent).as("%s", byBeginning(all))
-					.isBetween(60, (int) (90 * minutes) - ECHOES_PER_MINUTE);
+				assertThat(sent).as("%s", byBeginning(all)).isBetween(60, (int) (90 * minutes) - ECHOES_PER_MINUTE);
 			}
 			finally {
 				node.stop(Duration.ZERO);
@@ -174,7 +173,8 @@ class IdleNodeIntegrationTests {
 			case NONE -> (content == Content.BLOCKED_JOBS) ? 2 : 1;
 			case OPERATOR -> 1;
 			case UNTIL_A_TIME, HANDLER, BREAKER -> 2;
-			// it also asks whether it is another node's turn, locks the breaker and claims
+			// it also asks whether it is another node's turn, locks the breaker and
+			// claims
 			case PROBE_DUE -> (content == Content.EMPTY) ? 2 : 5;
 		};
 	}

@@ -31,7 +31,8 @@ begin
       from workhorse.job_run
       where job_run.queue = of_queue and job_run.state = 'running' and job_run.started_at >= running_since
       order by job_run.started_at
-      limit max_running
+      -- A claim ahead may have a limit of 0, and must still see the earliest.
+      limit greatest(max_running, 1)
     ) as running;
   end if;
   if max_starts is not null then

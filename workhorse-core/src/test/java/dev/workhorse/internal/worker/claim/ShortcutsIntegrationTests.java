@@ -260,6 +260,15 @@ class ShortcutsIntegrationTests extends AbstractPartsTests {
 		assertThat(claimed(5)).isEmpty();
 	}
 
+	@Test
+	void claimAheadWithoutAnyCapacityForgetsNoRunningJob() {
+		running();
+		underAnOldSnapshot(QueueSettings.DEFAULTS.withQueueLimits(new Limits(1, null)));
+		job();
+		this.limited.claim(new ClaimRequest("q", TYPES, TYPES, 5, ClaimRequest.FROM_START));
+		assertThat(claimed(5)).isEmpty();
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { -3_600, 3_600 })
 	void totalLimitHoldsWhenTheClockIsSet(int seconds) {
