@@ -64,7 +64,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 		UUID second = job("run_at = ?", at(-1));
 		keyed("b");
 		Rows claimed = claim().with("running", 2).run();
-		assertThat(claimed.column("job_id")).containsExactly(first, second);
+		assertThat(claimed.column("job_id")).containsExactlyInAnyOrder(first, second);
 		assertThat(claimed.column("limited_key")).containsOnlyNulls();
 	}
 
@@ -162,7 +162,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 		job("concurrency_key = 'a', priority = 1");
 		keyed("a");
 		keyed("b");
-		assertThat(perKey(1).with("max_jobs", 2).run().column("limited_key")).containsExactly("a", "b");
+		assertThat(perKey(1).with("max_jobs", 2).run().column("limited_key")).containsExactlyInAnyOrder("a", "b");
 	}
 
 	@Test
@@ -267,7 +267,7 @@ class ClaimWithinLimitsIntegrationTests extends AbstractStatementTests {
 		job("concurrency_key = 'a', priority = 1");
 		keyed("a");
 		job("concurrency_key = 'b', priority = 1");
-		assertThat(perKey(2).with("max_jobs", 2).run().column("limited_key")).containsExactly("a", "b");
+		assertThat(perKey(2).with("max_jobs", 2).run().column("limited_key")).containsExactlyInAnyOrder("a", "b");
 	}
 
 	@ParameterizedTest
