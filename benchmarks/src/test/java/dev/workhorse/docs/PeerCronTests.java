@@ -131,6 +131,13 @@ class PeerCronTests {
 	}
 
 	@Test
+	void stepsOfWeekdaysCountFromSundayInJobRunrAndQuartzAndFromMondayHere() {
+		assertThat(List.of(jobRunr("0 0 6 * * */2"), quartz("0 0 6 ? * */2")))
+			.containsOnly(workhorse("0 0 6 * * SUN,TUE,THU,SAT"));
+		assertThat(workhorse("0 0 6 * * */2")).isEqualTo(workhorse("0 0 6 * * MON,WED,FRI,SUN"));
+	}
+
+	@Test
 	void quartzRefusesBothDays() {
 		assertThatRuntimeException().isThrownBy(() -> quartz("0 0 6 1 * MON"))
 			.withStackTraceContaining("both a day-of-week AND a day-of-month");

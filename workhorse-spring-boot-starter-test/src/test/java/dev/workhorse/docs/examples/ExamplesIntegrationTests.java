@@ -3,6 +3,7 @@ package dev.workhorse.docs.examples;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -88,12 +89,20 @@ class ExamplesIntegrationTests {
 
 	@CrashTest
 	void reportsGoOutOnce(@Autowired Reports reports) {
-		reports.request(7);
+		reports.request(7, YearMonth.of(2030, 1));
 		this.jobs.runDue();
-		reports.request(7);
+		reports.request(7, YearMonth.of(2030, 1));
 		this.jobs.advance(Duration.ofDays(1));
 		this.jobs.runNext("reports.daily");
 		assertThat(this.outside.calls()).containsExactly("customer 7", "customer 7", "everybody");
+	}
+
+	@Test
+	void customerCanAskForTwoMonthsOnOneDay(@Autowired Reports reports) {
+		reports.request(7, YearMonth.of(2030, 1));
+		reports.request(7, YearMonth.of(2030, 2));
+		assertThat(this.jobs).hasEnqueued("report.send").times(2);
+		assertThat(this.jobs).hasEnqueued("report.remind").times(2);
 	}
 
 	@CrashTest

@@ -1,6 +1,7 @@
 package dev.workhorse.docs.examples;
 
 import java.time.Duration;
+import java.time.YearMonth;
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
@@ -40,15 +41,15 @@ class Reports {
 
 	// tag::one-time[]
 	@JobType("report.send")
-	record SendReport(@JobKey long customerId) {
+	record SendReport(@JobKey long customerId, @JobKey YearMonth month) {
 	}
 
 	@Transactional
-	void request(long customerId) {
-		this.queue.enqueue(new SendReport(customerId));
+	void request(long customerId, YearMonth month) {
+		this.queue.enqueue(new SendReport(customerId, month));
 		// tag::later[]
-		this.queue.enqueue("report.remind", customerId,
-				EnqueueOptions.idempotencyKey("report-reminder-" + customerId).delay(Duration.ofDays(1)));
+		String key = "report-reminder-" + customerId + "-" + month;
+		this.queue.enqueue("report.remind", customerId, EnqueueOptions.idempotencyKey(key).delay(Duration.ofDays(1)));
 		// end::later[]
 	}
 
