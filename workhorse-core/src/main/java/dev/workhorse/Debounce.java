@@ -9,6 +9,12 @@ import org.jspecify.annotations.Nullable;
  * when it runs with {@link #reset(String, Duration)} or
  * {@link #preserve(String, Duration)}. Add {@link #followUp()} unless late requests may
  * be dropped.
+ * <p>
+ * A request replaces the type, queue, payload and options of the waiting job, and omitted
+ * options return to their defaults. So set {@code followUp()} and {@code maxDelay} on
+ * every request of a key. The replacing transaction locks the job until it ends. A job
+ * that a shutdown has interrupted counts as started, and only {@code followUp()} can
+ * replace it, if that was its first attempt and it has stored no checkpoint.
  */
 public sealed interface Debounce extends KeyUse {
 

@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
  * Accept a request once: until the ttl expires, a repeat with the same key returns the
  * original job, and a different request with the same key is refused with an
  * {@link EnqueueIdempotencyConflictException}.
+ * <p>
+ * Keys are compared byte for byte. Two requests that both omit an option match even after
+ * its default has changed. {@code runAt} and {@code delay} have no default, and times are
+ * compared in microseconds.
  *
  * @param key the key with its scope
  * @param ttl how long a repeat is recognised, {@code null} for the configured default

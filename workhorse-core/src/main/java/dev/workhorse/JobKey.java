@@ -15,6 +15,15 @@ import java.lang.annotation.Target;
  * Strings, integers, booleans, enums, UUIDs and {@code java.time} values are supported.
  * Several marked members form one composite key. Interface methods count only if the
  * class and its superclasses have no marked member.
+ * <p>
+ * The key also applies if you pass the job type as a string. Children, emitted events,
+ * recurring jobs and redrives ignore it. One instant at two offsets is two keys, so
+ * prefer {@code Instant}.
+ * <p>
+ * Subclasses and proxies inherit the key; on a Hibernate proxy, a marked field needs a
+ * getter. All classes of one job type share its keys. To keep them apart, give each its
+ * own type or a second part. If a durable listener takes a supertype with {@code
+ * JsonTypeInfo}, each event class has its own keys, and renaming the class forgets them.
  */
 @Target({ ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

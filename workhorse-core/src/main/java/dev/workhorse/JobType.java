@@ -35,6 +35,14 @@ public @interface JobType {
 	 * The queue of jobs whose request names none, 1 to 256 UTF-8 bytes, or a placeholder.
 	 * A node that has the handler works on this queue, unless its concurrency there is 0.
 	 * Stored keys still answer their repeats after you add or change it.
+	 * <p>
+	 * It also applies to children, groups, recurring jobs, listeners and subscribers, but
+	 * not to a {@code Subscription} that you build yourself. A listener's {@code queue =
+	 * "default"} counts as not set. Share the payload's class with all callers: with
+	 * another class, a node without the handler puts the job into {@code default}.
+	 * <p>
+	 * Do not repeat the queue in the options of {@code Conductor}. There it is part of
+	 * the key, so calls with and without it do not replace each other.
 	 * @return the queue; empty means {@code default}
 	 */
 	String queue() default "";

@@ -111,6 +111,10 @@ public interface Queue {
 	 * <p>
 	 * The same key twice is one job: the second request is a repeat of the first, or
 	 * takes its place when debounced. One key in two modes is refused.
+	 * <p>
+	 * A {@code NON_REPLACEABLE} request does not reject the batch. Two batches cannot
+	 * deadlock, but a batch waits for the slowest transaction that holds one of its keys.
+	 * Of a rejected batch, meters count only the conflict.
 	 * @param requests at most 1,000 requests
 	 * @return one result for each request, in the same order
 	 * @throws EnqueueIdempotencyConflictException with the index of the request that

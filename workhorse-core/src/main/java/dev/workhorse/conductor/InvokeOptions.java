@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * The key of an invoke, and how it is run. Start with one of the static methods to choose
  * what happens when the key is invoked again, then override defaults as needed. An invoke
  * that updates a waiting execution replaces all of its options.
+ * <p>
+ * A key belongs to its task and to the queue that the call names, or {@code default}. A
+ * slot lasts 1 second to 365 days, in whole seconds. Each mode, length, task, queue and
+ * key has its own slots, and a delay does not change the slot.
  */
 public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 
@@ -43,6 +47,10 @@ public sealed interface InvokeOptions extends JobOptions.Common<InvokeOptions> {
 	 * <p>
 	 * An execution with a successor is not retried. If it fails or is already awaiting a
 	 * retry, it ends as superseded.
+	 * <p>
+	 * The successor has its own attempts, and waits regardless of {@code runNow}. If you
+	 * cancel it, the earlier execution holds the key again. An execution that was
+	 * released at a shutdown still finishes first.
 	 * @param key the key, 1 to 512 UTF-8 bytes, for the task and the queue; the same key
 	 * as that of {@link #dedupeKey(String)}
 	 * @return the options

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A child did not succeed, or its result was erased. Thrown again by every later attempt.
+ * <p>
+ * {@code awaitAll} waits for all children, and adds further failures as suppressed
+ * exceptions. A child that only missed the wait's timeout continues.
  */
 public class ChildFailedException extends WorkhorseException {
 

@@ -10,6 +10,16 @@ import org.jspecify.annotations.Nullable;
  * The dead letter that a {@linkplain JobFailureHandler failure handler} runs for. Valid
  * until the handler returns. Do not implement this interface: later versions may add
  * methods.
+ * <p>
+ * The failure job has the queue, priority, concurrency key, tags and context of its dead
+ * letter, and joins the end of an ordered key. It does not wait for live children, or for
+ * a handler that ignores its timeout. A batch gets one for each failed item. If the
+ * payload may be unreadable, take a {@code JsonNode} or no payload.
+ * <p>
+ * Dismissing the dead letter does not stop its failure job, and a dismissed failure job
+ * never runs again. While that job has failed, a bulk retry takes only it. A parent
+ * cannot be retried if it needs a compensated child, nor can the child of a compensated
+ * parent.
  */
 public interface JobFailure {
 

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a handler to choose when its job runs again, for example because a provider
  * said when to come back. With the constructor the attempt counts, so the job fails after
  * its last one. {@link #withoutAttempt} and {@link #pausingQueue} use no attempt.
+ * <p>
+ * A delay can be up to 365 days, and a negative one means now. A postponed job keeps its
+ * key and its position in an ordered queue. The time that it may be postponed begins
+ * again when it stores a step, or an operator retries it.
  */
 public class RetryLaterException extends WorkhorseException {
 

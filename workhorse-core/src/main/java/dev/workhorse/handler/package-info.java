@@ -1,5 +1,30 @@
 /**
  * Job handlers and the context that they run in.
+ * <p>
+ * A request outside a transaction can start its job at once if this node has slots to
+ * spare, so the handler may begin before {@code enqueue} returns. To keep the chance to
+ * cancel a job before it starts, give it a delay. Batches, delayed, debounced, throttled
+ * or dependent jobs, those with a key of {@code Conductor}, a deadline, a concurrency
+ * key, a batch handler, one attempt or a payload above 8 KB always wait for an ordinary
+ * claim. So do all jobs of a queue with limits or a concurrency of 1, and all jobs under
+ * an old snapshot.
+ * <p>
+ * If its jobs are quick, a node reserves about 50 ms of work before it has free slots,
+ * and can take 200 ms to notice a more urgent job. Reserved jobs show as running. The
+ * node releases them after half a second, or when it learns of a pause, purge or
+ * cancellation, and they lose no attempt if it dies. Jobs with one attempt are never
+ * reserved, so that a crash cannot start them twice.
+ * <p>
+ * A busy node lets a success wait up to 20 ms, so that one statement stores several. It
+ * stores a result at once if it is a failure, ends the last attempt, or commits with a
+ * transactional handler. It also does so if the job has a deadline or any key but an
+ * idempotency key, is a child, recurs, is in a queue with limits, or is known to be
+ * awaited.
+ * <p>
+ * A finished job can outlast its retention by one clean-up for each 1,000 jobs that are
+ * kept for a relative. A handler's {@code cancelledRetention} is ignored if the job is
+ * cancelled while no node with that handler runs. A superseded job stays as long as a
+ * succeeded one.
  */
 @NullMarked
 package dev.workhorse.handler;

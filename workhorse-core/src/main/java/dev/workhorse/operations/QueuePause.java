@@ -7,6 +7,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pause of a queue: what holds it, and how it ends. Only Workhorse implements this
  * interface.
+ * <p>
+ * A breaker counts exceptions and timeouts, and a success or a wait after a new step
+ * resets the count. A postponement does not count, but fails a probe. A permanent
+ * failure, an unreadable payload, a cancellation, any other wait and the success of a
+ * failure handler decide nothing, so the next job probes at once. A batch counts once,
+ * and as a success if any item succeeds. An empty queue stays paused until a job arrives.
+ * <p>
+ * With a strict breaker, a success counts only if a job of the same type has failed after
+ * as many waits. Other jobs run only as probes, so a type that always fails slows the
+ * queue until you fix it, or cancel its jobs and resume the queue.
+ * <p>
+ * An operator's pause replaces any earlier one, and an open breaker probes only after it.
+ * Of a handler's pause and an earlier one, the later end wins. A job whose deadline
+ * passes during a pause fails once the queue resumes.
  */
 public interface QueuePause {
 

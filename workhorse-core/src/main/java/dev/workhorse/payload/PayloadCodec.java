@@ -11,6 +11,13 @@ import org.jspecify.annotations.Nullable;
  * Writes payloads and results as JSON and reads them as the type a handler declares. An
  * implementation must never instantiate a type that the JSON names: only the declared
  * type counts. It must be safe for use by several threads.
+ * <p>
+ * With the starter's Jackson codec, a time keeps its offset unless the mapper has a time
+ * zone, and an enum is read by its name or its {@code toString()}. A final field gets its
+ * stored value. A write-only property, or a private field without a getter, gets none and
+ * does not count in a repeat. In a generic payload, a subtype's type property is stored
+ * with the prefix {@code workhorse:} after an at sign, and handlers of maps and event
+ * filters do not see it.
  */
 public interface PayloadCodec {
 

@@ -46,6 +46,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	/**
 	 * Run at the times of a cron expression.
+	 * <p>
+	 * {@code W} and {@code L-n} stay within the month, so a month without that day has no
+	 * run.
 	 * @param expression second, minute, hour, day of the month, month and day of the
 	 * week, for example {@code 0 0 6 * * MON-FRI}, or a macro such as {@code @daily}
 	 * @return the recurrence
@@ -67,6 +70,12 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	/**
 	 * Run at once, and then a fixed time after each run has ended, however it ended.
+	 * <p>
+	 * Intervals and delays are whole seconds, from 1 second to 365 days. A manual run or
+	 * a retry of the last run moves the next one. After a resume or a change of the
+	 * delay, it counts from the end of the last run. If the last job is purged or
+	 * outlives its timeout, it counts from when a node notices that: within a minute, or
+	 * after a long run within as long as that run lasted, but at most the delay.
 	 * @param delay 1 second to 365 days in whole seconds
 	 * @return the recurrence
 	 * @see Recurring#fixedDelay()
@@ -94,6 +103,11 @@ public final class Recurrence extends JobOptions<Recurrence> {
 
 	/**
 	 * Plan no run after a time, which may have passed.
+	 * <p>
+	 * A missed run that was due before the end still catches up. If no planned time lies
+	 * between the start and the end, {@code put} stores an ended schedule, and an
+	 * annotation fails at startup. An ended schedule that was made at run time is kept as
+	 * long as a succeeded job, and at least as long as its last job, unless it is paused.
 	 * @param end the latest planned time
 	 * @return a changed copy
 	 * @throws InvalidRequestException if it is before the start
@@ -149,6 +163,9 @@ public final class Recurrence extends JobOptions<Recurrence> {
 	/**
 	 * Choose whether one job makes up for the occurrences that were missed while no node
 	 * ran.
+	 * <p>
+	 * Without it, a run that is more than a minute late is dropped, and the span of the
+	 * next run includes it.
 	 * @param catchUp whether to catch up; default {@code true}
 	 * @return a changed copy
 	 */

@@ -18,6 +18,12 @@ import java.lang.annotation.Target;
  * &#64;Recurring(cron = "0 0 6 * * MON-FRI", zone = "Europe/Berlin")
  * void remind(Occurrence occurrence) { … }
  * </pre>
+ * <p>
+ * Only a node with a worker and this annotation starts the runs. The annotation takes
+ * over a recurring job of the same name that was made at run time. After a rollback, the
+ * old schedule returns about two minutes after the new nodes have stopped, and an old
+ * node that restarts during a rollout brings it back for as long. If you remove the
+ * annotation and restore it within 30 days, the schedule catches up.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

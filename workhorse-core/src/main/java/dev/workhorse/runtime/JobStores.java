@@ -9,6 +9,22 @@ import org.jspecify.annotations.Nullable;
  * Declares several job stores, usually one for each tenant, and connects them to the
  * application's current tenant. Provide it as a bean, or pass it to
  * {@link WorkhorseBuilder#stores(JobStores)}.
+ * <p>
+ * A starting node waits until each store is created or upgraded, but only ten seconds for
+ * a database that does not answer, and fails only if all stores do. Stores that share a
+ * name or a schema do not start. A new store with the database and schema names of a
+ * running one may wait while that one's database is down.
+ * <p>
+ * An {@code afterCommit} that enqueues for another store takes a second connection, so
+ * stores that do this for each other can time out with full pools and lose those jobs.
+ * Stages of {@code awaitAsync} have no tenant.
+ * <p>
+ * Each worker connection caches query plans for every store. If a database hangs while
+ * its handlers hold every slot of a queue, other stores wait about three seconds plus one
+ * poll interval. To keep slots free, override each store's concurrency. The list of
+ * stores waits 900 ms at most, and shows the previous answer of a slower store. Health
+ * and meters reuse the issues of an idle store for a minute, and its counts for 15
+ * minutes.
  */
 public interface JobStores {
 

@@ -430,6 +430,10 @@ public final class WorkhorseBuilder {
 
 	/**
 	 * Limit how many jobs of a queue start within a period across all nodes.
+	 * <p>
+	 * Handlers begin a moment after their claim, so the period gets a margin of 5
+	 * percent, at most 500 ms. A handler that begins later counts from then. If a node
+	 * freezes for a whole period, the jobs that it has claimed can exceed the rate.
 	 * @param queue the queue, which this node works on
 	 * @param starts the number of jobs, 1 to 1,000,000, which may also start at once
 	 * after a quiet period; default no limit
@@ -459,6 +463,12 @@ public final class WorkhorseBuilder {
 	 * Run the jobs of one concurrency key of a queue one at a time, in the order in which
 	 * they were accepted, across all nodes. A job that is retried holds up its key until
 	 * it succeeds or becomes a dead letter.
+	 * <p>
+	 * A batch runs in the order of its list, and dependents line up when their last
+	 * prerequisite ends. A time in the past does not move a job ahead. A request that
+	 * replaces a due job keeps that job's place, unless it asks for a later time or
+	 * another key. Two jobs that wait for children in each other's keys are not detected,
+	 * so give such waits a timeout.
 	 * @param queue the queue, which this node works on
 	 * @return this builder
 	 */

@@ -28,6 +28,11 @@ public interface Workflows {
 	 * Wait until a job has ended on any node, and return its result. Waiting holds no
 	 * connection and needs no worker on this node. It continues through retries, and
 	 * follows a superseded job to the one that replaced it.
+	 * <p>
+	 * Results from other nodes are polled every 50 ms. Waiting does not extend retention,
+	 * and ends with a {@code CancellationException} when this node stops. In a test
+	 * without workers, it runs all due jobs, and times out at once if this one is
+	 * unfinished.
 	 * @param <T> the type of the result
 	 * @param jobId the job
 	 * @param type the class of the result; {@code Void.class} to ignore it
@@ -68,6 +73,10 @@ public interface Workflows {
 	/**
 	 * Send a signal to a job, which reads it with {@code JobContext.awaitSignal}. The
 	 * signal is kept as long as the job. Joins your transaction.
+	 * <p>
+	 * A job accepts up to 1,000 signals of 64 KiB each, and reads them in order. They
+	 * survive retries and payload replacements, so state in a signal what it approves. A
+	 * redriven job starts without them.
 	 * @param jobId the job
 	 * @param name the name of the signal, 1 to 200 UTF-8 bytes
 	 * @param payload the payload, at most 64 KiB of JSON
@@ -117,6 +126,9 @@ public interface Workflows {
 	 * The callback's key is the key of the group. A repeat has members of the same types,
 	 * payloads and keys, in any order. If the key of a member is held, the existing job
 	 * becomes the member.
+	 * <p>
+	 * Members and callbacks cannot be debounced, and only members can have prerequisites.
+	 * To act on the members, select them with {@code JobSearch.membersOf}.
 	 * @param callback the job that runs last; not debounced, and without prerequisites
 	 * @param members up to 100,000 jobs that are not debounced, with 64 MiB of payloads
 	 * or a third of the heap if that is less

@@ -34,6 +34,11 @@ public @interface AutoConfigureWorkhorse {
 	 * Handlers then run on a thread of their own, without the test's user, request or
 	 * other thread-local state. Set {@code workhorse.test.strict=true} to turn this on
 	 * for all tests.
+	 * <p>
+	 * The test then fails if a job runs in a queue that the application does not serve,
+	 * if jobs exceed a rate limit, if {@code run(payload)} stops at a wait or awaits an
+	 * event that the test has just emitted, or if a job's rollback undoes a {@code
+	 * REQUIRES_NEW} transaction that would stay committed on a worker.
 	 * @return whether to be strict; by default, differences are logged as warnings
 	 */
 	boolean strict() default false;

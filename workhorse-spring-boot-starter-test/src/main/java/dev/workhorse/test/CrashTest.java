@@ -24,6 +24,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Each run must start from the same state, so reset fakes in a {@code @BeforeEach}
  * method. A crash test is always {@linkplain AutoConfigureWorkhorse#strict() strict}, and
  * fails if it runs no job.
+ * <p>
+ * Make the test transactional, or empty your tables before each run, as a handler with
+ * {@code REQUIRES_NEW} requires. Jobs that run before the test method do not crash, and a
+ * {@code DataSource} that is not a bean has no points. Each run has one crash, which uses
+ * up an attempt, and the jobs of a crashed batch run again one by one.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

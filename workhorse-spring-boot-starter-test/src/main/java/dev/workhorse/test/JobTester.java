@@ -28,6 +28,19 @@ import org.jspecify.annotations.Nullable;
  * writes of their handlers alike.
  * <p>
  * {@code assertThat(jobs)} asserts what was enqueued.
+ * <p>
+ * One call fails after 5,000 runs, to stop endless loops. A batch does not linger, and
+ * counts as one run. With several job stores, each has its own clock, and calls use the
+ * current store. Without one, {@code runDue}, {@code advance} and {@code awaitDone} cover
+ * all.
+ * <p>
+ * If a handler runs in a transaction, the tester warns of a write outside a step that is
+ * repeated after a wait, and of a write inside an effect, which a rollback would lose. It
+ * also warns of signals that a job leaves unread.
+ * <p>
+ * Each context creates and drops its own schema, so the database user needs that right.
+ * Parallel test classes need separate contexts, or transactions and different keys. An
+ * application that you start with {@code SpringApplication.run} works as in production.
  *
  * @see AutoConfigureWorkhorse#strict()
  */

@@ -1,5 +1,12 @@
 /**
  * Observations of requests and attempts.
+ * <p>
+ * The producer span {@code workhorse.request} has the high-cardinality tags {@code
+ * workhorse.job} and {@code workhorse.requests}, and ends before the caller's transaction
+ * commits. The consumer span {@code workhorse.attempt} has {@code workhorse.job} and
+ * {@code workhorse.attempt}. A batch gets one span, which joins a trace only if all its
+ * jobs have the same parent. A request that replaces a job gives it the new trace, and a
+ * replay does not.
  */
 @NullMarked
 package dev.workhorse.autoconfigure.observation;

@@ -21,6 +21,9 @@ import org.springframework.web.servlet.HandlerMapping;
 /**
  * Makes a controller's {@link Idempotency} of the {@code Idempotency-Key} header. Equal
  * keys of two users, or for two routes, are different keys.
+ * <p>
+ * Changing a route therefore forgets its keys. The header is read as in draft 07 of the
+ * IETF.
  */
 final class IdempotencyArgumentResolver implements HandlerMethodArgumentResolver {
 
