@@ -32,7 +32,7 @@ record Arguments(List<String> only, int warmUp, int rounds, Duration each, doubl
 		Duration each = Duration.ofSeconds(2);
 		double scale = 1;
 		Duration flow = Duration.ofMinutes(30);
-		Path report = Path.of("docs", "benchmarks.md");
+		Path report = Path.of("target", "benchmarks.md");
 		String against = null;
 		List<String> cases = new ArrayList<>();
 		int statements = 0;

@@ -28,6 +28,7 @@ final class Report {
 			Files.writeString(path, section.chart().svg());
 			image = "\n![" + name + "](" + chart + ")\n";
 		}
+		Files.createDirectories(Objects.requireNonNull(this.file.toAbsolutePath().getParent()));
 		String text = (Files.exists(this.file)) ? Files.readString(this.file) : "";
 		Files.writeString(this.file, replace(text, name, section.markdown() + image));
 	}

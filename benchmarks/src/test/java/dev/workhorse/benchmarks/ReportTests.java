@@ -78,6 +78,12 @@ class ReportTests {
 	}
 
 	@Test
+	void createsItsDirectory(@TempDir Path directory) throws IOException {
+		new Report(directory.resolve("target/page.md")).write("one", new Section("text", null));
+		assertThat(directory.resolve("target/page.md")).content().contains("text");
+	}
+
+	@Test
 	void chartsAreWellFormed() throws Exception {
 		Document bars = parse(
 				Chart.bars("A & <b>", List.of(new Chart.Bar("`x` < y", 10, true), new Chart.Bar("z", 5, false))));
@@ -109,6 +115,11 @@ class ReportTests {
 		assertThat(own.against(other).ratio()).isEqualTo("**0.50** (0.50–0.50)");
 		assertThat(own.spread()).isEqualTo("20 (10–30)");
 		assertThat(Figures.percentile(List.of(4.0, 1.0, 3.0, 2.0), 0.99)).isEqualTo(4);
+	}
+
+	@Test
+	void manualIsWrittenOnlyOnRequest() {
+		assertThat(Arguments.parse().report()).isEqualTo(Path.of("target", "benchmarks.md"));
 	}
 
 	@Test
