@@ -16,7 +16,6 @@ class AsyncWelcomes {
 		this.mails = mails;
 	}
 
-	// tag::async[]
 	@Async
 	@Retryable(maxAttempts = 4, backoff = @Backoff(delay = 100))
 	public void welcome(long customerId) {
@@ -27,7 +26,6 @@ class AsyncWelcomes {
 	public void giveUp(RuntimeException ex, long customerId) {
 		this.mails.tellSupport(customerId);
 	}
-	// end::async[]
 
 	interface Mails {
 

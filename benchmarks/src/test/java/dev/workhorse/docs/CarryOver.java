@@ -59,7 +59,6 @@ class CarryOver {
 	}
 	// end::copy[]
 
-	// tag::jobrunr[]
 	@JobHandler("reminders.carry-over")
 	void fromJobRunr(Instant dueAfter) {
 		int all = (int) this.storage.countJobs(StateName.SCHEDULED);
@@ -73,7 +72,6 @@ class CarryOver {
 			}
 		}
 	}
-	// end::jobrunr[]
 
 	// tag::db-scheduler[]
 	@JobHandler("reminders.carry-over")
@@ -88,7 +86,6 @@ class CarryOver {
 	}
 	// end::db-scheduler[]
 
-	// tag::quartz[]
 	@JobHandler("reminders.carry-over")
 	void fromQuartz(Instant dueAfter) throws SchedulerException {
 		for (TriggerKey key : this.quartz.getTriggerKeys(GroupMatcher.triggerGroupEquals("reminders"))) {
@@ -101,6 +98,5 @@ class CarryOver {
 			}
 		}
 	}
-	// end::quartz[]
 
 }

@@ -17,7 +17,6 @@ import org.springframework.context.annotation.Bean;
  */
 class DbSchedulerReports {
 
-	// tag::db-scheduler[]
 	static final TaskDescriptor<Long> SEND = TaskDescriptor.of("report.send", Long.class);
 
 	@Bean
@@ -35,7 +34,6 @@ class DbSchedulerReports {
 		TaskInstance<Long> report = SEND.instance("customer-" + customerId).data(customerId).build();
 		scheduler.scheduleIfNotExists(report, Instant.now());
 	}
-	// end::db-scheduler[]
 
 	void mail(String whom) {
 	}

@@ -21,7 +21,6 @@ class DurableWelcomes {
 		this.mails = mails;
 	}
 
-	// tag::durable[]
 	public void welcome(long customerId) {
 		this.queue.enqueue(new Welcome(customerId));
 	}
@@ -39,6 +38,5 @@ class DurableWelcomes {
 	@JobType("mail.welcome")
 	record Welcome(@JobKey long customerId) {
 	}
-	// end::durable[]
 
 }

@@ -18,7 +18,6 @@ class JobRunrReports {
 		this.scheduler = scheduler;
 	}
 
-	// tag::jobrunr[]
 	void request(long customerId) {
 		UUID id = new UUID(0, customerId);
 		this.scheduler.<JobRunrReports>enqueue(id, (reports) -> reports.send(customerId));
@@ -38,7 +37,6 @@ class JobRunrReports {
 	public void remind(long customerId) {
 		mail("customer " + customerId);
 	}
-	// end::jobrunr[]
 
 	void mail(String whom) {
 	}

@@ -19,7 +19,6 @@ import org.springframework.context.annotation.Bean;
  */
 class QuartzReports {
 
-	// tag::quartz[]
 	static class SendReport implements Job {
 
 		@Override
@@ -48,7 +47,6 @@ class QuartzReports {
 			.inTimeZone(TimeZone.getTimeZone("Europe/Berlin"));
 		return TriggerBuilder.newTrigger().forJob(dailyReport).withSchedule(schedule).build();
 	}
-	// end::quartz[]
 
 	static class SendDaily implements Job {
 

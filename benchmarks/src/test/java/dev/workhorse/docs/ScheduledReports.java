@@ -7,12 +7,10 @@ import org.springframework.scheduling.annotation.Scheduled;
  */
 class ScheduledReports {
 
-	// tag::scheduled[]
 	@Scheduled(cron = "0 0 6 * * *", zone = "Europe/Berlin")
 	void sendDaily() {
 		mail("everybody");
 	}
-	// end::scheduled[]
 
 	void mail(String whom) {
 	}

@@ -108,14 +108,12 @@ class ConductorDocsIntegrationTests {
 
 	@Test
 	void debouncedIndexRunsAtTheEndOfTheSlot() {
-		// tag::debounce[]
 		InvokeOptions batched = InvokeOptions.debounce(Duration.ofMinutes(1), "product-9");
 
 		UUID index = this.conductor.invoke("search.index", new Product("Tea"), batched);
 
 		this.conductor.invoke("search.index", new Product("Green tea"), batched);
 		// the same execution; it runs when the minute is over, with "Green tea"
-		// end::debounce[]
 		assertThat(database.payload(Objects.requireNonNull(index))).contains("Green tea");
 		assertThat(database.jdbc()
 			.queryForObject("select run_at from workhorse.job_run where job_id = ?", OffsetDateTime.class, index)

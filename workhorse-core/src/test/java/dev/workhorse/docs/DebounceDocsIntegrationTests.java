@@ -78,12 +78,10 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void maxDelayBoundsThat() {
 		String id = "product-3";
-		// tag::max-delay[]
 		Debounce bounded = Debounce.reset(id, Duration.ofSeconds(5))
 			.scope("search-index")
 			.maxDelay(Duration.ofMinutes(1))
 			.followUp();
-		// end::max-delay[]
 		UUID job = request(bounded).jobId();
 		for (int i = 1; i <= 14; i++) {
 			database.clock().advance(Duration.ofSeconds(4));
@@ -103,9 +101,7 @@ class DebounceDocsIntegrationTests {
 	@Test
 	void preserveKeepsTheTimeOfTheFirstRequest() {
 		String account = "account-1";
-		// tag::preserve[]
 		Debounce digest = Debounce.preserve(account, Duration.ofMinutes(15)).scope("digest").followUp();
-		// end::preserve[]
 		UUID job = request(digest).jobId();
 		database.clock().advance(Duration.ofMinutes(14));
 		assertThat(request(digest).outcome()).isEqualTo(EnqueueOutcome.REPLACED);
@@ -118,13 +114,11 @@ class DebounceDocsIntegrationTests {
 		EnqueueOptions debounced = EnqueueOptions.debounce(Debounce.reset(product.id(), Duration.ofSeconds(5)));
 		UUID waiting = this.queue.enqueue("search.index", product, debounced);
 		database.clock().advance(Duration.ofSeconds(5));
-		// tag::non-replaceable[]
 		EnqueueResult result = this.queue.enqueueWithResult("search.index", product, debounced);
 		if (result.outcome() == EnqueueOutcome.NON_REPLACEABLE) {
 			// too late for the waiting job, which may start before this change is visible
 			this.queue.enqueue("search.index", product);
 		}
-		// end::non-replaceable[]
 		assertThat(result).isEqualTo(new EnqueueResult(waiting, EnqueueOutcome.NON_REPLACEABLE,
 				NonReplaceableReason.WINDOW_ELAPSED_PENDING));
 		assertThat(database.jdbc()

@@ -34,11 +34,9 @@ class GroupsDocsIntegrationTests {
 
 	private final Workflows workflows = this.node.workflows();
 
-	// tag::result[]
 	String attachment(JobContext job) {
 		return this.workflows.prerequisites(job.jobId()).findFirst().orElseThrow().result(String.class);
 	}
-	// end::result[]
 
 	@Test
 	void dependentReadsAResult() {

@@ -66,7 +66,6 @@ class IdempotentEnqueueDocsIntegrationTests {
 
 	private EnqueueIdempotencyConflictException enqueueOther(Push push) {
 		EnqueueOptions once = EnqueueOptions.idempotency(Idempotency.key("6f1c-second").scope("github"));
-		// tag::conflict[]
 		try {
 			this.queue.enqueue("github.push", push, once);
 		}
@@ -74,14 +73,11 @@ class IdempotentEnqueueDocsIntegrationTests {
 			UUID existing = ex.existingJobId(); // the job that holds the key
 			List<String> fields = ex.fields(); // [payload]
 			List<String> pointers = ex.payloadPointers(); // [/branch]
-			// end::conflict[]
 			assertThat(existing).isNotNull();
 			assertThat(fields).isNotEmpty();
 			assertThat(pointers).isNotEmpty();
 			return ex;
-			// tag::conflict[]
 		}
-		// end::conflict[]
 		throw new AssertionError("No conflict");
 	}
 

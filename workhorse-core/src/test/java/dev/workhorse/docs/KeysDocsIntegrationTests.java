@@ -56,12 +56,10 @@ class KeysDocsIntegrationTests {
 	void explainForetellsWhatEachRequestWouldGet() {
 		String key = "payment-1001-explain";
 		UUID job = this.queue.enqueue("charge", 10, EnqueueOptions.idempotency(Idempotency.key(key).scope("payments")));
-		// tag::explain[]
 		KeyExplanation explanation = this.jobs.explain("payments", key);
 		KeyExplanation.Holder holder = explanation.holder(); // null if nobody holds it
 		KeyExplanation.Forecast forecast = explanation.forecasts().get(KeyMode.IDEMPOTENCY);
 		// sameRequest: "replayed", otherRequest: "conflict"
-		// end::explain[]
 		assertThat(Objects.requireNonNull(holder).jobId()).isEqualTo(job);
 		assertThat(forecast).isEqualTo(new KeyExplanation.Forecast("replayed", "conflict"));
 		database.clock().advance(Duration.ofHours(24));

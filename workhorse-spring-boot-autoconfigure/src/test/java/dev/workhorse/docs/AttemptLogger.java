@@ -6,7 +6,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.stereotype.Component;
 
-// tag::listener[]
 @Component
 class AttemptLogger implements WorkhorseListener {
 
@@ -19,4 +18,3 @@ class AttemptLogger implements WorkhorseListener {
 	}
 
 }
-// end::listener[]

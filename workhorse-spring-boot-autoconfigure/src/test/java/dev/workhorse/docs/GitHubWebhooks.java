@@ -19,7 +19,6 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
-// tag::webhooks[]
 @RestController
 class GitHubWebhooks {
 
@@ -43,7 +42,6 @@ class GitHubWebhooks {
 		logger.info("Building {} at {}", push.ref(), push.after());
 	}
 
-	// end::webhooks[]
 	// tag::conflict[]
 	@ExceptionHandler
 	ProblemDetail refuse(EnqueueIdempotencyConflictException ex) {
@@ -52,9 +50,7 @@ class GitHubWebhooks {
 	}
 	// end::conflict[]
 
-	// tag::webhooks[]
 	record Push(String ref, String after) {
 	}
 
 }
-// end::webhooks[]

@@ -30,7 +30,6 @@ class HastyOrderController {
 		return this.queue.enqueue("order.place", order, EnqueueOptions.idempotency(key));
 	}
 
-	// tag::openapi[]
 	@PostMapping("/described-orders")
 	UUID describe(
 			@Parameter(in = ParameterIn.HEADER, name = "Idempotency-Key",
@@ -38,7 +37,6 @@ class HastyOrderController {
 			@RequestBody OrderRequest request) {
 		return this.queue.enqueue("order.place", request, EnqueueOptions.idempotency(key));
 	}
-	// end::openapi[]
 
 	record Order(UUID id, String cart, Instant placedAt) {
 

@@ -14,21 +14,17 @@ class Inbox {
 
 	final List<Instant> fetched = new CopyOnWriteArrayList<>();
 
-	// tag::delay[]
 	@JobHandler("inbox.fetch")
 	@Recurring(fixedDelay = "30s")
 	void fetch() {
 		importNewMails();
 	}
-	// end::delay[]
 
-	// tag::initial[]
 	@JobHandler("inbox.archive")
 	@Recurring(fixedDelay = "1h", from = "#{T(java.time.Instant).now().plusSeconds(300)}")
 	void archive() {
 		moveOldMails();
 	}
-	// end::initial[]
 
 	private void importNewMails() {
 		this.fetched.add(Instant.now());

@@ -1,6 +1,5 @@
 package dev.workhorse.docs;
 
-// tag::controller[]
 import java.util.UUID;
 
 import dev.workhorse.EnqueueOptions;
@@ -17,6 +16,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
+// tag::controller[]
 @RestController
 class OrderController {
 

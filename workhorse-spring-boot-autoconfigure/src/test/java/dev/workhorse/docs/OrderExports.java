@@ -10,7 +10,6 @@ import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.stereotype.Component;
 
-// tag::user[]
 @Component
 class OrderExports {
 
@@ -35,4 +34,3 @@ class OrderExports {
 	}
 
 }
-// end::user[]

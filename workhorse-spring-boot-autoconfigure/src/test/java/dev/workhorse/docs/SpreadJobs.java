@@ -16,11 +16,9 @@ class SpreadJobs {
 		this.workhorse = workhorse;
 	}
 
-	// tag::queue[]
 	UUID send(Newsletter mail) {
 		return this.workhorse.inStore("mail", () -> this.workhorse.queue().enqueue(mail));
 	}
-	// end::queue[]
 
 	// tag::hash[]
 	UUID track(Scan scan) {
@@ -39,11 +37,8 @@ class SpreadJobs {
 	}
 	// end::hash[]
 
-	// tag::queue[]
-
 	@JobType(value = "newsletter.send", queue = "mail")
 	record Newsletter(@JobKey long issue, @JobKey long reader) {
 	}
-	// end::queue[]
 
 }

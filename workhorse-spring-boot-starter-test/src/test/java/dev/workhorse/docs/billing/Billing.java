@@ -11,7 +11,6 @@ import dev.workhorse.handler.JobHandler;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-// tag::application[]
 @Service
 class Billing {
 
@@ -21,14 +20,12 @@ class Billing {
 
 	private final Queue queue;
 
-	// end::application[]
 	Billing(Bills bills, Mails mails, Queue queue) {
 		this.bills = bills;
 		this.mails = mails;
 		this.queue = queue;
 	}
 
-	// tag::application[]
 	@Transactional
 	public void send(Bill bill) {
 		if (this.bills.existsById(bill.getId())) {
@@ -51,4 +48,3 @@ class Billing {
 	}
 
 }
-// end::application[]

@@ -56,7 +56,6 @@ class CheckoutIntegrationTests {
 		given(this.payments.charge(any(), anyLong())).willReturn("charge-1");
 	}
 
-	// tag::test[]
 	@Test
 	void orderThatCannotBeShippedIsRefunded() {
 		given(this.carrier.book(any(), anyLong())).willThrow(new PermanentFailureException("No such address"));
@@ -64,7 +63,6 @@ class CheckoutIntegrationTests {
 		this.jobs.ignoringFailures().runDue();
 		then(this.payments).should().refund(order, "charge-1");
 	}
-	// end::test[]
 
 	@Test
 	void orderThatIsRepeatedMonthsLaterIsChargedOnce() {

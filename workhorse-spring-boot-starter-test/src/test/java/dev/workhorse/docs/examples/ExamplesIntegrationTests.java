@@ -120,11 +120,9 @@ class ExamplesIntegrationTests {
 
 	@CrashTest
 	void invoiceIsRemindedOfOnce(@Autowired RecurringJobs recurringJobs) {
-		// tag::operate[]
 		recurringJobs.pause("invoices.remind", new Audit("ada", "the mail provider is down"));
 		recurringJobs.runNow("invoices.remind", new Audit("ada", "try a single run"));
 		recurringJobs.resume("invoices.remind");
-		// end::operate[]
 		assertThat(this.jobs.runDue()).isOne();
 		assertThat(this.jobs.runNext("invoices.remind")).isOne();
 		assertThat(this.outside.calls()).containsExactly("remind 4711");

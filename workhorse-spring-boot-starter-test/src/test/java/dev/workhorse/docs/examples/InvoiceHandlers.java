@@ -34,12 +34,10 @@ class InvoiceHandlers {
 	}
 	// end::attributes[]
 
-	// tag::retention[]
 	@JobHandler(value = "invoice.remind", succeededRetention = "PT1H", failedRetention = "P90D")
 	void remind(Invoice invoice, JobContext job) {
 		this.payments.mail(job.jobId(), invoice.number());
 	}
-	// end::retention[]
 
 	// tag::exceptions[]
 	@JobHandler("invoice.refund")

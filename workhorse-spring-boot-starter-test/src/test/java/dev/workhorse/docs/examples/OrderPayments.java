@@ -15,7 +15,6 @@ import org.springframework.transaction.annotation.Transactional;
 
 class OrderPayments {
 
-	// tag::publish[]
 	@Service
 	static class PaymentService {
 
@@ -41,7 +40,6 @@ class OrderPayments {
 
 	record OrderPaid(String orderId, BigDecimal amount) {
 	}
-	// end::publish[]
 
 	// tag::listen[]
 	@Component
@@ -62,10 +60,8 @@ class OrderPayments {
 	}
 	// end::listen[]
 
-	// tag::key[]
 	record OrderShipped(@JobKey String orderId, String carrier) {
 	}
-	// end::key[]
 
 	@Component
 	static class Labels {

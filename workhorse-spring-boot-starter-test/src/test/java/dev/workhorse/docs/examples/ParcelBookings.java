@@ -15,13 +15,11 @@ class ParcelBookings {
 		this.carrier = (key) -> Mono.fromRunnable(() -> outside.call(key, "book a parcel"));
 	}
 
-	// tag::blocking[]
 	@JobHandler
 	void book(Parcel parcel) {
 		// the carrier's idempotency key is the same for every attempt and every repeat
 		this.carrier.book("parcel-" + parcel.id()).block(Duration.ofSeconds(30));
 	}
-	// end::blocking[]
 
 	@JobType("parcel.book")
 	record Parcel(@JobKey long id) {

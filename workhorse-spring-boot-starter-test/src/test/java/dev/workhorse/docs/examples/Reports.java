@@ -30,14 +30,12 @@ class Reports {
 		this.queue = queue;
 	}
 
-	// tag::recurring[]
 	@JobHandler("reports.daily")
 	@Recurring(cron = "0 0 6 * * *", zone = "Europe/Berlin")
 	void sendDaily(JobContext job) {
 		// the same id at every attempt, so the mail goes out once
 		mail(job.jobId(), "everybody");
 	}
-	// end::recurring[]
 
 	// tag::one-time[]
 	@JobType("report.send")

@@ -117,7 +117,6 @@ class ExpensesIntegrationTests {
 		assertThat(this.workflows.await(job, Decision.class, HOUR)).isEqualTo(Decision.REJECTED);
 	}
 
-	// tag::approval[]
 	@Test
 	void largeExpenseWaitsForItsReview() {
 		UUID job = this.queue.enqueue(new Expense(500));
@@ -135,7 +134,6 @@ class ExpensesIntegrationTests {
 		this.jobs.ignoringFailures().advance(Duration.ofDays(4));
 		assertThat(this.jobs).hasFailed(Expense.class).withError(PermanentFailureException.class);
 	}
-	// end::approval[]
 
 	@Test
 	void signalThatIsSentBeforeTheJobStartsIsKept() {

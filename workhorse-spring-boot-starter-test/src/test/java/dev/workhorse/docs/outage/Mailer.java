@@ -29,11 +29,9 @@ class Mailer {
 			throw RetryLaterException.withoutAttempt("Too many requests", delay);
 		}
 		// end::handler[]
-		// tag::pause[]
 		if (answer.status() == 503) {
 			throw RetryLaterException.pausingQueue("Maintenance", delay);
 		}
-		// end::pause[]
 		// tag::handler[]
 		if (answer.status() >= 500) {
 			throw new IllegalStateException("The provider answered " + answer.status());

@@ -91,14 +91,12 @@ class MailerIntegrationTests {
 
 	@Test
 	void breakerRidesOutAnOutage() {
-		// tag::test[]
 		this.provider.status = 500;
 		this.tester.ignoringFailures().advance(Duration.ofMinutes(10));
 		assertThat(this.jobs.pauses()).extracting(QueuePause::source).containsExactly("breaker");
 		this.provider.status = 200;
 		this.tester.advance(Duration.ofMinutes(1));
 		assertThat(this.jobs.pauses()).isEmpty();
-		// end::test[]
 		assertThat(this.provider.calls).as("failures, probes and successes").hasSize(20 + 14 + 30);
 		assertThat(this.jobs.countLive()).isEmpty();
 	}
@@ -107,9 +105,7 @@ class MailerIntegrationTests {
 	void operatorPausesUntilATime() {
 		this.provider.status = 200;
 		Instant endOfMaintenance = this.tester.now().plusSeconds(90);
-		// tag::until[]
 		this.jobs.pause("mail", endOfMaintenance, new Audit("ada", "The provider moves its servers"));
-		// end::until[]
 		assertThat(this.tester.advance(Duration.ofSeconds(89))).isZero();
 		assertThat(this.tester.advance(Duration.ofSeconds(1))).isEqualTo(30);
 	}

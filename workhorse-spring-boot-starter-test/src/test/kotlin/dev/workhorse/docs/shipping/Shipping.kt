@@ -24,10 +24,8 @@ class Shipping(private val queue: Queue, private val carrier: Carrier) {
 	suspend fun ship(parcel: ShipParcel): String = carrier.book(parcel)
 
 	// end::handler[]
-	// tag::result[]
 	@JobHandler("parcel.weigh")
 	fun weigh(grams: String): Result<Int> = runCatching { grams.toInt() }
-	// end::result[]
 
 	@JobFailureHandler("parcel.weigh")
 	suspend fun estimate(grams: String, failure: JobFailure): String {
