@@ -38,7 +38,7 @@ final class Timeline {
 			-- A handler counts until it returns, or until the lease of its node may have expired.
 			create table span (job_id uuid, fence bigint, type text, subject text, during tstzrange);
 			create view counted as
-			select job_id, type, subject, queue, concurrency_key, span.during * node.live as during
+			select job_id, worker, type, subject, queue, concurrency_key, span.during * node.live as during
 			from span
 			join claim using (job_id, fence)
 			join (select worker, unnest(range_agg(live)) as live from heartbeat group by worker) as node using (worker)
@@ -46,10 +46,15 @@ final class Timeline {
 			""";
 
 	private static final String TOO_MANY_HANDLERS = """
-			select concat(scope, ': ', handlers, ' handlers when ', job_id, ' began at ', at)
+			select concat(scope, ': ', handlers, ' handlers when ', job_id, ' began at ', at, ': ', array(
+			  select concat(job_id, ' of node ', worker, ' during ', during)
+			  from counted
+			  where queue = running.queue and SCOPE = running.scope and during @> running.at
+			))
 			from (
 			  select
-			    SCOPE as scope, job_id, at, change, sum(change) over (partition by SCOPE order by at, change) as handlers
+			    SCOPE as scope, queue, job_id, at, change,
+			    sum(change) over (partition by SCOPE order by at, change) as handlers
 			  from counted
 			  cross join lateral (values (lower(during), 1), (upper(during), -1)) as edge (at, change)
 			  where queue = ?

@@ -1,6 +1,8 @@
 -- Locks and returns recurring jobs that are due, longest due first: those created at run time and those that this node
 -- declares. With :only_asked, takes only those that an operator asked to run now. With :ahead_ms, takes only those that
 -- have no live job.
+-- Leaves a recurring job that changed after the statement began to the next round, because its last job may be
+-- invisible here.
 -- Leaves a recurring job whose last job has an expired lease until that is recovered. While no live node handles its
 -- type, one that does not catch up stays due until it is late.
 -- Unless occurrences may overlap, running tells whether an earlier one runs or its handler lingers. waiting_id names a
@@ -10,7 +12,7 @@
 -- earlier_one_runs tells whether a handler lingers, or a recovered occurrence is past its backoff.
 -- Locks: the recurring jobs, then such last jobs and their runs, so that no claim begins them, and runs of recovered
 -- occurrences. Skips locked ones; a last job that is locked counts as running.
--- Indexes: recurring_job_next_idx, job_run_pk, job_run_schedule_idx, job_pk, job_outcome_pk.
+-- Indexes: recurring_job_next_idx, recurring_job_pk, job_run_pk, job_run_schedule_idx, job_pk, job_outcome_pk.
 with moment as materialized (
   select workhorse.clock() + cast(:ahead_ms as bigint) * interval '1 millisecond' as at
 ),
@@ -25,6 +27,9 @@ locked as materialized (
     ) is false and recurring_job.run_now is null as unattended
   ) as nodes
   where recurring_job.next_at <= (select moment.at from moment)
+    and recurring_job.xmin = (
+      select seen.xmin from workhorse.recurring_job as seen where seen.name = recurring_job.name
+    )
     and (recurring_job.declared_by is null or recurring_job.name = any (:declared))
     and recurring_job.zone <> all (:unknown_zones)
     and (recurring_job.run_now is not null or not :only_asked)
