@@ -8,6 +8,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;
 
@@ -43,6 +44,8 @@ public final class RollingNode {
 			.limitRate("rated", 5, Duration.ofSeconds(1))
 			.handler(HandlerDefinition.of("work", Work.class, (work, job) -> execute(work)))
 			.handler(HandlerDefinition.of("steps", Work.class, this::takeSteps))
+			.handler(HandlerDefinition.of("subscriber", Integer.class, (number, job) -> null)
+				.subscribedTo(Subscription.to("from-sql")))
 			.build();
 	}
 

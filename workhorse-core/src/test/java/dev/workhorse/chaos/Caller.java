@@ -132,7 +132,19 @@ final class Caller {
 	 * Make several requests at once.
 	 */
 	void askAll(String kind, List<Work> works, Function<List<Work>, List<Answer>> request) {
-		Style style = STYLES.get(this.random.nextInt(STYLES.size()));
+		askAll(kind, works, STYLES, request);
+	}
+
+	/**
+	 * Make a request with SQL of the caller's own, inside its transaction.
+	 */
+	void askWithSql(String kind, Work work, Function<JdbcTemplate, Answer> request) {
+		askAll(kind, List.of(work), List.of(Style.WITHIN, Style.ROLLED_BACK, Style.ROLLED_BACK_TO_A_SAVEPOINT),
+				(works) -> List.of(request.apply(this.jdbc)));
+	}
+
+	private void askAll(String kind, List<Work> works, List<Style> styles, Function<List<Work>, List<Answer>> request) {
+		Style style = styles.get(this.random.nextInt(styles.size()));
 		List<Answer> answers = new ArrayList<>();
 		try {
 			answers.addAll(style.call(this.transaction, () -> write(works), () -> request.apply(works)));

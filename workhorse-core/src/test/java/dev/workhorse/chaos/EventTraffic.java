@@ -1,6 +1,7 @@
 package dev.workhorse.chaos;
 
 import java.util.List;
+import java.util.UUID;
 
 import dev.workhorse.conductor.EmitOptions;
 import dev.workhorse.handler.HandlerDefinition;
@@ -14,6 +15,8 @@ final class EventTraffic implements Traffic {
 	private static final String EVENT = "event";
 
 	private static final List<String> SUBSCRIBERS = List.of("event-mail", "event-stock", "event-search");
+
+	private static final String EMIT = "select workhorse.emit(?, jsonb_build_object('subject', ?, 'version', 1))";
 
 	private static final String SEVERAL_EVENTS = """
 			select format('%s: %s', subject, array_agg(distinct answer))
@@ -41,6 +44,12 @@ final class EventTraffic implements Traffic {
 
 	@Override
 	public void call(Caller caller) {
+		if (caller.chance(25)) {
+			Work work = Caller.fresh("sql-" + EVENT);
+			caller.askWithSql(EVENT, work,
+					(jdbc) -> new Answer(jdbc.queryForObject(EMIT, UUID.class, EVENT, work.subject()), "emitted"));
+			return;
+		}
 		Work work = new Work(EVENT + (Caller.number() / 16 - caller.random().nextInt(10)), 1);
 		caller.ask(EVENT, work,
 				(event) -> new Answer(caller.conductor().emit(EVENT, event, EmitOptions.dedupeKey(event.subject())),

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.handler.EventMatch;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.worker.poll.EventDispatcher;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestSize;
@@ -29,6 +31,22 @@ class EventGrowthIntegrationTests extends AbstractGrowthTests {
 			poll();
 			assertThat(count("job_run where state = 'ready'")).isOne();
 			return blocks;
+		});
+	}
+
+	@Test
+	void eventsOfOneStatementCostTheSameHoweverManyThereAre() {
+		assertFlat("blocks for each of many events", TestSize.of(500, 5_000), (size) -> {
+			start((payload, job) -> null,
+					(node) -> node.handler(HandlerDefinition.of("subscriber", Integer.class, (n, job) -> null)
+						.subscribedTo(Subscription.to("paid"))));
+			long blocks = blocks(() -> {
+				this.jdbc.execute("select count(workhorse.emit('paid', to_jsonb(n))) from generate_series(1, %d) as n"
+					.formatted(size));
+				this.loops.dispatchEvents();
+			});
+			assertThat(count("job_run")).isEqualTo(size);
+			return blocks / size;
 		});
 	}
 

@@ -28,7 +28,13 @@ final class Events {
 
 	static List<Move> moves() {
 		return List.of(Move.sometimes(2, (draw) -> new Emit(draw.number(), draw.oneIn(2))),
+				Move.sometimes(1, (draw) -> new EmitFromSql(draw.number())),
 				Move.always(4, (draw) -> new DispatchEvents(draw.node())));
+	}
+
+	private void add(Event event) {
+		this.emitted.add(event);
+		this.pending.add(event);
 	}
 
 	@Nullable Event firstFor(Job job) {
@@ -60,10 +66,18 @@ final class Events {
 				if (this.withKey) {
 					events.keyHolder = id;
 				}
-				Event event = new Event(this.content, world.now);
-				events.emitted.add(event);
-				events.pending.add(event);
+				events.add(new Event(this.content, world.now));
 			};
+		}
+
+	}
+
+	record EmitFromSql(int content) implements Step.Call {
+
+		@Override
+		public Runnable send(World world) {
+			world.store.emitFromSql(NAME, this.content);
+			return () -> world.events.add(new Event(this.content, world.now));
 		}
 
 	}

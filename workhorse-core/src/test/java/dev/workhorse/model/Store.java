@@ -123,6 +123,10 @@ final class Store implements AutoCloseable {
 		return new TransactionTemplate(new JdbcTransactionManager(this.application));
 	}
 
+	void emitFromSql(String event, int payload) {
+		new JdbcTemplate(this.application).queryForList("select workhorse.emit(?, to_jsonb(?))", event, payload);
+	}
+
 	void reset() {
 		this.jdbc
 			.execute(this.tables.stream().map((table) -> "delete from " + table + ";").collect(Collectors.joining()));

@@ -25,6 +25,7 @@ import dev.workhorse.EnqueueOptions;
 import dev.workhorse.EnqueueRequest;
 import dev.workhorse.JobStoreException;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.Subscription;
 import dev.workhorse.internal.schema.JobSchema;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
@@ -228,6 +229,14 @@ class SeveralStoresIntegrationTests {
 		assertThat(first.jdbc()
 			.queryForList("select aged.schema_version() from aged.databasechangeloglock", Integer.class))
 			.containsExactly(JobSchema.VERSION);
+	}
+
+	@Test
+	void eventFromSqlRunsInTheStoreWhoseFunctionWasCalled() {
+		start(this.tenants.builder().handler(this.handler.subscribedTo(Subscription.to(this.type))));
+		second.jdbc().queryForList("select workhorse.emit(?, '\"event\"')", this.type);
+		first.jdbc().queryForList("select c.emit(?, '\"event\"')", this.type);
+		awaitRuns("event in b", "event in c");
 	}
 
 	@Test

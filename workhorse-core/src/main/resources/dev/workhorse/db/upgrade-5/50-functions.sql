@@ -367,6 +367,51 @@ begin
 end
 $$;
 
+create or replace function ${schema}.emit(event text, payload jsonb, require_subscriber boolean default true) returns uuid
+language plpgsql volatile security definer
+set search_path = pg_catalog, pg_temp
+as $$
+declare
+  bytes integer := octet_length(cast(payload as text));
+  micros bigint := extract(epoch from clock_timestamp()) * 1000000;
+  new_id uuid := lpad(to_hex(micros / 1000), 12, '0') || to_hex(7 * 4096 + mod(micros, 1000))
+    || substr(cast(gen_random_uuid() as text), 19);
+begin
+  if event is null or event !~ '[^[:space:]]' or octet_length(event) > 256 then
+    raise invalid_parameter_value using
+      message = 'event must be a name of 1 to 256 bytes that is not blank',
+      hint = 'Pass the name that @JobHandler(event = ...) subscribes to.';
+  elsif starts_with(event, 'workhorse.signal/') then
+    raise invalid_parameter_value using
+      message = format('event must not have the reserved prefix %L, but is %L', 'workhorse.signal/', event),
+      hint = 'Emit an event of your own, and send the signal from its handler.';
+  elsif payload is null then
+    raise invalid_parameter_value using
+      message = format('payload of event %L must be JSON, but is SQL null', event),
+      hint = 'Pass ''{}'' for an event without data.';
+  elsif bytes > 1048576 then
+    raise invalid_parameter_value using
+      message = format('payload of event %L must be at most 1048576 bytes of JSON, but has %s', event, bytes),
+      hint = 'Pass an id, and load the data in the handler.';
+  elsif jsonb_path_exists(payload, 'strict $.**{1000} ? (@.type() == "object" || @.type() == "array")') then
+    raise invalid_parameter_value using
+      message = format('payload of event %L must be at most 1000 levels deep', event),
+      hint = 'Pass an id, and load the data in the handler.';
+  elsif require_subscriber is not false and not exists (
+    select from ${schema}.subscription where subscription.event = $1 and subscription.ended_at is null
+  ) then
+    raise object_not_in_prerequisite_state using
+      message = format('no handler subscribes to event %L, so it would start no job', event),
+      hint = 'Check the name, or first start an application that has a @JobHandler(event = ...) for it. '
+        || 'To emit it anyway, pass require_subscriber => false.';
+  end if;
+  insert into ${schema}.event (id, name, payload, emitted_at) values (new_id, event, payload, ${schema}.clock());
+  return new_id;
+end
+$$;
+
+revoke execute on function ${schema}.emit(text, jsonb, boolean) from public;
+
 create or replace function ${schema}.start_failure_job(of_job uuid, of_type text, moment timestamptz) returns uuid
 language plpgsql
 set enable_seqscan = off

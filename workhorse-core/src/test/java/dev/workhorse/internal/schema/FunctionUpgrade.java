@@ -43,8 +43,7 @@ final class FunctionUpgrade {
 			if (this.sources.values().stream().noneMatch(old::canBeReplacedBy)) {
 				refuseIfNodesCall(old, supported);
 				refuseIfFunctionsCall(old.name());
-				statements.add("drop function ${schema}.%s(%s);\n".formatted(old.name(),
-						old.argumentTypes().replace(SCHEMA + ".", "${schema}.")));
+				statements.add("drop function %s;\n".formatted(inUpgrade(old)));
 			}
 		}
 		List<FunctionFile> changed = this.sources.keySet()
@@ -84,7 +83,21 @@ final class FunctionUpgrade {
 				.filter(file::needs)
 				.forEach((needed) -> addAfterWhatItNeeds(needed, changed, visited, statements));
 			statements.add(file.createOrReplace());
+			withholdFromPublic(this.sources.get(file), statements);
 		}
+	}
+
+	// Only a new function: one that is replaced keeps the grants that its owner has
+	// chosen.
+	private void withholdFromPublic(StoredFunction function, List<String> statements) {
+		if (function.runsAsOwner() && this.released.stream().noneMatch(function::canBeReplacedBy)) {
+			statements.add("revoke execute on function %s from public;\n".formatted(inUpgrade(function)));
+		}
+	}
+
+	private static String inUpgrade(StoredFunction function) {
+		return "${schema}.%s(%s)".formatted(function.name(),
+				function.argumentTypes().replace(SCHEMA + ".", "${schema}."));
 	}
 
 }

@@ -112,6 +112,17 @@ class FunctionUpgradeIntegrationTests {
 	}
 
 	@Test
+	void functionThatRunsAsItsOwnerIsWithheldFromPublicOnlyWhenItIsNew() {
+		String function = "g(a text) returns int language sql security definer as $$ select 1 $$";
+		String mayCall = "select has_function_privilege('public', '" + FunctionUpgrade.SCHEMA + ".g(text)', 'execute')";
+		upgrade(List.of(), RELEASED, function);
+		assertThat(jdbc.queryForObject(mayCall, Boolean.class)).isFalse();
+		run("grant execute on function ${schema}.g to public");
+		assertThat(upgrade(List.of(), RELEASED, function.replace("1", "2"))).hasSize(1);
+		assertThat(jdbc.queryForObject(mayCall, Boolean.class)).isTrue();
+	}
+
+	@Test
 	void invalidFileIsNamed() {
 		assertThatIllegalStateException()
 			.isThrownBy(() -> upgrade(List.of(), "g(a no_type) returns int language sql as $$ select 1 $$"))

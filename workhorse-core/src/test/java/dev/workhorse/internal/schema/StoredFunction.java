@@ -93,6 +93,10 @@ record StoredFunction(String name, String argumentTypes, String signature, Strin
 		return "%s(%s)".formatted(this.name, this.argumentTypes.replaceAll("\\w+\\.", ""));
 	}
 
+	boolean runsAsOwner() {
+		return this.definition.contains(" SECURITY DEFINER ");
+	}
+
 	boolean canBeReplacedBy(StoredFunction other) {
 		return this.name.equals(other.name) && this.signature.equals(other.signature);
 	}

@@ -17,7 +17,8 @@ final class UpgradeRules {
 	/** These concern nothing that is in use. */
 	private static final Pattern HARMLESS = Pattern.compile(
 			"create (table(?!.* references )|domain|type|view|function|or replace function|sequence) .*|comment on .*"
-					+ "|drop function (?!.* cascade).*" + "|select \\S+\\.copy_grants\\(.*");
+					+ "|drop function (?!.* cascade).*|revoke execute on function .*"
+					+ "|select \\S+\\.copy_grants\\(.*");
 
 	/** These need a table for themselves, but only for a moment. */
 	private static final Pattern BRIEF = Pattern.compile("alter table " + NAME + " ("

@@ -113,7 +113,8 @@ final class Installation {
 				// Citus could not send it to the nodes when it was created
 				this.changes.add(function.definition());
 			}
-			if (names.isCopied(function.name())) {
+			// No statement calls such a function, and anybody could call its copy.
+			if (names.isCopied(function.name()) && !function.runsAsOwner()) {
 				require(function.trigger() ? writer.adaptTrigger(function) : writer.copy(function));
 			}
 

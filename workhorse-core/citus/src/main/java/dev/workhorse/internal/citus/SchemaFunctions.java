@@ -24,7 +24,8 @@ final class SchemaFunctions {
 	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_\\w+)\\b";
 
 	private static final String FIND_FUNCTIONS = """
-			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger
+			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger,
+			prosecdef
 			from pg_proc
 			where pronamespace = to_regnamespace(?) and proname = any (?) and prokind = 'f'
 			order by oid
@@ -35,7 +36,7 @@ final class SchemaFunctions {
 	SchemaFunctions(JdbcTemplate jdbc, String schema) {
 		this.functions = jdbc.query(FIND_FUNCTIONS,
 				(row, index) -> new Stored(row.getString("proname"), row.getString("prosrc"),
-						row.getString("definition"), row.getBoolean("is_trigger")),
+						row.getString("definition"), row.getBoolean("is_trigger"), row.getBoolean("prosecdef")),
 				schema, OWN_NAMES.toArray(String[]::new));
 	}
 
@@ -82,8 +83,9 @@ final class SchemaFunctions {
 	 * @param body its source
 	 * @param definition the statement that creates or replaces it
 	 * @param trigger whether it is a trigger's function
+	 * @param runsAsOwner whether it has the rights of its owner instead of its caller
 	 */
-	record Stored(String name, String body, String definition, boolean trigger) {
+	record Stored(String name, String body, String definition, boolean trigger, boolean runsAsOwner) {
 
 	}
 

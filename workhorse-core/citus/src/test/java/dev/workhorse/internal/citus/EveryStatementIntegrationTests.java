@@ -98,6 +98,18 @@ class EveryStatementIntegrationTests {
 	}
 
 	@Test
+	void nobodyMayCallAFunctionThatRunsAsItsOwnerWithoutAGrant() {
+		assertThat(jdbc.queryForList(
+				"""
+						select proname
+						from pg_proc
+						where prosecdef and prorettype <> to_regtype('trigger') and has_function_privilege('public', oid, 'execute')
+						""",
+				String.class))
+			.isEmpty();
+	}
+
+	@Test
 	void everyGeneratedFunctionCompilesAndHasNoDynamicSql() {
 		List<String> definitions = jdbc.queryForList(
 				"select pg_get_functiondef(oid) from pg_proc where strpos(prosrc, ?) > 0 and proname <> 'whc_copy_grants'",
