@@ -38,8 +38,9 @@ public final class JobTesterAutoConfiguration {
 	@Bean
 	TestJobStores workhorseTestJobStore(JobStoreDataSource dataSource,
 			@Value("${" + OwnSchema.NAME + "}") String schema,
+			@Value("${" + OwnSchema.PRODUCTION + ":workhorse}") String productionSchema,
 			@Value("${" + OwnSchema.WORKERS + ":false}") boolean workers, ListableBeanFactory beans) {
-		return new TestJobStores(dataSource.get(), schema, workers, beans);
+		return new TestJobStores(dataSource.get(), schema, productionSchema, workers, beans);
 	}
 
 	@Bean

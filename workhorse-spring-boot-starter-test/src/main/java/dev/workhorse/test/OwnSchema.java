@@ -3,6 +3,7 @@ package dev.workhorse.test;
 import java.util.Map;
 import java.util.UUID;
 
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextCustomizer;
@@ -21,6 +22,9 @@ record OwnSchema() implements ContextCustomizer {
 	/** The property that only test contexts have. */
 	static final String NAME = "workhorse.test.schema";
 
+	/** The property with the schema that the application configures. */
+	static final String PRODUCTION = "workhorse.test.production-schema";
+
 	/** The property that asks for worker threads. */
 	static final String WORKERS = "workhorse.test.workers";
 
@@ -30,10 +34,14 @@ record OwnSchema() implements ContextCustomizer {
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
 		String name = PREFIX + UUID.randomUUID().toString().replace("-", "");
+		// A placeholder that only production can resolve must not fail the test.
+		String production = Binder.get(context.getEnvironment()).bind("workhorse.schema.name", String.class).orElse("");
 		context.getEnvironment()
 			.getPropertySources()
-			.addFirst(new MapPropertySource("workhorseTest", Map.of(NAME, name, "workhorse.schema.name", name,
-					"workhorse.schema.mode", "none", "workhorse.metrics.interval", "0")));
+			.addFirst(new MapPropertySource("workhorseTest",
+					Map.of(NAME, name, PRODUCTION, (production.matches("\\w+")) ? production : "workhorse",
+							"workhorse.schema.name", name, "workhorse.schema.mode", "none",
+							"workhorse.metrics.interval", "0")));
 	}
 
 }

@@ -36,6 +36,10 @@ final class TestJobStore implements DisposableBean {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+	private static final String FORWARD_EMIT = read("forward-emit.sql");
+
+	private static final String STOP_FORWARDING_EMIT = read("stop-forwarding-emit.sql");
+
 	private static final String COUNT_STARTS = """
 			select count(*)
 			from ${schema}.test_start as start
@@ -98,13 +102,17 @@ final class TestJobStore implements DisposableBean {
 
 	private final String schema;
 
+	/** Where the application's own SQL expects the store. */
+	private final String productionSchema;
+
 	private final boolean workers;
 
 	private final String empty;
 
-	TestJobStore(DataSource dataSource, String schema, boolean workers) {
+	TestJobStore(DataSource dataSource, String schema, String productionSchema, boolean workers) {
 		this.jdbc = new JdbcTemplate(new AutoCommitDataSource(dataSource));
 		this.schema = schema;
+		this.productionSchema = productionSchema;
 		this.workers = workers;
 		TestDatabaseCheck.requirePostgres(this.jdbc);
 		this.jdbc.queryForList(FIND_ABANDONED, String.class).forEach(this::drop);
@@ -138,23 +146,29 @@ final class TestJobStore implements DisposableBean {
 	}
 
 	private String in(String sql) {
-		return sql.replace("${schema}", this.schema);
+		return sql.replace("${schema}", this.schema).replace("${production}", '"' + this.productionSchema + '"');
 	}
 
 	private void drop(String old) {
+		cleanUp("drop schema if exists " + old + " cascade");
+	}
+
+	private void cleanUp(String sql) {
 		try {
-			this.jdbc.execute("drop schema if exists " + old + " cascade");
+			this.jdbc.execute(sql);
 		}
 		catch (DataAccessException ex) {
-			logger.debug("Could not drop schema '{}'; a later test run will remove it", old, ex);
+			logger.debug("Could not clean up; a later test run will", ex);
 		}
 	}
 
 	/**
 	 * Remove all jobs, resume what a test has paused, and set the clock to the real time.
+	 * Events from SQL come to this store from now on.
 	 */
 	void reset(RecurringJobs recurringJobs) {
 		this.jdbc.execute(this.empty);
+		this.jdbc.execute(in(FORWARD_EMIT));
 		this.jdbc.queryForList(in("select name from ${schema}.recurring_job where paused is not null"), String.class)
 			.forEach(recurringJobs::resume);
 		if (!this.workers) {
@@ -230,7 +244,10 @@ final class TestJobStore implements DisposableBean {
 	// The test's server may have stopped first, and a pool would wait 30 seconds for it.
 	@Override
 	public void destroy() throws InterruptedException {
-		Thread dropping = new Thread(() -> drop(this.schema), "drop-" + this.schema);
+		Thread dropping = new Thread(() -> {
+			drop(this.schema);
+			cleanUp(in(STOP_FORWARDING_EMIT));
+		}, "drop-" + this.schema);
 		dropping.setDaemon(true);
 		dropping.start();
 		dropping.join(PATIENCE.toMillis());

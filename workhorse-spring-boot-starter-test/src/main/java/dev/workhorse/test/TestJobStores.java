@@ -42,6 +42,8 @@ final class TestJobStores implements DisposableBean {
 
 	private final String schema;
 
+	private final String productionSchema;
+
 	private final boolean workers;
 
 	private final ObjectProvider<JobStores> declared;
@@ -54,14 +56,16 @@ final class TestJobStores implements DisposableBean {
 
 	private final AtomicInteger schemas = new AtomicInteger();
 
-	TestJobStores(DataSource application, String schema, boolean workers, ListableBeanFactory beans) {
+	TestJobStores(DataSource application, String schema, String productionSchema, boolean workers,
+			ListableBeanFactory beans) {
 		this.application = application;
 		this.schema = schema;
+		this.productionSchema = productionSchema;
 		this.workers = workers;
 		this.declared = beans.getBeanProvider(JobStores.class);
 		boolean several = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, JobStores.class, true,
 				false).length > 0;
-		this.single = (several) ? null : new TestJobStore(application, schema, workers);
+		this.single = (several) ? null : new TestJobStore(application, schema, productionSchema, workers);
 	}
 
 	void applyTo(WorkhorseBuilder builder) {
@@ -130,7 +134,8 @@ final class TestJobStores implements DisposableBean {
 		DataSource database = (this.workers || pool.equals(this.application)) ? pool : new TenantDatabase(pool);
 		// outside the test's transaction, whose rollback would drop the schema
 		FreshThread.run(() -> {
-			this.byName.put(store.name(), new TestJobStore(database, own, this.workers));
+			this.byName.put(store.name(), new TestJobStore(database, own,
+					Objects.requireNonNullElse(store.schema(), this.productionSchema), this.workers));
 			return 1;
 		});
 		return store.inDatabase(database).inSchema(own);

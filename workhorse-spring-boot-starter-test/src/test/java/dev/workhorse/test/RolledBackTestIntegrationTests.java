@@ -110,6 +110,13 @@ class RolledBackTestIntegrationTests {
 	}
 
 	@Test
+	void eventFromSqlBecomesAJob() {
+		this.jdbc.execute("select workhorse.emit('noted', '\"event\"')");
+		this.jobs.runDue();
+		assertThat(notes()).containsExactly("event");
+	}
+
+	@Test
 	void handlerThatFailsFailsTheTest() {
 		this.queue.enqueue("note.fail", "this");
 		assertThatExceptionOfType(JobFailedException.class).isThrownBy(this.jobs::runDue)

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -29,6 +30,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -90,6 +92,14 @@ class StoresIntegrationTests {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "acme, acme", "globex, workhorse" })
+	void eventFromSqlRunsInItsStore(String store, String schema, @Autowired DataSource dataSource) {
+		tenant.set(store);
+		new JdbcTemplate(dataSource).queryForList("select " + schema + ".emit('arrived', to_jsonb(?))", store);
+		assertThat(this.jobs.runDue()).isOne();
+	}
+
 	@CrashTest
 	void effectsSurviveACrashInEachStore() {
 		List<String> stores = List.of("acme", "globex");
@@ -133,7 +143,7 @@ class StoresIntegrationTests {
 			return job.effect("charge", String.class, tenant::get);
 		}
 
-		@JobHandler("greet")
+		@JobHandler(value = "greet", event = "arrived")
 		void greet(String sender) {
 			assertThat(tenant.get()).isEqualTo(sender);
 		}
