@@ -42,6 +42,9 @@ class ChaosIntegrationTests {
 
 	private static final int DEAD_ATTEMPTS = 20_000;
 
+	private static final List<String> TIMED_QUEUES = List.of("limited", "exclusive", "rated", "ordered", "recurring",
+			"retried", "bulk", "charges");
+
 	/** What is paused while it logs in must not keep the server from stopping. */
 	private static final Map<String, String> CONFIG = Map.of("fsync", "off", "authentication_timeout", "5s",
 			"max_prepared_transactions", "1");
@@ -78,6 +81,11 @@ class ChaosIntegrationTests {
 					.until(() -> oldSnapshot || DirectTraffic.hasClaimed(direct));
 				System.out.println("Claimed by requests before the faults: " + DirectTraffic.counts(direct));
 				faults.inject(DURATION);
+				// on a busy machine, nodes are often late with their heartbeats, and
+				// their handlers do not count
+				Polling.await("handlers that count")
+					.ignoreExceptionsMatching(Outages::explain)
+					.until(() -> queuesWithEvidence(direct), (queues) -> queues.containsAll(TIMED_QUEUES));
 				callers.stop();
 				Evidence.awaitEnd(direct);
 				faults.close();
@@ -160,6 +168,10 @@ class ChaosIntegrationTests {
 						"""));
 	}
 
+	private static List<String> queuesWithEvidence(JdbcTemplate jdbc) {
+		return jdbc.queryForList("select distinct queue from counted", String.class);
+	}
+
 	/**
 	 * A run in which nothing was taken over would prove nothing.
 	 */
@@ -170,9 +182,7 @@ class ChaosIntegrationTests {
 				  (select count(*) from effect) as runs,
 				  (select count(*) from workhorse.job_event where kind = 'lease-expired') as takeovers
 				""");
-		assertThat(jdbc.queryForList("select distinct queue from counted", String.class)).as("queues with evidence")
-			.containsExactlyInAnyOrder("limited", "exclusive", "rated", "ordered", "recurring", "retried", "bulk",
-					"charges");
+		assertThat(queuesWithEvidence(jdbc)).containsExactlyInAnyOrderElementsOf(TIMED_QUEUES);
 		assertThat(faults.counts()).as("kinds of faults").containsOnlyKeys(Faults.Kind.values());
 		assertThat((Long) counts.get("takeovers")).as("jobs taken over: %s", counts)
 			.isGreaterThanOrEqualTo((faults.counts().get(Faults.Kind.KILL) + 1) / 2);
