@@ -2,6 +2,7 @@ package dev.workhorse.autoconfigure.internal.connection;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.PGConnection;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -75,6 +78,43 @@ class WorkerConnectionsIntegrationTests {
 			}
 			assertThat(application.getMaximumPoolSize()).isEqualTo(1);
 			assertThat(application.getPoolName()).isNotEqualTo("workhorse");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'', 0, 60000", "&socketTimeout=300, 300000, 300000" })
+	void workerGivesUpOnASilentServerUnlessTheApplicationHasItsOwnTimeout(String parameter, int ofApplication,
+			int ofWorker) throws Exception {
+		try (HikariDataSource application = database
+			.newDataSource((config) -> config.setJdbcUrl(database.jdbcUrl() + parameter));
+				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
+			// the pool resets the timeout of a connection that comes back
+			for (int use = 0; use < 3; use++) {
+				try (Connection connection = connections.dataSource().getConnection()) {
+					assertThat(connection.getNetworkTimeout()).isEqualTo(ofWorker);
+				}
+			}
+			application.getHikariPoolMXBean().softEvictConnections();
+			try (Connection connection = application.getConnection()) {
+				assertThat(connection.getNetworkTimeout()).isEqualTo(ofApplication);
+				assertThat(show(connection, "client_connection_check_interval")).isEqualTo("0");
+			}
+		}
+	}
+
+	@Test
+	void statementThatTheWorkerHasGivenUpDoesNotStayOnTheServer() throws Exception {
+		try (HikariDataSource application = database.newDataSource((config) -> config.setMinimumIdle(0));
+				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2));
+				Connection connection = connections.dataSource().getConnection();
+				Statement statement = connection.createStatement()) {
+			int session = connection.unwrap(PGConnection.class).getBackendPID();
+			connection.setNetworkTimeout(Runnable::run, 100);
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> statement.execute("select pg_sleep(600)"));
+			Polling.await("the end of the session")
+				.until(() -> new JdbcTemplate(application)
+					.queryForList("select pid from pg_stat_activity where pid = ?", session)
+					.isEmpty());
 		}
 	}
 
