@@ -263,7 +263,8 @@ public final class JobSchema {
 		}
 		catch (SQLException ex) {
 			throw new SchemaException(("Cannot connect to the job database: %s; check that "
-					+ "PostgreSQL is running and that spring.datasource.url, username and password are right")
+					+ "PostgreSQL is running and that spring.datasource.url, username and password are right. "
+					+ "To start without a database, as in a CDS training run, set workhorse.schema.mode=none")
 				.formatted(ex.getMessage()), ex);
 		}
 	}

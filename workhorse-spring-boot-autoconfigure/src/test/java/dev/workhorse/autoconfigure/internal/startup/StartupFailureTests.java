@@ -46,7 +46,8 @@ class StartupFailureTests {
 		assertStartFails(Application.class);
 		assertThat(explanation(output)).contains("Cannot connect to the job database")
 			.contains(
-					"Check that PostgreSQL is running and that spring.datasource.url, username and password are right.");
+					"Check that PostgreSQL is running and that spring.datasource.url, username and password are right.",
+					"workhorse.schema.mode=none");
 	}
 
 	@Test
