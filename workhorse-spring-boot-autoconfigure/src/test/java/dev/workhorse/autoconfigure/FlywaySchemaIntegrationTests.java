@@ -17,6 +17,8 @@ import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.TestDatabase;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * The application's Flyway creates and upgrades the schema, as
@@ -53,6 +56,43 @@ class FlywaySchemaIntegrationTests {
 			assertThat(TestJobStore.awaitFinished(context, context.getBean(Queue.class).enqueue("greet")).state())
 				.isEqualTo(JobState.SUCCEEDED);
 		});
+	}
+
+	@Test
+	void migrationRunsAgainAfterAClean() throws Exception {
+		Files.writeString(this.migrations.resolve("V1__workhorse.sql"), export());
+		Flyway flyway = flyway().load();
+		flyway.migrate();
+		flyway.clean();
+		assertThat(flyway.migrate().migrationsExecuted).isOne();
+	}
+
+	@Test
+	void upgradeRunsAgainAfterACleanThatIncludesTheSchema() throws Exception {
+		Files.writeString(this.migrations.resolve("V1__workhorse.sql"), export());
+		Files.writeString(this.migrations.resolve("V2__upgrade.sql"),
+				"alter table workhorse.job add column later text");
+		String page = Files.readString(Path.of("../docs/operating/flyway.md"));
+		Flyway flyway = flyway().schemas(page.split("`spring.flyway.schemas=", 2)[1].split("`", 2)[0].split(",", -1))
+			.load();
+		flyway.migrate();
+		flyway.clean();
+		assertThat(flyway.migrate().migrationsExecuted).isEqualTo(2);
+	}
+
+	@Test
+	void migrationRefusesAnOlderSchema() throws Exception {
+		restore("0.5.0", "data.sql");
+		Files.writeString(this.migrations.resolve("V2__workhorse.sql"), export());
+		assertThatException().isThrownBy(flyway().baselineOnMigrate(true).load()::migrate)
+			.withMessageContainingAll("older than version", "workhorse.schema.mode=migrate");
+	}
+
+	private FluentConfiguration flyway() {
+		return Flyway.configure()
+			.dataSource(this.database.dataSource())
+			.locations("filesystem:" + this.migrations)
+			.cleanDisabled(false);
 	}
 
 	@ParameterizedTest

@@ -22,11 +22,31 @@ import dev.workhorse.internal.sql.SchemaName;
 public final class SchemaExport {
 
 	private static final String USAGE = """
-			Prints the SQL that creates Workhorse's schema. Run it in one transaction.
+			Prints the SQL that creates Workhorse's schema, unless it exists. Run it in one transaction.
 			  --schema=NAME   the name of the schema; workhorse by default
 			  --from=VERSION  upgrade an existing schema of this version instead, with all nodes stopped
 			  --split=PREFIX  with --from, write one file for each change, to apply while nodes run;
 			                  db/V8 gives db/V8_001__workhorse_<change>.sql and so on""";
+
+	/**
+	 * One migration must serve a new database, and one in which Workhorse has created the
+	 * schema. It must not pass over an older schema, because a later migration that
+	 * upgrades it would then fail in new databases.
+	 */
+	private static final String CREATE_IF_ABSENT = """
+			do $migration$
+			begin
+			  if to_regprocedure('%1$s.schema_version()') is null then
+			    execute $schema$
+			create schema if not exists %1$s;
+			%3$s
+			    $schema$;
+			  elsif %1$s.schema_version() < %2$s then
+			    raise exception 'Schema %1$s is older than version %2$s, which this script creates; upgrade it first, for example by starting the application once with workhorse.schema.mode=migrate';
+			  end if;
+			end
+			$migration$;
+			""";
 
 	private static final Pattern OPTION = Pattern.compile("--(schema|from|split)=(.+)");
 
@@ -81,7 +101,8 @@ public final class SchemaExport {
 					+ SchemaScripts.upgradeInOneTransaction(schema, version(from), JobSchema.VERSION));
 		}
 		else {
-			out.print("create schema if not exists " + SchemaName.inSql(schema) + ";\n" + SchemaScripts.create(schema));
+			out.print(CREATE_IF_ABSENT.formatted(SchemaName.inSql(schema), JobSchema.VERSION,
+					SchemaScripts.create(schema)));
 		}
 	}
 
