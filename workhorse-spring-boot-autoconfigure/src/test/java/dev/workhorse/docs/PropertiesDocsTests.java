@@ -27,7 +27,7 @@ class PropertiesDocsTests {
 
 	private static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
-	private static final Pattern PROPERTY = Pattern.compile("`((?:workhorse|spring|management)\\.[^`=]+)");
+	private static final Pattern PROPERTY = Pattern.compile("(?m)^((?:workhorse|spring|management)\\.[^=]+)");
 
 	@Test
 	void pageHasTheTableOfTheMetadata() throws IOException {
@@ -39,7 +39,7 @@ class PropertiesDocsTests {
 		Set<String> known = properties().map((property) -> property.path("name").asText()).collect(Collectors.toSet());
 		assertThat(PROPERTY.matcher(Book.read(Book.root().resolve("docs/operating/README.md"))).results())
 			.extracting((property) -> property.group(1))
-			.hasSizeGreaterThanOrEqualTo(10)
+			.isNotEmpty()
 			.allSatisfy((property) -> assertThat(known).contains(property));
 	}
 

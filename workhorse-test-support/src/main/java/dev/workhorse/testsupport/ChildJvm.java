@@ -28,7 +28,7 @@ public final class ChildJvm implements AutoCloseable {
 
 	private final Thread reaper = new Thread(this::destroy, "child-jvm-reaper");
 
-	ChildJvm(Process process) {
+	private ChildJvm(Process process) {
 		this.process = process;
 		this.reader.setDaemon(true);
 		this.reader.start();
@@ -42,6 +42,20 @@ public final class ChildJvm implements AutoCloseable {
 	 */
 	public static ChildJvmLaunch of(Class<?> mainClass) {
 		return new ChildJvmLaunch(mainClass);
+	}
+
+	/**
+	 * Starts any command, such as {@code java -jar}.
+	 * @param command the command
+	 * @return the running process, to be closed by the test
+	 */
+	public static ChildJvm start(ProcessBuilder command) {
+		try {
+			return new ChildJvm(command.redirectErrorStream(true).start());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Child JVM did not start", ex);
+		}
 	}
 
 	private void read() {

@@ -1,8 +1,6 @@
 package dev.workhorse.testsupport;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,14 +91,9 @@ public final class ChildJvmLaunch {
 			.forEach(path::add);
 		command.addAll(List.of("-cp", String.join(File.pathSeparator, path), this.mainClass.getName()));
 		command.addAll(this.args);
-		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+		ProcessBuilder builder = new ProcessBuilder(command);
 		builder.environment().putAll(this.env);
-		try {
-			return new ChildJvm(builder.start());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Child JVM did not start", ex);
-		}
+		return ChildJvm.start(builder);
 	}
 
 }

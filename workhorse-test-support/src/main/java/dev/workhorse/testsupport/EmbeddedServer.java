@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.zonky.test.db.postgres.embedded.PgBinaryResolver;
 
 /**
  * PostgreSQL from binaries on the class path, on a data directory of its own. A small
@@ -41,6 +43,8 @@ final class EmbeddedServer implements AutoCloseable {
 
 	private final Map<String, String> config = new LinkedHashMap<>(CONFIG);
 
+	private final PgBinaryResolver binaries;
+
 	private final Path dataDirectory;
 
 	private final Process reaper;
@@ -50,10 +54,15 @@ final class EmbeddedServer implements AutoCloseable {
 	private boolean running;
 
 	EmbeddedServer(Map<String, String> config) {
-		this(newDirectory(), config);
+		this(DefaultPostgresBinaryResolver.INSTANCE, config);
 	}
 
-	private EmbeddedServer(Path dataDirectory, Map<String, String> config) {
+	EmbeddedServer(PgBinaryResolver binaries, Map<String, String> config) {
+		this(binaries, newDirectory(), config);
+	}
+
+	private EmbeddedServer(PgBinaryResolver binaries, Path dataDirectory, Map<String, String> config) {
+		this.binaries = binaries;
 		this.config.putAll(config);
 		this.dataDirectory = dataDirectory;
 		try {
@@ -96,11 +105,12 @@ final class EmbeddedServer implements AutoCloseable {
 			throw new UncheckedIOException("The data were not copied", ex);
 		}
 		start();
-		return new EmbeddedServer(copy, this.config);
+		return new EmbeddedServer(this.binaries, copy, this.config);
 	}
 
 	private EmbeddedPostgres launch() throws IOException {
 		EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
+			.setPgBinaryResolver(this.binaries)
 			.setPort(this.port)
 			.setDataDirectory(this.dataDirectory)
 			.setCleanDataDirectory(false)

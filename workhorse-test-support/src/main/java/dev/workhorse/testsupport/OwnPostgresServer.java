@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * A server that belongs to one test, which may stop it and start it again: data directory
- * and port stay. Always runs from the embedded binaries. Obtained from
+ * and port stay. Never runs in a container. Obtained from
  * {@link PostgresServer#startOwn()}.
  */
 public final class OwnPostgresServer implements AutoCloseable {
@@ -17,7 +17,7 @@ public final class OwnPostgresServer implements AutoCloseable {
 		this(new EmbeddedServer(config));
 	}
 
-	private OwnPostgresServer(EmbeddedServer embedded) {
+	OwnPostgresServer(EmbeddedServer embedded) {
 		this.embedded = embedded;
 		this.server = new PostgresServer("own embedded PostgreSQL", this.embedded.address(), false);
 	}

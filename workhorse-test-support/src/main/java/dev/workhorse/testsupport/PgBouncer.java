@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,12 +19,12 @@ public final class PgBouncer implements AutoCloseable {
 
 	private static final String SETTINGS = """
 			[databases]
-			* = host=%s port=%d user=%s password=%s
+			* = host=%s port=%d %s
 			[pgbouncer]
 			listen_addr = 127.0.0.1
 			listen_port = %d
 			unix_socket_dir =
-			auth_type = any
+			%s
 			pool_mode = %s
 			default_pool_size = %d
 			ignore_startup_parameters = extra_float_digits
@@ -62,13 +63,37 @@ public final class PgBouncer implements AutoCloseable {
 		return start(database, "session", 20);
 	}
 
+	/**
+	 * Start one in transaction mode that signs in to the server as its client has.
+	 * @param jdbcUrl the database behind it
+	 * @param users the password of each user
+	 * @return the running pooler
+	 */
+	public static PgBouncer inFrontOf(String jdbcUrl, Map<String, String> users) {
+		try {
+			Path file = Files.createTempFile("pgbouncer", ".txt");
+			Files.write(file,
+					users.keySet().stream().map((user) -> "\"%s\" \"%s\"".formatted(user, users.get(user))).toList());
+			file.toFile().setReadable(true, false);
+			return start(jdbcUrl, new Login("", "auth_type = plain\nauth_file = " + file), "transaction", 5);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	private static PgBouncer start(TestDatabase database, String mode, int sessions) {
-		URI address = URI.create(database.jdbcUrl().substring("jdbc:".length()));
+		String user = "user=%s password=%s".formatted(database.username(), database.password());
+		return start(database.jdbcUrl(), new Login(user, "auth_type = any"), mode, sessions);
+	}
+
+	private static PgBouncer start(String jdbcUrl, Login login, String mode, int sessions) {
+		URI address = URI.create(jdbcUrl.substring("jdbc:".length()));
 		try {
 			int port = Ports.reserve();
 			Path settings = Files.createTempFile("pgbouncer", ".ini");
-			Files.writeString(settings, SETTINGS.formatted(address.getHost(), address.getPort(), database.username(),
-					database.password(), port, mode, sessions));
+			Files.writeString(settings, SETTINGS.formatted(address.getHost(), address.getPort(), login.atServer(), port,
+					login.ofClients(), mode, sessions));
 			List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
 			if (System.getProperty("user.name").equals("root")) {
 				// it refuses to run as root
@@ -101,6 +126,9 @@ public final class PgBouncer implements AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	private record Login(String atServer, String ofClients) {
 	}
 
 }

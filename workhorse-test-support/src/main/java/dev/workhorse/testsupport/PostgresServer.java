@@ -64,6 +64,18 @@ public final class PostgresServer {
 		return new OwnPostgresServer(config);
 	}
 
+	/**
+	 * Starts a separate server of the version of {@link InstalledPostgres}.
+	 * @param config server settings, as in {@code postgresql.conf}
+	 * @return the running server, to be closed by the test
+	 */
+	public static OwnPostgresServer startInstalled(Map<String, String> config) {
+		Map<String, String> settings = new LinkedHashMap<>(config);
+		// Debian's default directory belongs to the user postgres
+		settings.put("unix_socket_directories", "''");
+		return new OwnPostgresServer(new EmbeddedServer(InstalledPostgres.BINARIES, settings));
+	}
+
 	private static PostgresServer find() {
 		PostgresServer server = choose();
 		System.out.println("Tests run against " + server);

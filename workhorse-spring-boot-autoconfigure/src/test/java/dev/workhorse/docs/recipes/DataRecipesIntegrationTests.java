@@ -1,0 +1,193 @@
+package dev.workhorse.docs.recipes;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.docs.recipes.RecipeShop.SendMail;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.ChildJvm;
+import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.OwnPostgresServer;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.PostgresServer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Follows the pages on backups and moves. Each test begins with one backup of a running
+ * shop, restored on the installed server. A move leads to the version under test.
+ */
+@Tag(Kind.PROCESS)
+@EnabledIf(value = "dev.workhorse.testsupport.InstalledPostgres#isInstalled", disabledReason = "There is no pg_dump")
+class DataRecipesIntegrationTests {
+
+	private static final String SHORT_LEASE = "workhorse.worker.lease=3s";
+
+	private static final Audit AUDIT = new Audit("ada", "Must not run");
+
+	@AutoClose
+	private static OwnPostgresServer oldServer;
+
+	@AutoClose
+	private static OwnPostgresServer newServer;
+
+	private static ShopDeployment shop;
+
+	private static UUID running;
+
+	private static UUID waiting;
+
+	private static UUID keyed;
+
+	private ShopDatabase database;
+
+	@BeforeAll
+	static void backUpARunningShop(@TempDir Path directory) {
+		oldServer = PostgresServer.startInstalled(Map.of("wal_level", "logical"));
+		newServer = PostgresServer.startOwn(Map.of("wal_receiver_status_interval", "1"));
+		ShopDatabase production = new ShopDatabase(oldServer.server());
+		shop = new ShopDeployment(directory);
+		shop.export("PGHOST", "localhost");
+		shop.export("PGPORT", "" + production.port());
+		shop.export("PGUSER", "shop");
+		shop.configure(production.jdbcUrl(), SHORT_LEASE, "shop.endless-export=true",
+				"workhorse.worker.queues.default.concurrency=1");
+		try (ChildJvm node = shop.startNode()) {
+			Workhorse client = production.client();
+			keyed = enqueueWithKey(client);
+			ShopDatabase.await(client, keyed, JobState.SUCCEEDED);
+			cancelANewJob(client);
+			running = client.queue().enqueue("export", 1);
+			ShopDatabase.await(client, running, JobState.RUNNING);
+			waiting = client.queue().enqueue(new SendMail(2, "confirmation"));
+			client.conductor().emit("order.paid", 1);
+			client.recurringJobs().put("report-7", new SendMail(7, "report"), Recurrence.every(Duration.ofHours(1)));
+			shop.run(Recipe.of("backup.md", "Back up and restore jobs").block("bash"));
+			assertThat(node.isAlive()).isTrue();
+		}
+	}
+
+	@BeforeEach
+	void restore() {
+		this.database = new ShopDatabase(oldServer.server());
+		shop.run(Recipe.of("backup.md", "Restore a backup").inline("pg_restore"));
+	}
+
+	@Test
+	void restoredJobsRunUnlessTheyAreCancelledFirst() {
+		String noWorker = Recipe.of("backup.md", "Restore a backup").inline("workhorse.worker");
+		Workhorse client = this.database.client();
+		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), noWorker).startNode()) {
+			client.jobs().cancel(waiting, AUDIT);
+			node.terminate();
+			node.exitCode();
+		}
+		assertThatTheShopGoesOn(this.database.jdbcUrl(), client, JobState.CANCELLED);
+	}
+
+	@Test
+	void nothingOfProductionRunsInStaging() {
+		this.database.jdbc().execute(Recipe.of("backup.md", "Copy production to staging").block("sql"));
+		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), "workhorse.keys.pepper=staging").startNode()) {
+			Workhorse client = Workhorse.builder(this.database.jdbc().getDataSource()).pepper("staging").build();
+			UUID own = enqueueWithKey(client);
+			ShopDatabase.await(client, own, JobState.SUCCEEDED);
+			assertThat(this.database.jdbc()
+				.queryForList("select id from workhorse.job union all select id from workhorse.event", UUID.class))
+				.containsExactly(own);
+			assertThat(client.recurringJobs().find("report-7")).isEmpty();
+			assertThat(node.lines()).noneMatch((line) -> line.contains(" ERROR "));
+		}
+	}
+
+	@Test
+	void dataAloneFillsANewSchema() {
+		this.database.signIn("admin", "postgres").execute("create database shop_copy owner shop");
+		try {
+			Workhorse copy = Workhorse.builder(this.database.signIn("shop", "shop_copy").getDataSource()).build();
+			copy.prepareSchema();
+			shop.run(Recipe.of("backup.md", "Load only the data").block("bash"));
+			assertThatTheShopGoesOn(this.database.jdbcUrl("shop_copy"), copy, JobState.SUCCEEDED);
+		}
+		finally {
+			this.database.signIn("postgres", "postgres").execute("drop database shop_copy with (force)");
+		}
+	}
+
+	@Test
+	void dumpMovesTheShop() {
+		ShopDatabase target = prepareMove("admin");
+		shop.run(Recipe.of("move.md", "Move with pg_dump").block("bash"));
+		assertThatTheShopGoesOn(target.jdbcUrl(), target.client(), JobState.SUCCEEDED);
+	}
+
+	@Test
+	void replicationMovesTheShopWhileItRuns() {
+		ShopDatabase target = prepareMove("postgres");
+		List<String> steps = Recipe.of("move.md", "Move with logical replication").blocks("bash");
+		assertThat(steps).hasSize(4);
+		UUID late;
+		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), SHORT_LEASE).startNode()) {
+			shop.run(steps.get(0));
+			Polling.await("the first copy")
+				.pollInterval(Duration.ofMillis(300))
+				.until(() -> shop.run(steps.get(1)), "t"::equals);
+			Workhorse client = this.database.client();
+			late = client.queue().enqueue(new SendMail(3, "confirmation"));
+			ShopDatabase.await(client, late, JobState.SUCCEEDED);
+			cancelANewJob(client);
+			assertThat(node.lines()).noneMatch((line) -> line.contains("publication"));
+		}
+		shop.run(steps.get(2));
+		shop.run(steps.get(3));
+		assertThat(target.client().jobs().find(late).orElseThrow().state()).isEqualTo(JobState.SUCCEEDED);
+		assertThatTheShopGoesOn(target.jdbcUrl(), target.client(), JobState.SUCCEEDED);
+	}
+
+	private ShopDatabase prepareMove(String role) {
+		ShopDatabase target = new ShopDatabase(newServer.server());
+		shop.export("OLD", this.database.urlFor(role));
+		shop.export("NEW", target.urlFor(role));
+		return target;
+	}
+
+	private static void assertThatTheShopGoesOn(String jdbcUrl, Workhorse client, JobState endOfWaitingJob) {
+		// first, because a sequence that was left behind catches up with each failure
+		cancelANewJob(client);
+		try (ChildJvm node = shop.configure(jdbcUrl, SHORT_LEASE).startNode()) {
+			ShopDatabase.await(client, running, JobState.SUCCEEDED);
+			ShopDatabase.await(client, waiting, endOfWaitingJob);
+			assertThat(enqueueWithKey(client)).isEqualTo(keyed);
+			assertThat(client.recurringJobs().find("report-7")).isPresent();
+			assertThat(node.lines()).noneMatch((line) -> line.contains(" ERROR "));
+		}
+	}
+
+	private static UUID enqueueWithKey(Workhorse client) {
+		return client.queue().enqueue(new SendMail(1, "confirmation"), EnqueueOptions.idempotencyKey("order-1"));
+	}
+
+	/**
+	 * Store a note whose id comes from a sequence.
+	 */
+	private static void cancelANewJob(Workhorse client) {
+		UUID job = client.queue().enqueue("unhandled", 1);
+		client.jobs().cancel(job, AUDIT);
+		ShopDatabase.await(client, job, JobState.CANCELLED);
+	}
+
+}
