@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -52,6 +53,8 @@ public final class HandlerDefinition {
 	private @Nullable Batching batching;
 
 	private HandlerRetention retention = HandlerRetention.CONFIGURED;
+
+	private KeepLog keepLog = KeepLog.ON_FAILURE;
 
 	private List<Subscription> subscriptions = List.of();
 
@@ -201,6 +204,7 @@ public final class HandlerDefinition {
 		copy.transactional = this.transactional;
 		copy.batching = this.batching;
 		copy.retention = this.retention;
+		copy.keepLog = this.keepLog;
 		copy.subscriptions = this.subscriptions;
 		copy.recurrences = this.recurrences;
 		copy.failedType = this.failedType;
@@ -262,6 +266,15 @@ public final class HandlerDefinition {
 	 */
 	public HandlerDefinition retention(HandlerRetention retention) {
 		return with((copy) -> copy.retention = retention);
+	}
+
+	/**
+	 * Choose when the lines of {@link JobContext#log} are stored.
+	 * @param keepLog when to store them; default {@link KeepLog#ON_FAILURE}
+	 * @return a copy with that choice
+	 */
+	public HandlerDefinition keepLog(KeepLog keepLog) {
+		return with((copy) -> copy.keepLog = Objects.requireNonNull(keepLog, "keepLog"));
 	}
 
 	/**
@@ -396,6 +409,14 @@ public final class HandlerDefinition {
 	 */
 	public HandlerRetention retention() {
 		return this.retention;
+	}
+
+	/**
+	 * When the lines of {@link JobContext#log} are stored.
+	 * @return the choice
+	 */
+	public KeepLog keepLog() {
+		return this.keepLog;
 	}
 
 	/**

@@ -361,7 +361,8 @@ public interface JobContext {
 
 	/**
 	 * Add a line to the log of this attempt. If the attempt fails, its last 100 lines, up
-	 * to 8,000 characters, are stored with the error. In Spring Boot, set
+	 * to 8,000 characters, are stored with the error. To see them while the job runs and
+	 * after it has succeeded, set {@link JobHandler#keepLog()}. In Spring Boot, set
 	 * {@code workhorse.attempt-log.level} to capture SLF4J logging instead of calling
 	 * this.
 	 * @param line the line, which is cut at 1,000 characters

@@ -61,4 +61,11 @@ public @interface JobFailureHandler {
 	@AliasFor(annotation = JobHandler.class)
 	boolean transactional() default false;
 
+	/**
+	 * When its log lines are stored, see {@link JobHandler#keepLog()}.
+	 * @return when to store them; by default only with a failure
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	KeepLog keepLog() default KeepLog.ON_FAILURE;
+
 }

@@ -96,6 +96,13 @@ public @interface JobHandler {
 	String cancelledRetention() default "";
 
 	/**
+	 * When the lines of {@link JobContext#log} are stored. With {@link KeepLog#ALWAYS},
+	 * the page shows them while the job runs and after it has succeeded.
+	 * @return when to store them; by default only with a failure
+	 */
+	KeepLog keepLog() default KeepLog.ON_FAILURE;
+
+	/**
 	 * Events that each become a job of this type, besides the jobs that are enqueued. The
 	 * subscription is stored when the application starts and outlives it, until somebody
 	 * ends it.

@@ -74,6 +74,13 @@ public final class Internal {
 	}
 
 	/**
+	 * Implements {@link JobLog}.
+	 */
+	public non-sealed interface Log extends JobLog {
+
+	}
+
+	/**
 	 * Implements {@link JobSpan}.
 	 */
 	public non-sealed interface Span extends JobSpan {

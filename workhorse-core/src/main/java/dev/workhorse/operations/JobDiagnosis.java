@@ -30,6 +30,15 @@ public interface JobDiagnosis {
 	Excerpt<FailedAttempt> failedAttempts();
 
 	/**
+	 * Return the log of a job whose handler {@linkplain dev.workhorse.handler.KeepLog
+	 * always keeps it}, also while the job runs.
+	 * @return the lines of the latest run that has logged any, or {@code null}
+	 */
+	default @Nullable JobLog log() {
+		return null;
+	}
+
+	/**
 	 * Count the stored children, up to {@link Jobs#COUNT_LIMIT} in total.
 	 * @return the counts by state
 	 */

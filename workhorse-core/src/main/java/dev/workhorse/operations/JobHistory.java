@@ -124,6 +124,21 @@ public sealed interface JobHistory permits Internal.History {
 		long postponements();
 
 		/**
+		 * Count the failures and postponements by the class of their error, such as
+		 * {@code java.io.UncheckedIOException caused by ConnectException} or
+		 * {@code lease-expired}. Jobs that fail while they wait for prerequisites are
+		 * left out. No message is kept.
+		 * @return up to ten errors, the most frequent first
+		 */
+		Map<String, Long> errors();
+
+		/**
+		 * Count the errors that {@link #errors()} had no room for.
+		 * @return the number of errors; unless it is 0, the other counts may be too low
+		 */
+		long otherErrors();
+
+		/**
 		 * Estimate how long attempts waited from being due until they started.
 		 * @param percentile above 0 and up to 1, such as 0.95
 		 * @return the time, exact to 10% from 1 ms to 30 days; {@code null} if none

@@ -52,6 +52,8 @@ public final class JobSearch {
 
 	private Predicate<String> searchableConcurrencyKeys = (key) -> true;
 
+	private @Nullable BiPredicate<String, String> searchableErrors;
+
 	private JobSearch(JobFilter filter) {
 		this.filter = filter;
 	}
@@ -238,8 +240,40 @@ public final class JobSearch {
 	 * @return the new search
 	 */
 	public JobSearch matching(String text) {
+		return withText(text, null);
+	}
+
+	/**
+	 * Select the jobs that have a text as whole words in the message of an error or of
+	 * its causes, whatever became of them. This compares each job's latest 25 errors,
+	 * including that of a postponement. The text is not sent to the database. You cannot
+	 * combine this with {@link #matching}, or use it for an erasure.
+	 * @param text 1 to 512 UTF-8 bytes
+	 * @return the new search
+	 */
+	public JobSearch matchingError(String text) {
+		return matchingError(text, (path, value) -> true);
+	}
+
+	/**
+	 * Like {@link #matchingError(String)}, but only in some errors. Exclude those that
+	 * you mask, or a search would reveal them.
+	 * @param text 1 to 512 UTF-8 bytes
+	 * @param searchable tests the path {@code error.message} with a message, and
+	 * {@code error.stack} with a stack trace, which has the messages of the causes
+	 * @return the new search
+	 */
+	public JobSearch matchingError(String text, BiPredicate<String, String> searchable) {
+		return withText(text, Objects.requireNonNull(searchable, "searchable"));
+	}
+
+	private JobSearch withText(String text, @Nullable BiPredicate<String, String> searchableErrors) {
+		if (this.text != null && (searchableErrors == null) != (this.searchableErrors == null)) {
+			throw new InvalidRequestException("text", "given to either matching or matchingError", "given to both");
+		}
 		JobSearch copy = copy();
 		copy.text = Bounds.key("text", text);
+		copy.searchableErrors = searchableErrors;
 		return copy;
 	}
 
@@ -411,6 +445,14 @@ public final class JobSearch {
 		return this.searchableConcurrencyKeys;
 	}
 
+	/**
+	 * Return in which errors the text is looked for, instead of in the jobs' own fields.
+	 * @return the test, or {@code null} if errors are not searched
+	 */
+	public @Nullable BiPredicate<String, String> searchableErrors() {
+		return this.searchableErrors;
+	}
+
 	private JobSearch copy() {
 		JobSearch copy = new JobSearch(this.filter);
 		copy.retrying = this.retrying;
@@ -427,6 +469,7 @@ public final class JobSearch {
 		copy.recurringJob = this.recurringJob;
 		copy.ids = this.ids;
 		copy.text = this.text;
+		copy.searchableErrors = this.searchableErrors;
 		copy.searchableValues = this.searchableValues;
 		copy.searchableConcurrencyKeys = this.searchableConcurrencyKeys;
 		return copy;

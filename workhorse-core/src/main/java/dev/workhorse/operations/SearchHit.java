@@ -14,7 +14,8 @@ public interface SearchHit extends JobSummary {
 	/**
 	 * Where the text was found: {@code id}, {@code event}, {@code key}, {@code tag},
 	 * {@code concurrency-key} or a path such as {@code payload.orderId}. A job that stems
-	 * from a match has {@code parent} or {@code emitter}.
+	 * from a match has {@code parent} or {@code emitter}. A search in errors gives
+	 * {@code error.message}, or {@code error.stack} for a cause.
 	 * @return the place, or {@code null} if the search has no text
 	 */
 	@Nullable String matchedBy();

@@ -9,6 +9,7 @@ import java.lang.annotation.Target;
 import dev.workhorse.JobKey;
 import dev.workhorse.JobOptions;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.KeepLog;
 
 import org.springframework.core.annotation.AliasFor;
 
@@ -80,5 +81,12 @@ public @interface DurableEventListener {
 	 */
 	@AliasFor(annotation = JobHandler.class)
 	boolean transactional() default false;
+
+	/**
+	 * When its log lines are stored, see {@link JobHandler#keepLog()}.
+	 * @return when to store them; by default only with a failure
+	 */
+	@AliasFor(annotation = JobHandler.class)
+	KeepLog keepLog() default KeepLog.ON_FAILURE;
 
 }

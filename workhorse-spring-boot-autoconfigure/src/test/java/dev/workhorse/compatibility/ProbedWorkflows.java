@@ -21,6 +21,7 @@ import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
 import dev.workhorse.handler.JobItem;
+import dev.workhorse.handler.KeepLog;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -153,7 +154,7 @@ class ProbedWorkflows {
 		items.forEach((item) -> item.succeed(item.payload()));
 	}
 
-	@JobHandler("logging")
+	@JobHandler(value = "logging", keepLog = KeepLog.ALWAYS)
 	void logging(JobContext job) {
 		job.log("Calling the bank");
 		throw new IllegalStateException("The bank is closed", new IOException("Connection refused"));

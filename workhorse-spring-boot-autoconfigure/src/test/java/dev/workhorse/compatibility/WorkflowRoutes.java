@@ -40,6 +40,9 @@ final class WorkflowRoutes {
 		assertThat(get("signals/{share}").at("/items/1/discardMessage").isString()).isTrue();
 		assertThat(get("search?fold=true").path("items")).isNotEmpty();
 		assertThat(get("search-counts?type=logging").at("/all/count").asInt()).isPositive();
+		assertThat(get("search?q=bank&onlyInErrors=true").path("items")).isNotEmpty();
+		assertThat(get("diagnoses/{dead}").at("/log/lines")).isNotEmpty();
+		assertThat(get("history").at("/total/errors")).isNotEmpty();
 		assertThat(get("search-suggestions").at("/types/items")).isNotEmpty();
 		assertThat(get("issues").path("items")).isNotEmpty();
 		overrideLimits();

@@ -8,15 +8,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-import dev.workhorse.internal.observation.LostAttemptListener;
 import dev.workhorse.internal.observation.RequestEffect;
+import dev.workhorse.internal.observation.SetbackListener;
 import dev.workhorse.observation.AttemptOutcome;
 import dev.workhorse.observation.DependentOutcome;
 
 /**
  * Counts by job type what happens on this node, in memory.
  */
-public final class HistoryCounter implements LostAttemptListener {
+public final class HistoryCounter implements SetbackListener {
 
 	/** Further types are counted as {@link #UNNAMED}. */
 	static final int MAX_TYPES = 1_000;
@@ -79,6 +79,12 @@ public final class HistoryCounter implements LostAttemptListener {
 	@Override
 	public void onAttemptLost(String type) {
 		count(type, (tally) -> tally.failedAttempts++);
+		onError(type, "lease-expired");
+	}
+
+	@Override
+	public void onError(String type, String error) {
+		count(type, (tally) -> tally.errors.count(error));
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.sql.DisplayText;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
@@ -66,7 +67,9 @@ public final class HistoryWriter {
 					.addValue("postponements", SqlArrays.of("bigint", tallies, Tally::postponements))
 					.addValue("longest_ms", SqlArrays.of("bigint", tallies, (tally) -> tally.longestMillis))
 					.addValue("waits", SqlArrays.of("text", tallies, (tally) -> tally.waits.digits()))
-					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits())));
+					.addValue("runs", SqlArrays.of("text", tallies, (tally) -> tally.runs.digits()))
+					.addValue("errors",
+							DisplayText.array(tallies.stream().map((tally) -> tally.errors.toJson()).toList())));
 		this.unstored = Map.of();
 	}
 

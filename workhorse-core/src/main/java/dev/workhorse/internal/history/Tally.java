@@ -3,6 +3,7 @@ package dev.workhorse.internal.history;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 
 import dev.workhorse.operations.Internal;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ final class Tally implements Internal.HistoryFigures {
 
 	final Histogram runs = new Histogram();
 
+	final ErrorCounts errors = new ErrorCounts();
+
 	static Tally read(ResultSet row) throws SQLException {
 		Tally tally = new Tally();
 		tally.accepted = row.getLong("accepted");
@@ -41,6 +44,7 @@ final class Tally implements Internal.HistoryFigures {
 		tally.postponements = row.getLong("postponements");
 		tally.waits.add(Histogram.parse(row.getString("waits")));
 		tally.runs.add(Histogram.parse(row.getString("runs")));
+		tally.errors.addStored(row.getString("errors"));
 		return tally;
 	}
 
@@ -53,6 +57,7 @@ final class Tally implements Internal.HistoryFigures {
 		this.postponements += other.postponements;
 		this.waits.add(other.waits);
 		this.runs.add(other.runs);
+		this.errors.add(other.errors);
 	}
 
 	@Override
@@ -83,6 +88,16 @@ final class Tally implements Internal.HistoryFigures {
 	@Override
 	public long postponements() {
 		return this.postponements;
+	}
+
+	@Override
+	public Map<String, Long> errors() {
+		return this.errors.mostFrequent();
+	}
+
+	@Override
+	public long otherErrors() {
+		return this.errors.others();
 	}
 
 	@Override

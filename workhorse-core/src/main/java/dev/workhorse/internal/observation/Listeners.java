@@ -23,9 +23,13 @@ public final class Listeners {
 	}
 
 	public void tellAttemptLost(String type) {
+		tellSetback((listener) -> listener.onAttemptLost(type));
+	}
+
+	public void tellSetback(Consumer<SetbackListener> event) {
 		tell((listener) -> {
-			if (listener instanceof LostAttemptListener interested) {
-				interested.onAttemptLost(type);
+			if (listener instanceof SetbackListener interested) {
+				event.accept(interested);
 			}
 		});
 	}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 import dev.workhorse.Bounds;
@@ -141,7 +142,9 @@ public final class JobScanner {
 	}
 
 	TextMatcher.Matches match(JobSearch search, String text, List<UUID> ids) {
-		return matcher(search, text, this.bounds).match(ids);
+		BiPredicate<String, String> errors = search.searchableErrors();
+		return (errors != null) ? new ErrorMatcher(this.transaction, text, errors).match(ids)
+				: matcher(search, text, this.bounds).match(ids);
 	}
 
 	TextMatcher matcher(JobSearch search, String text, WordBounds bounds) {

@@ -367,6 +367,24 @@ begin
 end
 $$;
 
+create or replace function ${schema}.sum_errors(parts jsonb[]) returns jsonb
+language sql immutable strict
+as $$
+  select jsonb_object_agg(kept.name, kept.times)
+  from (
+    select case when ranked.place <= 10 then ranked.name else '' end as name, sum(ranked.times) as times
+    from (
+      select
+        error.key as name, sum(cast(error.value as bigint)) as times,
+        row_number() over (order by error.key = '', sum(cast(error.value as bigint)) desc, error.key) as place
+      from unnest(parts) as part (errors)
+      cross join lateral jsonb_each_text(part.errors) as error
+      group by error.key
+    ) as ranked
+    group by 1
+  ) as kept
+$$;
+
 create or replace function ${schema}.emit(event text, payload jsonb, require_subscriber boolean default true) returns uuid
 language plpgsql volatile security definer
 set search_path = pg_catalog, pg_temp

@@ -7,4 +7,8 @@ set accepted = history.accepted + excluded.accepted,
     failed_attempts = history.failed_attempts + excluded.failed_attempts,
     postponements = history.postponements + excluded.postponements,
     waits = history.waits + excluded.waits,
-    runs = history.runs + excluded.runs
+    runs = history.runs + excluded.runs,
+    errors = case
+      when excluded.errors is null then history.errors
+      else workhorse.sum_errors(array[history.errors, excluded.errors])
+    end

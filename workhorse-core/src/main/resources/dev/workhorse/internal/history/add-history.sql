@@ -15,7 +15,7 @@ with longest as (
   where excluded.run_ms > known.run_ms or known.noted_at < excluded.noted_at - interval '35 days'
 )
 insert into workhorse.type_history as history (
-  minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs
+  minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs, errors
 )
 select
   1,
@@ -25,11 +25,11 @@ select
     )
   ),
   type, accepted, repeated, succeeded, failed, failed_attempts, postponements,
-  cast(waits as numeric), cast(runs as numeric)
+  cast(waits as numeric), cast(runs as numeric), cast(errors as jsonb)
 from unnest(
   cast(:types as text[]), cast(:accepted as bigint[]), cast(:repeated as bigint[]), cast(:succeeded as bigint[]),
   cast(:failed as bigint[]), cast(:failed_attempts as bigint[]), cast(:postponements as bigint[]),
-  cast(:waits as text[]), cast(:runs as text[])
-) as counted (type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs)
+  cast(:waits as text[]), cast(:runs as text[]), cast(:errors as text[])
+) as counted (type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs, errors)
 order by type
 \ir add-figures.part.sql

@@ -15,11 +15,12 @@ with moved as (
 ),
 added as (
   insert into workhorse.type_history as history (
-    minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs
+    minutes, at, type, accepted, repeated, succeeded, failed, failed_attempts, postponements, waits, runs, errors
   )
   select
     60, date_trunc('hour', at, 'UTC'), type, sum(accepted), sum(repeated), sum(succeeded), sum(failed),
-    sum(failed_attempts), sum(postponements), sum(waits), sum(runs)
+    sum(failed_attempts), sum(postponements), sum(waits), sum(runs),
+    workhorse.sum_errors(array_agg(errors) filter (where errors is not null))
   from moved
   group by 2, type
   \ir add-figures.part.sql

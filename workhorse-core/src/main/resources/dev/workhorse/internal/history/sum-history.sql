@@ -5,7 +5,8 @@
 select
   step_no, type, sum(accepted) as accepted, sum(repeated) as repeated, sum(succeeded) as succeeded,
   sum(failed) as failed, sum(failed_attempts) as failed_attempts, sum(postponements) as postponements,
-  cast(sum(waits) as text) as waits, cast(sum(runs) as text) as runs
+  cast(sum(waits) as text) as waits, cast(sum(runs) as text) as runs,
+  cast(workhorse.sum_errors(array_agg(errors) filter (where errors is not null)) as text) as errors
 from (
   select
     cast(floor(date_part('epoch', at - cast(:from as timestamptz)) / cast(:step_seconds as integer)) as integer)

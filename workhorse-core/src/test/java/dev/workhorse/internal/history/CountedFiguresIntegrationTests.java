@@ -1,14 +1,19 @@
 package dev.workhorse.internal.history;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueIdempotencyConflictException;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobHistory.Figures;
+import dev.workhorse.operations.JobState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,6 +79,31 @@ class CountedFiguresIntegrationTests extends AbstractStoreTests {
 		advanceAndRun(HOUR.multipliedBy(2));
 		assertThat(figures("work")).returns(2L, Figures::failed).returns(0L, Figures::failedAttempts);
 		assertThat(figures("work").ran(1)).isNull();
+	}
+
+	@Test
+	void errorsAreCountedByClassAndCause() {
+		handle("upload", (payload, job) -> {
+			throw new UncheckedIOException("secret", new IOException("secret"));
+		});
+		run("upload", TWICE);
+		run("busy", NOW);
+		enqueue("work", LATER.deadline(database.clock().now().plus(HOUR).plusSeconds(1)));
+		advanceAndRun(HOUR.multipliedBy(2));
+		assertThat(figures("upload").errors())
+			.isEqualTo(Map.of("java.io.UncheckedIOException caused by IOException", 2L));
+		assertThat(figures("busy").errors()).isEqualTo(Map.of(RetryLaterException.class.getName(), 2L));
+		assertThat(figures("work").errors()).isEqualTo(Map.of("deadline-passed", 1L));
+	}
+
+	@Test
+	void errorOfACancelledJobIsNotCounted() {
+		handle("stop", (payload, job) -> {
+			this.jobs.cancel(job.jobId(), ADA);
+			throw new IllegalStateException("Stopped");
+		});
+		assertThat(state(run("stop", TWICE))).isEqualTo(JobState.CANCELLED);
+		assertThat(figures("stop").errors()).isEmpty();
 	}
 
 	@Test

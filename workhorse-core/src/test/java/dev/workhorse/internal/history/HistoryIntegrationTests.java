@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
@@ -86,6 +87,41 @@ class HistoryIntegrationTests {
 		assertThat(database.count("type_history")).isEqualTo(2 + 63);
 		assertThat(List.of(describe(this.history.last(HOUR)), describe(this.history.last(WEEK)))).isEqualTo(before);
 		assertThat(succeeded(this.history.last(WEEK))).hasSize(169).endsWith(0L, 60L, 60L, 10L);
+	}
+
+	@Test
+	void errorsOfAllNodesAddUpAndOutlastTheirMinutes() {
+		this.node.fail("mail", "Timeout", 2).store();
+		new Node().succeed("mail", 10, 1).store();
+		new Node().fail("mail", "Timeout", 1).fail("mail", "Refused", 5).store();
+		database.clock().advance(MINUTE);
+		this.node.fail("mail", "Timeout", 1).counter.onAttemptLost("mail");
+		this.node.store();
+		database.clock().advance(Duration.ofDays(2));
+		maintain();
+		assertThat(database.count("type_history")).isOne();
+		Report week = this.history.last(WEEK);
+		assertThat(week.byType().get("mail").errors()).isEqualTo(week.total().errors())
+			.containsExactly(Map.entry("Refused", 5L), Map.entry("Timeout", 4L), Map.entry("lease-expired", 1L));
+	}
+
+	@Test
+	void errorsBeyondTheBoundAreOnlyCounted() {
+		for (int error = 0; error < 50; error++) {
+			this.node.fail("mail", "Rare" + error, 1);
+		}
+		this.node.store();
+		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_NAMES + 1);
+		this.node.fail("mail", "Frequent", 7).store();
+		assertThat(storedErrorNames()).isEqualTo(ErrorCounts.MAX_NAMES + 1);
+		Figures mail = this.history.last(HOUR).byType().get("mail");
+		assertThat(mail.errors()).hasSize(ErrorCounts.MAX_NAMES).containsEntry("Frequent", 7L);
+		assertThat(mail.otherErrors()).isEqualTo(41);
+	}
+
+	private static int storedErrorNames() {
+		return database.jdbc()
+			.queryForObject("select count(*) from workhorse.type_history, jsonb_object_keys(errors)", Integer.class);
 	}
 
 	@Test
@@ -206,6 +242,13 @@ class HistoryIntegrationTests {
 			for (int job = 0; job < times; job++) {
 				this.counter.onAttemptEnd(new AttemptEnded(new UUID(0, 0), "default", type, 1, AttemptOutcome.SUCCEEDED,
 						Duration.ofMillis(millis)));
+			}
+			return this;
+		}
+
+		Node fail(String type, String error, int times) {
+			for (int job = 0; job < times; job++) {
+				this.counter.onError(type, error);
 			}
 			return this;
 		}

@@ -207,7 +207,8 @@ class HistoryPageIntegrationTests {
 	}
 
 	private static List<String> firstTypes(Browser browser) throws Exception {
-		return browser.run("[...document.querySelectorAll('.types td.main')].map((cell) => cell.innerText).join('\\n')")
+		return browser
+			.run("[...document.querySelectorAll('.types td.main > a')].map((cell) => cell.innerText).join('\\n')")
 			.asText()
 			.lines()
 			.toList();

@@ -76,7 +76,7 @@ class TimePageIntegrationTests {
 					job);
 		accept(job, "3 days");
 		Browser browser = page.open("job/" + job);
-		browser.awaitText("Of 3 d, it spent 3 d waiting for its turn and 5 ms running.");
+		browser.awaitText("Of 3 d, it spent 3 d waiting to start and 5 ms running.");
 		assertThat(shareOfLastBar(browser)).isGreaterThan(0.3);
 		page.inspect("time-days");
 		browser.run("document.querySelector('.waterfall input').click()");
@@ -126,7 +126,7 @@ class TimePageIntegrationTests {
 		browser.awaitText("It is not recorded how it spent 3 min.");
 		assertThat(rows(browser)).containsExactly("Attempt 1 failed, start not recorded",
 				"Attempt 2 failed, start not recorded", "Not recorded", "97 attempts failed", "97 backoffs",
-				"97 waits for its turn", "Attempt 100 succeeded");
+				"97 waits to start", "Attempt 100 succeeded");
 		page.inspect("time-attempts");
 	}
 

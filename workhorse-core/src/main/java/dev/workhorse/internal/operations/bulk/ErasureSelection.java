@@ -102,6 +102,11 @@ final class ErasureSelection {
 			throw new InvalidRequestException("search",
 					"narrowed by at least one criterion for an erasure, such as a tag, a text or ids", "all jobs");
 		}
+		// The words of an error do not say whose data a job has.
+		if (search.searchableErrors() != null) {
+			throw new InvalidRequestException("search", "by a tag, a text or ids for an erasure",
+					"a search in error messages");
+		}
 	}
 
 	private PreparedAction selectMatches(JobSearch search, PreparedAction unselected) {

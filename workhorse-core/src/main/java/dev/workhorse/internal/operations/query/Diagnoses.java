@@ -1,5 +1,7 @@
 package dev.workhorse.internal.operations.query;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -9,12 +11,15 @@ import java.util.UUID;
 
 import dev.workhorse.internal.operations.spans.JobSpans;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.Excerpt;
 import dev.workhorse.operations.FailedAttempt;
+import dev.workhorse.operations.Internal;
 import dev.workhorse.operations.JobDiagnosis;
 import dev.workhorse.operations.JobHold;
+import dev.workhorse.operations.JobLog;
 import dev.workhorse.operations.JobSpan;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.operations.JobStep;
@@ -51,7 +56,7 @@ final class Diagnoses {
 	Optional<JobDiagnosis> find(UUID jobId) {
 		return this.transaction
 			.query(LOCATE_JOB, new MapSqlParameterSource("id", jobId),
-					(row, index) -> new Location(row.getString("node")))
+					(row, index) -> new Location(row.getString("node"), Log.read(row)))
 			.stream()
 			.findFirst()
 			.map((location) -> diagnose(jobId, location));
@@ -64,11 +69,11 @@ final class Diagnoses {
 		boolean fewChildren = counts.values().stream().mapToLong(Long::longValue).sum() <= MAX_CHILDREN;
 		List<ChildJob> shown = List.copyOf(children.subList(0, Math.min(MAX_CHILDREN, children.size())));
 		JobHistory history = new JobHistory(this.transaction, jobId);
-		return new Diagnosis(location.node(), this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()),
-				history.latestFailures(MAX_FAILURES), Collections.unmodifiableMap(counts),
-				children.stream().mapToLong(Child::retrying).max().orElse(0), new Excerpt<>(shown, !fewChildren),
-				history.latestSteps(MAX_ENTRIES, fewChildren), history.latestEntries(MAX_ENTRIES, fewChildren),
-				JobSpans.read(this.transaction, jobId, MAX_CHILDREN));
+		return new Diagnosis(location.node(), location.log(),
+				this.jobs.holds(List.of(jobId)).getOrDefault(jobId, List.of()), history.latestFailures(MAX_FAILURES),
+				Collections.unmodifiableMap(counts), children.stream().mapToLong(Child::retrying).max().orElse(0),
+				new Excerpt<>(shown, !fewChildren), history.latestSteps(MAX_ENTRIES, fewChildren),
+				history.latestEntries(MAX_ENTRIES, fewChildren), JobSpans.read(this.transaction, jobId, MAX_CHILDREN));
 	}
 
 	private List<Child> children(UUID jobId) {
@@ -80,16 +85,26 @@ final class Diagnoses {
 						row.getString("error_message"), row.getLong("jobs"), row.getLong("retrying")));
 	}
 
-	private record Location(@Nullable String node) {
+	private record Location(@Nullable String node, @Nullable JobLog log) {
+
+	}
+
+	private record Log(int attempt, List<String> lines, long droppedLines) implements Internal.Log {
+
+		static @Nullable Log read(ResultSet row) throws SQLException {
+			List<String> lines = SqlValues.texts(row, "log");
+			return (lines.isEmpty()) ? null : new Log(row.getInt("log_attempt"), lines, row.getLong("dropped_lines"));
+		}
 	}
 
 	private record Child(UUID id, String name, JobState state, @Nullable String errorType,
 			@Nullable String errorMessage, long inSameState, long retrying) implements ChildJob {
 	}
 
-	private record Diagnosis(@Nullable String node, List<JobHold> holds, Excerpt<FailedAttempt> failedAttempts,
-			Map<JobState, Long> childCounts, long retryingChildren, Excerpt<ChildJob> children, Excerpt<JobStep> steps,
-			Excerpt<TimelineEntry> timeline, Excerpt<JobSpan> spans) implements JobDiagnosis {
+	private record Diagnosis(@Nullable String node, @Nullable JobLog log, List<JobHold> holds,
+			Excerpt<FailedAttempt> failedAttempts, Map<JobState, Long> childCounts, long retryingChildren,
+			Excerpt<ChildJob> children, Excerpt<JobStep> steps, Excerpt<TimelineEntry> timeline,
+			Excerpt<JobSpan> spans) implements JobDiagnosis {
 	}
 
 }

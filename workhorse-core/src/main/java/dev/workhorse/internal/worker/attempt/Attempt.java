@@ -16,6 +16,7 @@ import dev.workhorse.JobField;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.EventMetadata;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.KeepLog;
 import dev.workhorse.internal.durable.DurableExecution;
 import dev.workhorse.internal.durable.Lease;
 import dev.workhorse.internal.durable.StepContext;
@@ -340,6 +341,13 @@ public final class Attempt extends StepContext {
 	 */
 	public AtomicReference<@Nullable String> unstoredProgress() {
 		return this.unstoredProgress;
+	}
+
+	/**
+	 * Whether its handler always keeps its log, and some lines are not stored yet.
+	 */
+	public boolean hasUnstoredLog() {
+		return this.definition.keepLog() == KeepLog.ALWAYS && this.notes.hasUnstoredLines();
 	}
 
 	/**

@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.workhorse.internal.json.JsonText;
 import dev.workhorse.internal.observation.Causes;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,8 @@ public final class AttemptError {
 	private static final int LONGEST_STACK = 8_000;
 
 	private static final int LONGEST_CAUSE = 500;
+
+	private static final int LONGEST_NAME = 250;
 
 	private static final int MOST_CAUSES = 5;
 
@@ -68,6 +72,19 @@ public final class AttemptError {
 	public static String unstorable(DataAccessException ex) {
 		Throwable root = ex.getMostSpecificCause();
 		return json(root.getClass().getName(), "The result of the attempt cannot be stored: " + message(root), null);
+	}
+
+	/**
+	 * Name a stored error by its class and that of its root cause, as error filters do.
+	 */
+	public static String name(String json) {
+		JsonNode error = JsonText.read(json);
+		String name = error.path("type").asText();
+		if (error.hasNonNull("cause")) {
+			String cause = error.path("cause").asText();
+			name += " caused by " + cause.substring(Math.max(cause.lastIndexOf('.'), cause.lastIndexOf('$')) + 1);
+		}
+		return String.valueOf(storable(name, LONGEST_NAME));
 	}
 
 	/**

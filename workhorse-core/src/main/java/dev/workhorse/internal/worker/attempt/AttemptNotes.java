@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
  * The node and the last log lines of an attempt. They are stored with its error, so a
- * success writes nothing.
+ * success writes nothing, unless its handler always keeps its log.
  */
 public final class AttemptNotes {
 
@@ -27,6 +28,9 @@ public final class AttemptNotes {
 	private int length;
 
 	private long droppedLines;
+
+	/** How many lines had been logged when they were last stored. */
+	private long storedLines;
 
 	private @Nullable String node;
 
@@ -58,11 +62,52 @@ public final class AttemptNotes {
 	}
 
 	synchronized void addTo(ObjectNode error) {
-		error.put("node", this.node);
+		addLinesTo(error.put("node", this.node));
+	}
+
+	private void addLinesTo(ObjectNode json) {
 		if (!this.lines.isEmpty()) {
-			ArrayNode log = error.put("droppedLines", this.droppedLines).putArray("log");
+			ArrayNode log = json.put("droppedLines", this.droppedLines).putArray("log");
 			this.lines.forEach(log::add);
 		}
+	}
+
+	synchronized boolean hasUnstoredLines() {
+		return loggedLines() > this.storedLines;
+	}
+
+	synchronized int length() {
+		return this.length;
+	}
+
+	/**
+	 * Copy the lines, to store them without an error.
+	 */
+	public synchronized Lines lines(int attempt) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode().put("attempt", attempt);
+		addLinesTo(json);
+		return new Lines(json.toString(), loggedLines());
+	}
+
+	/**
+	 * Note that a copy of the lines is committed.
+	 */
+	public synchronized void stored(Lines copy) {
+		this.storedLines = copy.logged();
+	}
+
+	private long loggedLines() {
+		return this.droppedLines + this.lines.size();
+	}
+
+	/**
+	 * A copy of the last lines.
+	 *
+	 * @param json the lines as they are stored
+	 * @param logged how many lines the attempt had logged by then
+	 */
+	public record Lines(String json, long logged) {
+
 	}
 
 }

@@ -108,7 +108,8 @@ public record AttemptResult(Attempt attempt, AttemptOutcome outcome, @Nullable S
 	 */
 	public int length() {
 		return length(this.waitsFor) + length(this.result) + length(this.error)
-				+ length(this.attempt.unstoredProgress().get());
+				+ length(this.attempt.unstoredProgress().get())
+				+ ((this.attempt.hasUnstoredLog()) ? this.attempt.notes().length() : 0);
 	}
 
 	private static int length(@Nullable String text) {

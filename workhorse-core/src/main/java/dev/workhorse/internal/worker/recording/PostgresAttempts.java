@@ -132,7 +132,7 @@ public final class PostgresAttempts {
 		Attempt attempt = result.attempt();
 		return result.outcome() != AttemptOutcome.SUSPENDED && result.postponement() == null && !result.isUnbegun()
 				&& !attempt.stage().wasCutShort() && attempt.job().origin().parentId() == null
-				&& attempt.unstoredProgress().get() == null && attempt.effects().areStored();
+				&& !ProgressWriter.hasNews(attempt) && attempt.effects().areStored();
 	}
 
 	/**
@@ -193,8 +193,8 @@ public final class PostgresAttempts {
 			.toList();
 	}
 
-	private Map<Lease, String> recordSteps(List<AttemptResult> batch) {
-		this.progress.store(this.jdbc, batch.stream().map(AttemptResult::attempt).toList());
+	private Map<Lease, String> recordSteps(List<AttemptResult> results) {
+		List<AttemptResult> batch = storeProgress(results);
 		Map<Lease, String> recorded = suspend(
 				batch.stream().filter((result) -> result.outcome() == AttemptOutcome.SUSPENDED).toList());
 		// an attempt that is to be cancelled is not suspended but ends
@@ -209,6 +209,17 @@ public final class PostgresAttempts {
 			this.jdbc.update(WAKE_PARENTS, new MapSqlParameterSource("parent_ids", SqlArrays.uuid(parents)));
 		}
 		return recorded;
+	}
+
+	/**
+	 * Store the last progress and log lines.
+	 * @return the results that can be recorded without losing lines
+	 */
+	private List<AttemptResult> storeProgress(List<AttemptResult> batch) {
+		Set<Attempt> skipped = this.progress.store(this.jdbc, batch.stream().map(AttemptResult::attempt).toList())
+			.skipped();
+		return (skipped.isEmpty()) ? batch
+				: batch.stream().filter((result) -> !skipped.contains(result.attempt())).toList();
 	}
 
 	private Map<Lease, String> suspend(List<AttemptResult> batch) {

@@ -242,6 +242,12 @@ public final class ResultRecorder extends Loop implements WakeUps.Listener {
 
 	private void recorded(Pending pending, String ending) {
 		failures().recorded(pending.result(), ending, pending.error());
+		String error = pending.result().error();
+		// the error of a cancelled job is only its way to stop
+		if (error != null && !ending.equals(AttemptOutcome.CANCELLED.label())) {
+			String type = pending.result().attempt().type();
+			this.listeners.tellSetback((listener) -> listener.onError(type, AttemptError.name(error)));
+		}
 		this.held.recorded(pending.result().recordedAs(ending));
 	}
 

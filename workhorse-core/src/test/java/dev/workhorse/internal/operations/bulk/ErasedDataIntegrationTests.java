@@ -20,6 +20,7 @@ import dev.workhorse.handler.EventMatch;
 import dev.workhorse.handler.Handler;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobContext;
+import dev.workhorse.handler.KeepLog;
 import dev.workhorse.handler.LeaseLostException;
 import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.handler.Subscription;
@@ -99,7 +100,7 @@ class ErasedDataIntegrationTests {
 		assertThat(seeded).contains("checkpoint.name", "checkpoint.value", "checkpoint.value_text", "event.audit",
 				"event.key_preview", "event.name", "event.payload", "event.trace_context", "job.child_name",
 				"job.concurrency_key", "job.key_preview", "job.occurrence", "job.payload", "job.tags",
-				"job.trace_context", "job_event.details", "job_outcome.error", "job_outcome.result",
+				"job.trace_context", "job_event.details", "job_outcome.error", "job_outcome.result", "job_progress.log",
 				"job_progress.value", "job_wait.filter", "job_wait.name", "job_wait.value");
 
 		assertThat(database.count("job_origin")).isPositive();
@@ -196,7 +197,7 @@ class ErasedDataIntegrationTests {
 				HandlerDefinition.of("starter", String.class,
 						(address, job) -> job.invokeChild("remind", "echo", address,
 								ChildOptions.defaults().delay(DAY))),
-				HandlerDefinition.of("block", String.class, this::block),
+				HandlerDefinition.of("block", String.class, this::block).keepLog(KeepLog.ALWAYS),
 				HandlerDefinition.of("postpone", String.class, (address, job) -> {
 					throw RetryLaterException.withoutAttempt("No answer from " + address, DAY);
 				}), HandlerDefinition.of("fail", String.class, (address, job) -> {
@@ -216,6 +217,7 @@ class ErasedDataIntegrationTests {
 	}
 
 	private Object block(String address, JobContext job) throws InterruptedException {
+		job.log(address);
 		job.progress(address);
 		this.mayReturn.await();
 		Polling.await("the request to stop").until(job::isCancelled);

@@ -232,6 +232,7 @@ public final class JobHandlerBeans implements SmartInitializingSingleton, Suppli
 		HandlerDefinition definition = BatchHandlerMethod.define(type, handler, annotation)
 			.noRetryFor(annotation.noRetryFor())
 			.retention(retention(annotation))
+			.keepLog(annotation.keepLog())
 			.subscribedTo(JobHandlerSubscriptions.of(annotation, handler, queue));
 		if (annotation.maxAttempts() != 0) {
 			definition = definition.maxAttempts(annotation.maxAttempts());

@@ -15,6 +15,7 @@ const NAMES = {
 /** @type {Record<string, string>} */
 const FLAGS = {
   retrying: 'being retried', waitingToRun: 'waiting to run', finished: 'finished', everFailed: 'with a failure', everPostponed: 'with a postponement',
+  onlyInErrors: 'in error messages',
 };
 
 const TIMES = ['from', 'until', 'activeFrom', 'activeUntil'];
@@ -44,4 +45,7 @@ export const without = (filter, ...names) => Object.fromEntries(Object.entries(f
  * @param {Criteria} filter
  * @param {Criteria} changes
  */
-export const changed = (filter, changes) => link('jobs', null, { ...filter, ...changes, after: undefined });
+export function changed(filter, changes) {
+  const next = { ...filter, ...changes };
+  return link('jobs', null, { ...next, onlyInErrors: next.q && next.onlyInErrors, after: undefined });
+}

@@ -27,7 +27,7 @@ const REMOVE = 'remove/';
  * Whether a filter can stand for one person. The page does not offer to erase a whole queue.
  * @param {Criteria} filter
  */
-export const mayErase = ({ q, tag, ids }) => Boolean(q || tag || ids);
+export const mayErase = ({ q, tag, ids, onlyInErrors }) => Boolean(q || tag || ids) && !onlyInErrors;
 
 /** @param {{ count: ErasureCount, q?: string }} props */
 function Examples({ count: { examples, total, store }, q }) {
@@ -133,6 +133,29 @@ async function recount(criteria, store) {
   const count = await post('bulk-actions', { ...criteria, action: 'erase' }, store);
   await post(`bulk-actions/${count.id}`, { action: 'discard' }, store);
   return { ...count, store };
+}
+
+/**
+ * Says what an erasure would reach although the list is empty, or nothing if it would reach nothing.
+ * @param {Criteria} [criteria] Those of an empty list.
+ * @returns {string | undefined}
+ */
+export function useUnlisted(criteria) {
+  const key = JSON.stringify(criteria);
+  const [found, setFound] = useState({});
+  useEffect(() => {
+    let wanted = true;
+    const show = (/** @type {string | false} */ text) => wanted && setFound({ key, text });
+    if (criteria) {
+      recount(criteria).then(
+        ({ total, lookalikes, recurringJobs }) => show((total + lookalikes > 0 && 'Other jobs, such as relatives of removed ones, may have this data')
+          || (recurringJobs.length > 0 && 'Recurring jobs have this data')),
+        // The dialog says why there is no count.
+        () => show('Other jobs may have this data'));
+    }
+    return () => { wanted = false; };
+  }, [key]);
+  return (found.key === key && found.text) || undefined;
 }
 
 /**

@@ -1,9 +1,10 @@
 // Names an error the way that the error filters accept it.
 
 import { html } from './preact.js';
-import { simpleName } from './format.js';
+import { number, simpleName } from './format.js';
 
 /** @typedef {{ errorType?: string | null, cause?: string | null, errorMessage?: string | null }} Failure */
+/** @typedef {{ errors: { name: string, count: number }[], otherErrors: number }} ErrorCounts */
 
 const MAX_MESSAGE = 200;
 
@@ -16,3 +17,10 @@ const shorten = (message) => (message.length > MAX_MESSAGE ? `${message.slice(0,
 /** @param {Failure} failure */
 export const ErrorText = (failure) => html`
   <code title=${failure.errorType}>${errorLabel(failure)}${failure.errorMessage && `: ${shorten(failure.errorMessage)}`}</code>`;
+
+/** @param {ErrorCounts} figures */
+export const CountedErrors = ({ errors, otherErrors }) => errors.length > 0 && html`
+  <ul class="counted-errors" aria-label="Errors">
+    ${errors.map(({ name, count }) => html`<li key=${name}>${number(count)} × <code title=${name}>${name.replace(/^\S+/, simpleName)}</code></li>`)}
+    ${otherErrors > 0 && html`<li>${number(otherErrors)} × others</li>`}
+  </ul>`;

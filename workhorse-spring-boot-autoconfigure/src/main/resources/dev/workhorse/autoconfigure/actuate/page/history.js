@@ -11,7 +11,7 @@ import { TypeTable, estimate } from './type-table.js';
 /**
  * @typedef {{ p50: number, p95: number }} Percentiles
  * @typedef {'accepted' | 'repeated' | 'succeeded' | 'failed' | 'failedAttempts' | 'postponements'} Count
- * @typedef {Record<Count, number> & { waitedMs?: Percentiles, ranMs?: Percentiles }} Figures
+ * @typedef {Record<Count, number> & import('./error.js').ErrorCounts & { waitedMs?: Percentiles, ranMs?: Percentiles }} Figures
  * @typedef {import('./period.js').Period & { total: Figures, overTime: Figures[], byType: Record<string, Figures>,
  *   capped: boolean }} Report
  * @typedef {{ last?: string, from?: string, until?: string }} Filter

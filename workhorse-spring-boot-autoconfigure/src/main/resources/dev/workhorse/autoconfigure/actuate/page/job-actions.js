@@ -3,7 +3,7 @@
 import { html, useState } from './preact.js';
 import { ACTIONS, BulkButton } from './bulk.js';
 import { without } from './criteria.js';
-import { mayErase } from './erase.js';
+import { mayErase, useUnlisted } from './erase.js';
 import { mayAct } from './question.js';
 
 /** @typedef {import('./search.js').Criteria} Criteria */
@@ -30,13 +30,13 @@ function otherStates({ filter: { state, retrying, waitingToRun }, counts = {} })
 /**
  * @param {Found} found
  * @param {Hit[]} picked
+ * @param {string} [unlisted]
  */
-function applicable(found, picked) {
-  const { filter, items, complete, done } = found;
+function applicable(found, picked, unlisted) {
+  const { filter, items, complete } = found;
   const selects = picked.length > 0;
   const states = selects ? statesOf(picked) : [...statesOf(items), ...(complete || items.length === 0 ? [] : otherStates(found))];
-  // A recurring job may have the data although no job does.
-  const erasable = selects ? picked.some(({ errorType }) => errorType !== 'erased') : mayErase(filter) && (items.length > 0 || done);
+  const erasable = selects ? picked.some(({ errorType }) => errorType !== 'erased') : mayErase(filter) && (items.length > 0 || unlisted);
   return Object.keys(ACTIONS).filter((action) => (action === 'erase' ? erasable : ACTIONS[action].states.some((state) => states.includes(state))));
 }
 
@@ -45,9 +45,12 @@ export function JobActions({ found, picked, clear }) {
   const [open, setOpen] = useState(false);
   const criteria = without(found.filter, 'after');
   const selects = picked.length > 0;
-  const actions = mayAct && (selects || Object.keys(criteria).length > 0) ? applicable(found, picked) : [];
+  const unlisted = useUnlisted(mayAct && mayErase(criteria) && found.done && found.items.length === 0 ? criteria : undefined);
+  const actions = mayAct && (selects || Object.keys(criteria).length > 0) ? applicable(found, picked, unlisted) : [];
   const scope = selects ? { ...criteria, ids: picked.map(({ id }) => id).join(',') } : criteria;
-  const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scope} onDone=${clear} />`);
+  // An erasure takes no search in errors, and the selected rows need none.
+  const scopeOf = (/** @type {string} */ action) => (action === 'erase' && scope.onlyInErrors ? without(scope, 'q', 'onlyInErrors') : scope);
+  const buttons = actions.map((action) => html`<${BulkButton} key=${action} action=${action} filter=${scopeOf(action)} onDone=${clear} />`);
   if (selects) {
     return html`
       <div class="job-actions selected" role="group" aria-label="Actions">
@@ -58,7 +61,7 @@ export function JobActions({ found, picked, clear }) {
   return actions.length > 0 && html`
     <button class="show-actions" aria-expanded=${open} onClick=${() => setOpen(!open)}>Actions</button>
     <div class="job-actions ${open ? 'open' : ''}" role="group" aria-label="Actions">
-      <span>${found.items.length > 0 ? 'All matching jobs' : 'Recurring jobs may still have this data'}:</span>
+      <span>${found.items.length > 0 ? 'All matching jobs' : unlisted}:</span>
       ${buttons}
     </div>`;
 }

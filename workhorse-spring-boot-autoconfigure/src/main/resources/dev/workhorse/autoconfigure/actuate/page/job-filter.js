@@ -82,7 +82,7 @@ export function JobFilter({ filter }) {
   return html`
     <form class="job-filter" role="search" ref=${form} onSubmit=${submit}>
       <div class="search-box">
-        <${SuggestingField} name="q" label="Search" placeholder="Type, queue, tag, id, key or payload value" kinds=${Object.keys(SUGGESTED)}
+        <${SuggestingField} name="q" label="Search" placeholder="Type, queue, tag, id, key, payload value or error" kinds=${Object.keys(SUGGESTED)}
           value=${filter.q} version=${version} choose=${choose('q')} />
         <button class="primary">Search</button>
         <button type="button" ref=${toggle} aria-expanded=${more} onClick=${() => setMore(!more)}>Filters</button>

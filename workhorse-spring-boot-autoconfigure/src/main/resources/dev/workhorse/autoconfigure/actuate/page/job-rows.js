@@ -19,12 +19,15 @@ import { timeOf } from './search.js';
 /** @param {Hit} job */
 export const isFold = ({ foldedRuns = 1 }) => foldedRuns > 1;
 
+/** @type {Record<string, string>} */
+const FIELDS = { 'error.message': 'error message', 'error.stack': 'message of a cause' };
+
 /** @param {Hit} job */
 function Match({ matchedBy, originId, preview }) {
   if (matchedBy === 'parent' || matchedBy === 'emitter') {
     return html`<span>${matchedBy === 'parent' ? 'child of' : 'from an event of'} <${JobLink} id=${originId} /></span>`;
   }
-  return matchedBy && !(matchedBy in preview) && html`<mark>${matchedBy} matches</mark>`;
+  return matchedBy && !(matchedBy in preview) && html`<mark>${FIELDS[matchedBy] ?? matchedBy} matches</mark>`;
 }
 
 /** @param {{ preview: Record<string, string>, matchedBy?: string }} props */
@@ -46,6 +49,9 @@ const Name = ({ name, type }) => name && name !== type && html` <span class="job
 /** @param {Hit} job */
 const errorOf = ({ errorType = '', supersededAfter }) => (supersededAfter ? `${simpleName(supersededAfter)}, then superseded` : simpleName(errorType));
 
+/** The preview of a short key is only bullets. @param {string} [preview] */
+const saysSomething = (preview = '') => /[^•]/.test(preview);
+
 /** @param {Hit} job */
 function Summary(job) {
   const title = html`<${JobLink} id=${job.id}>${job.type}<//>`;
@@ -57,7 +63,7 @@ function Summary(job) {
     ${title}<${Name} ...${job} /><${Tags} tags=${job.tags} />${id}
     <p class="job-facts">
       ${job.errorType && html`<span class="job-error">${errorOf(job)}${job.dismissed && ' (dismissed)'}</span>`}
-      ${job.keyPreview && html`<span>key <b>${job.keyPreview}</b></span>`}
+      ${saysSomething(job.keyPreview) && html`<span>key <b>${job.keyPreview}</b></span>`}
       <${Preview} ...${job} />
       <${Match} ...${job} />
     </p>

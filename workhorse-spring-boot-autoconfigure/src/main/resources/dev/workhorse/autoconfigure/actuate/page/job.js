@@ -14,6 +14,7 @@ import { Erased } from './erase.js';
 import { errorLabel } from './error.js';
 import { Failure, awaitsFailureJob, withFailure } from './failure.js';
 import { Holds } from './holds.js';
+import { JobLog } from './job-log.js';
 import { ReportedProgress } from './progress.js';
 import { Release } from './keys.js';
 import { withLingering } from './lingering.js';
@@ -40,6 +41,7 @@ export const View = ({ data: job }) => html`
   <${ReportedProgress} value=${job.progress} />
   <${Holds} holds=${job.holds.filter((hold) => !hasOwnSection(hold, job))} />
   <${Actions} job=${job} />
+  <${JobLog} key=${job.id} log=${job.log} failure=${job.failedAttempts.at(-1)} />
   <${Links} job=${job} />
   <${Waterfall} spans=${job.spans} capped=${job.spansCapped} manyChildren=${job.children.capped} />
   <div class="columns wide-first">

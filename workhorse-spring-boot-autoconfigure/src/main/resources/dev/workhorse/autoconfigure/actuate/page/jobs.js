@@ -2,7 +2,8 @@
 
 import { html, useEffect, useState } from './preact.js';
 import { get } from './api.js';
-import { changed } from './criteria.js';
+import { without } from './criteria.js';
+import { InErrorMessages } from './error-search.js';
 import { many } from './format.js';
 import { JobActions } from './job-actions.js';
 import { JobFilter } from './job-filter.js';
@@ -10,6 +11,7 @@ import { JobRows, isFold } from './job-rows.js';
 import { JobLink, Next, State, Time } from './parts.js';
 import { HowToAct, mayAct } from './question.js';
 import { QueueSummary, withPauses } from './queue.js';
+import { RemovedJobs } from './removed-jobs.js';
 import { link } from './route.js';
 import { MAX_LIVE_SCAN, countJobs, findById, timeOf, useSearch } from './search.js';
 import { StateCounts, useCounts, withListed } from './state-counts.js';
@@ -42,7 +44,8 @@ function Status({ search: { status, items, scanned, next }, stop, resume }) {
 }
 
 /** @param {{ filter: Criteria }} props */
-function OtherSearches({ filter: { q = '', ...filter } }) {
+function OtherSearches({ filter: { q = '', ...others } }) {
+  const filter = without(others, 'onlyInErrors');
   const names = useNamesLike(q);
   return html`
     ${names.length > 0 && html`
@@ -85,15 +88,10 @@ export function View({ route: { filter }, data }) {
         <p role="status"><${Status} ...${searching} />${picked.length > 0 && ' Updates wait while jobs are selected.'}</p>
         <${JobActions} found=${{ filter, items, complete, done, counts }} picked=${picked} clear=${() => select([])} />
       </div>
+      ${filter.q && !filter.onlyInErrors && payloadsSearched && html`<${InErrorMessages} key=${key} filter=${filter} />`}
       ${filter.q && complete && items.length === 0 && html`<${OtherSearches} filter=${filter} />`}
-      ${(filter.activeFrom || filter.activeUntil) && complete && items.length === 0 && html`
-        <p class="hint">
-          ${filter.state === 'failed' ? html`
-            They may have been run again, or retention may have removed them.${' '}
-            <a href=${changed(filter, { state: undefined, finished: undefined, everFailed: 'true' })}>Show all jobs with a failure in this period</a>.`
-            : 'Retention may have removed the jobs of this period. The overview keeps their figures for eight days.'}
-        </p>`}
-      ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched.</p>`}
+      ${(filter.activeFrom || filter.activeUntil) && complete && items.length === 0 && html`<${RemovedJobs} key=${`removed ${key}`} filter=${filter} />`}
+      ${filter.q && payloadsSearched === false && html`<p class="hint">Payloads are hidden from you, so they were not searched. Nor can you search error messages.</p>`}
       ${items.length > 0 && html`<${JobRows} jobs=${items} filter=${filter} complete=${complete} picked=${ids} select=${mayAct && select} />`}
       ${done && html`<${Next} view="jobs" filter=${filter} page=${searching.search} />`}
       <${HowToAct} />

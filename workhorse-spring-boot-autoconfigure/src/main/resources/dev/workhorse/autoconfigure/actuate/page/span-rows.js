@@ -12,7 +12,7 @@ import { duration, many, number } from './format.js';
 /** More rows than this are folded. */
 const MAX_ROWS = 14;
 
-/** A wait for its turn gets no row if it is shorter than this many milliseconds, and than this share of all time. */
+/** A wait to start gets no row if it is shorter than this many milliseconds, and than this share of all time. */
 const BRIEF = { time: 1000, share: 0.05 };
 
 /** Up to so many spans of a kind keep their own rows, and so do as many that stand out among more. */
@@ -22,11 +22,12 @@ const FEW = 3;
 const WORDS = {
   scheduled: ['Scheduled', 'delays', 'waiting until it was due'],
   prerequisites: ['Waiting for prerequisites', 'waits for prerequisites', 'waiting for prerequisites'],
-  queued: ['Waiting for its turn', 'waits for its turn', 'waiting for its turn'],
+  // Past pauses are not stored, so these words must also fit the time in a paused queue.
+  queued: ['Waiting to start', 'waits to start', 'waiting to start'],
   running: ['Attempt', 'attempts', 'running'],
   backoff: ['Backoff', 'backoffs', 'in backoff'],
   postponed: ['Postponed', 'postponements', 'postponed'],
-  postponements: ['Postponed and tried again', 'series of postponements', 'in repeated postponements (with their runs and waits for a turn)'],
+  postponements: ['Postponed and tried again', 'series of postponements', 'in repeated postponements (with their runs and waits to start)'],
   sleep: ['Sleeping', 'sleeps', 'sleeping'],
   signal: ['Waiting for a signal', 'waits for a signal', 'waiting for a signal'],
   event: ['Waiting for an event', 'waits for an event', 'waiting for an event'],
@@ -152,7 +153,7 @@ export function inWords(spans, capped) {
   return [
     parts.length > 0 && `${kinds.length > 1 ? `Of ${length(total(phases))}${open ? ' so far' : ''}, it` : 'It'} ${open ? 'has spent' : 'spent'} ${list.format(parts)}.`,
     unknown && `It is not recorded how it spent ${length(total(unknown))}.`,
-    kinds[0]?.[0].kind === 'queued' && total(kinds[0]) >= BRIEF.time && 'A job’s turn depends on free workers, limits, pauses and earlier jobs of its key.',
+    kinds[0]?.[0].kind === 'queued' && total(kinds[0]) >= BRIEF.time && 'A due job waits while its queue is paused, and for free workers, limits and earlier jobs of its key.',
     steps.length > 1 && total([slowest]) > 0 && `The slowest of its ${capped ? 'latest ' : ''}${many(steps.length, 'step')} was ${slowest.name}, with ${length(total([slowest]))}.`,
   ].filter(Boolean).join(' ');
 }

@@ -1,6 +1,7 @@
 // The figures of a period by job type. Each count leads to its jobs.
 
 import { html, useState } from './preact.js';
+import { CountedErrors } from './error.js';
 import { duration, number } from './format.js';
 import { link } from './route.js';
 
@@ -89,7 +90,7 @@ export function TypeTable({ report }) {
         <tbody>
           ${(showsAll ? rows : rows.slice(0, FIRST_ROWS)).map((row) => html`
             <tr key=${row.type}>
-              <td class="main"><a href=${jobsOf(row)}>${breakable(row.type)}</a></td>
+              <td class="main"><a href=${jobsOf(row)}>${breakable(row.type)}</a><${CountedErrors} ...${row} /></td>
               ${columns.map((column) => html`<${Cell} row=${row} column=${column} jobsOf=${jobsOf} />`)}
             </tr>`)}
         </tbody>
@@ -99,6 +100,6 @@ export function TypeTable({ report }) {
       ${rows.length > FIRST_ROWS && html`
         <button onClick=${() => setShowsAll(!showsAll)}>${showsAll ? `Show the first ${FIRST_ROWS}` : `Show all ${number(rows.length)} types`}</button>`}
       ${report.capped && html`<span>There are too many types to list them all. The charts include the others.</span>`}
-      ${report.stepSeconds > 60 && html`<span>The figures include jobs that retention has removed since.</span>`}
+      ${report.stepSeconds > 60 && html`<span>The figures and errors include jobs that retention has removed since, so a link may find fewer.</span>`}
     </p>`;
 }

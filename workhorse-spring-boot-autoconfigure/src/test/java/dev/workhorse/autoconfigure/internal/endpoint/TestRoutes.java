@@ -23,7 +23,12 @@ public final class TestRoutes {
 	}
 
 	public static OperationResponseBody get(Workhorse workhorse, Values values, String path) {
-		return call(workhorse, values, OperationType.READ, path, Map.of());
+		return get(workhorse, values, path, Map.of());
+	}
+
+	public static OperationResponseBody get(Workhorse workhorse, Values values, String path,
+			Map<String, Object> query) {
+		return call(workhorse, values, OperationType.READ, path, query);
 	}
 
 	public static OperationResponseBody post(Workhorse workhorse, String path, String action) {

@@ -13,6 +13,7 @@ import dev.workhorse.operations.ChildJob;
 import dev.workhorse.operations.FailedAttempt;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobDiagnosis;
+import dev.workhorse.operations.JobLog;
 import dev.workhorse.operations.JobSpan;
 import dev.workhorse.operations.Jobs;
 import org.jspecify.annotations.Nullable;
@@ -42,21 +43,31 @@ final class DiagnosisView {
 			.with("holds", Holds.describe(diagnosis.holds(), values))
 			.with("failedAttempts",
 					diagnosis.failedAttempts().items().stream().map((failure) -> Failure.of(failure, values)).toList())
+			.with("log", Log.of(diagnosis.log(), values))
 			.with("spans", diagnosis.spans().items().stream().map(Span::of).toList())
 			.with("spansCapped", diagnosis.spans().capped())
 			.with("children", Children.of(diagnosis, jobs, values));
+	}
+
+	// One key for all lines, so that a function that masks those of failures masks all.
+	private static List<String> masked(List<String> lines, Values values) {
+		return lines.stream().map((line) -> String.valueOf(values.text("error.log", line))).toList();
+	}
+
+	private record Log(int attempt, List<String> lines, long droppedLines) {
+
+		static @Nullable Log of(@Nullable JobLog log, Values values) {
+			return (log != null) ? new Log(log.attempt(), masked(log.lines(), values), log.droppedLines()) : null;
+		}
+
 	}
 
 	private record Failure(int attempt, Instant at, @Nullable String node, @Nullable String cause, List<String> log,
 			long droppedLines) {
 
 		static Failure of(FailedAttempt failure, Values values) {
-			List<String> log = failure.log()
-				.stream()
-				.map((line) -> String.valueOf(values.text("error.log", line)))
-				.toList();
-			return new Failure(failure.attempt(), failure.at(), failure.node(), failure.cause(), log,
-					failure.droppedLines());
+			return new Failure(failure.attempt(), failure.at(), failure.node(), failure.cause(),
+					masked(failure.log(), values), failure.droppedLines());
 		}
 
 	}

@@ -28,6 +28,8 @@ final class JobCriteria {
 
 	private static final Parameter<String> TEXT = Parameter.text("q").asFilter();
 
+	private static final Parameter<Boolean> ONLY_IN_ERRORS = flag("onlyInErrors");
+
 	private static final Parameter<UUID> PARENT = Parameter.of("parent", UUID.class).asFilter();
 
 	private static final Parameter<UUID> GROUP = Parameter.of("group", UUID.class).asFilter();
@@ -59,8 +61,8 @@ final class JobCriteria {
 
 	static final List<Parameter<?>> SEARCH = Stream
 		.<Parameter<?>>concat(FILTER.stream(),
-				Stream.of(TEXT, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS, RETRYING,
-						WAITING_TO_RUN, FINISHED, EVER_FAILED, EVER_POSTPONED, ACTIVE_FROM, ACTIVE_UNTIL))
+				Stream.of(TEXT, ONLY_IN_ERRORS, Parameters.ERROR_TYPE, PARENT, GROUP, WORKFLOW, RECURRING_JOB, IDS,
+						RETRYING, WAITING_TO_RUN, FINISHED, EVER_FAILED, EVER_POSTPONED, ACTIVE_FROM, ACTIVE_UNTIL))
 		.toList();
 
 	private JobCriteria() {
@@ -76,7 +78,8 @@ final class JobCriteria {
 	 */
 	static JobSearch search(RouteRequest request) {
 		JobSearch search = JobSearch.of(filter(request));
-		search = with(search, request.get(TEXT), JobSearch::matching);
+		search = (request.get(ONLY_IN_ERRORS, false)) ? inErrors(search, request)
+				: with(search, request.get(TEXT), JobSearch::matching);
 		search = with(search, request.get(Parameters.ERROR_TYPE), JobSearch::withError);
 		search = with(search, request.get(PARENT), JobSearch::childrenOf);
 		search = with(search, request.get(GROUP), JobSearch::membersOf);
@@ -93,6 +96,14 @@ final class JobCriteria {
 		Values values = request.values();
 		search = search.inConcurrencyKeys((key) -> values.isUnmasked("concurrencyKey", key));
 		return (values.areShown()) ? search.inPayloads(values::isUnmasked) : search;
+	}
+
+	private static JobSearch inErrors(JobSearch search, RouteRequest request) {
+		if (!request.values().areShown()) {
+			throw Refusal.of(ONLY_IN_ERRORS.name(),
+					"needs the right to see error messages; see management.endpoint.workhorse.show-values");
+		}
+		return search.matchingError(request.require(TEXT), request.values()::isUnmasked);
 	}
 
 	private static <T> JobSearch with(JobSearch search, @Nullable T value,

@@ -43,17 +43,34 @@ record HistoryDescriptor(Instant from, Instant until, long stepSeconds, Figures 
 	 * @param failed jobs that became dead letters
 	 * @param failedAttempts attempts that failed
 	 * @param postponements how often a job was postponed
+	 * @param errors the most frequent classes of errors
+	 * @param otherErrors how often others occurred
 	 * @param waitedMs from due to started; {@code null} if nothing started
 	 * @param ranMs how long handlers ran; {@code null} if none did
 	 */
 	record Figures(long accepted, long repeated, long succeeded, long failed, long failedAttempts, long postponements,
-			@Nullable Percentiles waitedMs, @Nullable Percentiles ranMs) {
+			List<ErrorCount> errors, long otherErrors, @Nullable Percentiles waitedMs, @Nullable Percentiles ranMs) {
 
 		static Figures of(JobHistory.Figures figures) {
+			List<ErrorCount> errors = figures.errors()
+				.entrySet()
+				.stream()
+				.map((error) -> new ErrorCount(error.getKey(), error.getValue()))
+				.toList();
 			return new Figures(figures.accepted(), figures.repeated(), figures.succeeded(), figures.failed(),
-					figures.failedAttempts(), figures.postponements(), Percentiles.of(figures::waited),
-					Percentiles.of(figures::ran));
+					figures.failedAttempts(), figures.postponements(), errors, figures.otherErrors(),
+					Percentiles.of(figures::waited), Percentiles.of(figures::ran));
 		}
+
+	}
+
+	/**
+	 * How often an error occurred.
+	 *
+	 * @param name its class, and that of its root cause
+	 * @param count the number of failures and postponements
+	 */
+	record ErrorCount(String name, long count) {
 
 	}
 

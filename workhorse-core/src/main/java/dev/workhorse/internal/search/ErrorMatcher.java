@@ -1,0 +1,79 @@
+package dev.workhorse.internal.search;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+
+import dev.workhorse.internal.json.HeapShare;
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Matches the errors of the jobs of one step against a text.
+ */
+final class ErrorMatcher {
+
+	private static final SqlStatement READ_SEARCHED_ERRORS = SqlStatement.load(ErrorMatcher.class,
+			"read-searched-errors.sql");
+
+	/** The page shows as many for a job. */
+	private static final int MAX_ERRORS = 25;
+
+	/** The parts of a stack trace that are no message: classes and frames. */
+	private static final Pattern CODE = Pattern.compile("^\\S+|\n\tat .*|\nCaused by: \\S+");
+
+	private final CallerTransaction transaction;
+
+	private final SearchText text;
+
+	private final BiPredicate<String, String> searchable;
+
+	ErrorMatcher(CallerTransaction transaction, String text, BiPredicate<String, String> searchable) {
+		this.transaction = transaction;
+		this.text = new SearchText(text, WordBounds.LOOSE);
+		this.searchable = searchable;
+	}
+
+	/**
+	 * Match as many jobs as one statement may return, in their order, but at least one.
+	 */
+	TextMatcher.Matches match(List<UUID> ids) {
+		MapSqlParameterSource values = new MapSqlParameterSource("ids", SqlArrays.uuid(ids))
+			.addValue("max_errors", MAX_ERRORS)
+			.addValue("max_bytes", HeapShare.STATEMENT);
+		Map<UUID, String> matches = new LinkedHashMap<>();
+		List<Boolean> examined = this.transaction.queryMany(READ_SEARCHED_ERRORS, values, (row, index) -> {
+			String field = match(row);
+			if (field != null) {
+				matches.put(ids.get(row.getInt("row_no") - 1), field);
+			}
+			return true;
+		});
+		return new TextMatcher.Matches(matches, examined.size());
+	}
+
+	private @Nullable String match(ResultSet row) throws SQLException {
+		for (String message : SqlValues.texts(row, "messages")) {
+			if (this.text.isIn(message) && this.searchable.test("error.message", message)) {
+				return "error.message";
+			}
+		}
+		for (String stack : SqlValues.texts(row, "stacks")) {
+			if (this.text.isIn(CODE.matcher(stack).replaceAll(" ")) && this.searchable.test("error.stack", stack)) {
+				return "error.stack";
+			}
+		}
+		return null;
+	}
+
+}

@@ -1,0 +1,28 @@
+package dev.workhorse.operations;
+
+import java.util.List;
+
+/**
+ * The lines that a job's handler has logged, see {@link JobDiagnosis#log()}.
+ */
+public sealed interface JobLog permits Internal.Log {
+
+	/**
+	 * Return the attempt that logged the lines.
+	 * @return its number, from 1
+	 */
+	int attempt();
+
+	/**
+	 * Return the last 100 lines, up to 8,000 characters.
+	 * @return the lines, oldest first and unmasked
+	 */
+	List<String> lines();
+
+	/**
+	 * Return how many earlier lines did not fit.
+	 * @return the number of lines
+	 */
+	long droppedLines();
+
+}
