@@ -8,6 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An action on the jobs of a search, see {@link Jobs#prepareBulk}.
+ * <p>
+ * Cancelling and purging begin with the jobs that wait for others, newest first, so that
+ * these do not start. Parents go before children, so in an ordered queue that is not
+ * paused, a child can start that waited behind another workflow's parent with its
+ * concurrency key. A retry takes the oldest first, and prerequisites before their
+ * dependents.
+ * <p>
+ * An action waits for locked jobs. In a transaction above read committed, it throws a
+ * {@code ConcurrencyFailureException} as soon as a worker has touched one of its jobs.
  */
 public final class BulkAction {
 

@@ -36,8 +36,9 @@ public interface BulkProgress {
 	long relatives();
 
 	/**
-	 * Return what else the action will start or end. To ask about one job, prepare an
-	 * action with {@link JobSearch#among}, and discard it.
+	 * Return what else the action will start or end, except the next job of an ordered
+	 * key. If other jobs end before you proceed, it may start or end more. To ask about
+	 * one job, prepare an action with {@link JobSearch#among}, and discard it.
 	 * @return the consequences if the action was just prepared, and otherwise an empty
 	 * list
 	 */

@@ -24,7 +24,22 @@ public interface Issue {
 	 * Return what is wrong: {@code failed}, {@code retrying}, {@code failing},
 	 * {@code hanging}, {@code unhandled}, {@code stalled}, {@code paused}, {@code late},
 	 * {@code stuck-workflows}, {@code recurring}, {@code lingering-handler} or
-	 * {@code vacuum}.
+	 * {@code vacuum}. The manual lists their thresholds. These details apply:
+	 * <ul>
+	 * <li>{@code failed} leaves out a job that failed because of its prerequisite or
+	 * child, while that one is listed.
+	 * <li>{@code retrying} ignores ten jobs with one error if 20 times as many of their
+	 * type succeeded in the last 15 minutes, and it goes on succeeding.
+	 * <li>{@code stalled} covers delayed jobs, retries, events, wake-ups and expired
+	 * leases.
+	 * <li>{@code recurring} also covers runs that are missed for lack of a handler, and
+	 * schedules that are planned too far ahead.
+	 * <li>{@code late} adds the longest batch linger of the queue's nodes, and ignores
+	 * paused queues and jobs without a handler.
+	 * <li>{@code hanging} waits an hour if the type has not succeeded yet, and for a job
+	 * with an execution timeout until five minutes after that. Log lines, and steps in an
+	 * open transaction, do not count as progress.
+	 * </ul>
 	 * @return the kind; later releases may add others
 	 */
 	String kind();

@@ -23,7 +23,8 @@ public sealed interface JobSpan permits Internal.Span {
 	 * <li>{@code sleep}, {@code signal}, {@code event} and {@code children}: its handler
 	 * waited
 	 * <li>{@code dead-letter}: it had failed permanently, until an operator retried it
-	 * <li>{@code unknown}: nothing stored says how it divided this time
+	 * <li>{@code unknown}: nothing stored says how it divided this time, as around
+	 * earlier postponements, or after related jobs or steps were removed or erased
 	 * </ul>
 	 * Two kinds overlap with them. A {@code step} ends when it was stored, and begins
 	 * with the previous step or its attempt; it has no length if that is unknown. A

@@ -18,9 +18,11 @@ public interface WorkflowSummary {
 	/**
 	 * Return whether the workflow waits for a job that needs you. That job is an open
 	 * dead letter, has no handler, is in a paused queue, is held by a lingering handler,
-	 * is retrying after three failed attempts, or is retrying or postponed with its next
-	 * attempt more than a minute away. A job that waits behind another of its key is as
-	 * stuck as that one.
+	 * is retrying after three failed attempts or postponements, or is retrying or
+	 * postponed with its next attempt more than a minute away. A job that waits behind
+	 * another of its key is as stuck as that one. A wait for a signal, an event or a due
+	 * time is not stuck. In a large group, only the failed and retrying members and the
+	 * next ten others are checked.
 	 * @return whether it is stuck
 	 */
 	boolean isStuck();
