@@ -47,7 +47,7 @@ create table if not exists payment_effects (
   job_id uuid not null
 );
 
--- What the handlers of changes have done, one row for each job.
+-- Records the work of the handlers of changes, one row for each job.
 create table if not exists updates_done (
   what text not null,
   subject text not null,

@@ -17,7 +17,7 @@ import dev.workhorse.observation.WorkhorseListener.AttemptEnded;
 import dev.workhorse.runtime.Workhorse;
 
 /**
- * What a lone job of a queue with a limit costs the database, long after somebody took a
+ * The database cost of a lone job in a queue with a limit, long after somebody took a
  * snapshot. The jobs in between end as in {@link OldSnapshotWorkload}.
  */
 final class OldSnapshotLimitsWorkload implements Workload {

@@ -14,7 +14,9 @@ final class Orders {
 
 	static final String CREATE = "create table if not exists orders (number bigint primary key, state text not null)";
 
-	/** What {@code pg_stat_statements} counts for the row and its transaction. */
+	/**
+	 * The calls that {@code pg_stat_statements} counts for the row and its transaction.
+	 */
 	static final int STATEMENTS = 2;
 
 	private final JdbcTemplate jdbc;

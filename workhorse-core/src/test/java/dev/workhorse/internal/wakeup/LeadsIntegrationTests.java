@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What requests and operators tell the nodes about where to look, and how soon.
+ * Requests and operators tell the nodes where to look, and how soon.
  */
 class LeadsIntegrationTests {
 

@@ -65,16 +65,11 @@ public final class JobClaimer {
 
 	private final OldSnapshot snapshot;
 
-	private final Lookback lookback;
-
-	private final QueueCursors cursors = new QueueCursors();
-
 	private boolean mayGoAhead;
 
 	public JobClaimer(String queue, QueueSettings settings, PostgresClaims claims,
 			Map<String, HandlerDefinition> handlers, OldSnapshot snapshot) {
 		this.snapshot = snapshot;
-		this.lookback = new Lookback(snapshot);
 		this.queue = queue;
 		this.claims = claims;
 		this.shortcuts = new Shortcuts(handlers.keySet(), snapshot);
@@ -107,7 +102,6 @@ public final class JobClaimer {
 	 * Jobs have become ready that may be due since the given time.
 	 */
 	public void onPromoted(Instant since) {
-		this.lookback.moveBack(since);
 		this.shortcuts.onPromoted(since);
 	}
 
@@ -219,21 +213,12 @@ public final class JobClaimer {
 			return new SlotClaim(this.claims.claimFromStart(fromStart), SlotClaim.UNTIL_WOKEN);
 		}
 		Duration minSweepInterval = (ahead != null && maxJobs >= LARGE_CLAIM) ? LARGE_CLAIMS_SWEEP : Duration.ZERO;
-		ClaimRequest request = fromStart.from(this.cursors.begin(this.lookback.begin(minSweepInterval)));
-		return new SlotClaim(claimAndAdvance(request).jobs(), SlotClaim.UNTIL_WOKEN);
-	}
-
-	private Claim claimAndAdvance(ClaimRequest request) {
+		QueueScan scan = this.shortcuts.scan();
+		ClaimRequest request = scan.begin(fromStart, minSweepInterval);
 		Claim claim = this.claims.claim(request);
-		boolean full = claim.jobs().size() == request.maxJobs();
-		// a claim ahead that is not full may have left out jobs that need a free slot
-		if (request.types().size() == this.types.size() && (full || request.ahead() == null)) {
-			this.cursors.advance(claim.positions(), full);
-		}
-		if (claim.leftSince() != null) {
-			this.lookback.moveBack(claim.leftSince());
-		}
-		return claim;
+		scan.advance(request, claim, claim.jobs().size() == maxJobs);
+		scan.keepLeftJobs(claim);
+		return new SlotClaim(claim.jobs(), SlotClaim.UNTIL_WOKEN);
 	}
 
 	/**

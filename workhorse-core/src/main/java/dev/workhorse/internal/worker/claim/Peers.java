@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import dev.workhorse.internal.loop.NodeClock;
 
 /**
- * What a node knows of the others that work on one of its limited queues. While they are
+ * Tracks whether the other nodes of a limited queue differ from this one. While they are
  * like itself, a job that its own claim could not start cannot start elsewhere either, so
  * it need not notify them. Used by the dispatcher's thread only.
  */

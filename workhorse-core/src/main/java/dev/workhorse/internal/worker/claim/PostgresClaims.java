@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -23,6 +24,7 @@ import dev.workhorse.internal.worker.pause.Breaker;
 import dev.workhorse.internal.worker.scan.Lookback;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
@@ -88,18 +90,18 @@ public final class PostgresClaims {
 	 * @return the jobs, in their order
 	 */
 	List<ClaimedJob> claimFromStart(ClaimRequest request) {
-		return this.jdbc.extract(CLAIM_FROM_START, values(request), (rows) -> {
-			Map<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
-			while (rows.next()) {
-				inOrder.put(ClaimCursor.of(rows), ClaimedJob.of(rows, request.queue()));
-			}
-			return List.copyOf(inOrder.values());
-		});
+		return this.jdbc
+			.extract(CLAIM_FROM_START, values(request), (rows) -> (rows.next())
+					? Claim.read(rows, null, (row, index) -> ClaimedJob.of(row, request.queue())) : Claim.NOTHING)
+			.jobs();
 	}
 
 	public Claim claim(ClaimRequest request) {
-		return this.jdbc.extract(CLAIM_JOBS, addCursors(values(request), request.after()),
-				(rows) -> Claim.read(rows, request));
+		return this.jdbc.extract(CLAIM_JOBS, addCursors(values(request), request.after()), (rows) -> {
+			rows.next();
+			return Claim.read(rows, SqlValues.instantOrNull(rows, "left_since"),
+					(row, index) -> ClaimedJob.of(row, request.queue()));
+		});
 	}
 
 	private static MapSqlParameterSource addCursors(MapSqlParameterSource values, List<ClaimCursor> after) {
@@ -241,13 +243,18 @@ public final class PostgresClaims {
 	 */
 	public record Claim(List<ClaimedJob> jobs, List<ClaimCursor> positions, @Nullable Instant leftSince) {
 
-		private static Claim read(ResultSet rows, ClaimRequest request) throws SQLException {
+		static final Claim NOTHING = new Claim(List.of(), List.of(), null);
+
+		/**
+		 * Read the current row and all further ones. A claim without jobs may have one
+		 * row whose job is null.
+		 */
+		static Claim read(ResultSet rows, @Nullable Instant leftSince, RowMapper<ClaimedJob> reader)
+				throws SQLException {
 			Map<ClaimCursor, ClaimedJob> inOrder = new TreeMap<>(ClaimCursor.ORDER);
-			rows.next();
-			Instant leftSince = SqlValues.instantOrNull(rows, "left_since");
 			if (rows.getObject("job_id") != null) {
 				do {
-					inOrder.put(ClaimCursor.of(rows), ClaimedJob.of(rows, request.queue()));
+					inOrder.put(ClaimCursor.of(rows), Objects.requireNonNull(reader.mapRow(rows, inOrder.size())));
 				}
 				while (rows.next());
 			}

@@ -6,46 +6,45 @@ import java.time.Instant;
 import java.util.Collection;
 
 import dev.workhorse.internal.wakeup.Lead;
-import dev.workhorse.internal.worker.scan.Lookback;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
 /**
- * What a node has learned from its claims of a limited queue, so that the next one reads
- * less: the {@link OpenKeys}, the {@link RunningJobs}, and the cursors for the jobs that
- * take no turns. Only news may come from other threads than the dispatcher's.
+ * Remembers facts from the claims of a queue, so that the next one reads less: the
+ * {@link QueueScan}, and for a limited queue the {@link OpenKeys} and the
+ * {@link RunningJobs}. Other threads than the dispatcher's may only report leads and
+ * promotions.
  */
 final class Shortcuts {
-
-	private final Collection<String> types;
 
 	private final OpenKeys openKeys;
 
 	private final RunningJobs running;
 
-	private final Lookback lookback;
-
-	private final QueueCursors cursors = new QueueCursors();
+	private final QueueScan scan;
 
 	/**
 	 * Know nothing yet.
 	 * @param types all job types that the node handles
 	 */
 	Shortcuts(Collection<String> types, OldSnapshot snapshot) {
-		this.types = types;
 		this.openKeys = new OpenKeys(types, snapshot);
 		this.running = new RunningJobs(snapshot);
-		this.lookback = new Lookback(snapshot);
+		this.scan = new QueueScan(types.size(), snapshot);
+	}
+
+	QueueScan scan() {
+		return this.scan;
 	}
 
 	void expect(Lead lead) {
-		this.lookback.expect(lead.age());
+		this.scan.lookback().expect(lead.age());
 		this.openKeys.expect(lead);
 	}
 
 	void onPromoted(Instant since) {
-		this.lookback.moveBack(since);
+		this.scan.lookback().moveBack(since);
 		this.openKeys.onPromoted(since);
 	}
 
@@ -57,7 +56,7 @@ final class Shortcuts {
 	ClaimRequest begin(ClaimRequest request, QueueSettings settings, MapSqlParameterSource values) {
 		values.addValue("search", (settings.ofKey().exist()) ? this.openKeys.begin() : null, Types.VARCHAR);
 		this.running.begin(values);
-		return request.from(this.cursors.begin(this.lookback.begin(Duration.ZERO)));
+		return this.scan.begin(request, Duration.ZERO);
 	}
 
 	/**
@@ -67,24 +66,22 @@ final class Shortcuts {
 	void end(ClaimRequest request, QueueSettings settings, LimitedClaim claim, boolean wholeRound) {
 		LimitedClaim.Progress progress = claim.progress();
 		this.running.end(progress.earliestStart());
-		if (progress.leftSince() != null) {
-			this.lookback.moveBack(progress.leftSince());
-		}
+		this.scan.keepLeftJobs(claim.claim());
 		if (progress.openKeys() != null) {
 			this.openKeys.onChecked(progress.openKeys());
 		}
 		// other claims have not seen every job that this node could start
-		if (claim.capacity() == 0 || request.types().size() < this.types.size()) {
+		if (claim.capacity() == 0 || !this.scan.coversAllTypes(request)) {
 			return;
 		}
-		boolean tookAll = !claim.isFull() && request.ahead() == null;
 		// against jobs of keys, chance decides which of the first in line are taken
-		if (tookAll || (claim.isFull() && !claim.hasJobOfAKey())) {
-			this.cursors.advance(progress.positions(), claim.isFull());
+		if (!(claim.isFull() && claim.hasJobOfAKey())) {
+			this.scan.advance(request, claim.claim(), claim.isFull());
 		}
 		if (progress.openKeys() == null && settings.ofKey().exist()) {
 			this.openKeys.onVisited(claim.stoppedEarly() && !claim.hasJobOfAKey());
-			boolean leftKeys = claim.stoppedEarly() || claim.skippedBusyKey() || progress.leftSince() != null;
+			boolean tookAll = !claim.isFull() && request.ahead() == null;
+			boolean leftKeys = claim.stoppedEarly() || claim.skippedBusyKey() || claim.claim().leftSince() != null;
 			if (wholeRound && tookAll && !leftKeys) {
 				this.openKeys.onNoneOpen(settings.ofKey().rate() != null);
 			}
@@ -104,7 +101,7 @@ final class Shortcuts {
 	 * Shorten the wait after a claim, so that it ends when they need another.
 	 */
 	Duration limit(Duration wait) {
-		return this.lookback.limit(this.openKeys.limit(wait));
+		return this.scan.lookback().limit(this.openKeys.limit(wait));
 	}
 
 }
