@@ -89,6 +89,11 @@ enum Scenario {
 		app.enqueue("note", "dependent", EnqueueOptions.defaults().priority(9).after(group));
 	}),
 
+	KEPT_LOG("[succeeded, succeeded] [Imported]", (app) -> {
+		UUID job = app.workhorse().queue().enqueue("import");
+		app.enqueue("read-log", job, EnqueueOptions.defaults().after(job));
+	}),
+
 	FAILED_PREREQUISITE("[failed DataIntegrityViolationException, failed prerequisite-failed] []",
 			(app) -> app.enqueue("note", "never",
 					EnqueueOptions.defaults().after(app.workhorse().queue().enqueue("dangle")))),

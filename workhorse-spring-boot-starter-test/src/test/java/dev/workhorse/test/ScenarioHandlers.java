@@ -2,6 +2,7 @@ package dev.workhorse.test;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
@@ -11,6 +12,8 @@ import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobFailure;
 import dev.workhorse.handler.JobFailureHandler;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.handler.KeepLog;
+import dev.workhorse.operations.Jobs;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -33,7 +36,10 @@ class ScenarioHandlers {
 
 	private final TransactionTemplate reading;
 
-	ScenarioHandlers(JdbcTemplate jdbc, PlatformTransactionManager manager) {
+	private final Jobs jobs;
+
+	ScenarioHandlers(JdbcTemplate jdbc, PlatformTransactionManager manager, Jobs jobs) {
+		this.jobs = jobs;
 		this.jdbc = jdbc;
 		this.separate = new TransactionTemplate(manager);
 		this.separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -69,6 +75,16 @@ class ScenarioHandlers {
 			throw new IllegalStateException("first attempt");
 		}
 		note("retried");
+	}
+
+	@JobHandler(value = "import", transactional = true, keepLog = KeepLog.ALWAYS)
+	void runImport(JobContext job) {
+		job.log("Imported");
+	}
+
+	@JobHandler("read-log")
+	void readLog(UUID job) {
+		this.jobs.diagnose(job).orElseThrow().log().lines().forEach(this::note);
 	}
 
 	@JobHandler("who")
