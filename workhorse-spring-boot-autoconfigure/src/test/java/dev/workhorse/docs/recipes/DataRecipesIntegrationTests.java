@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -166,8 +169,11 @@ class DataRecipesIntegrationTests {
 	}
 
 	private static void assertThatTheShopGoesOn(String jdbcUrl, Workhorse client, JobState endOfWaitingJob) {
-		// first, because a sequence that was left behind catches up with each failure
+		JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(jdbcUrl, "shop", "secret"));
+		String lastNote = "select max(id) from workhorse.job_event";
+		Long copied = jdbc.queryForObject(lastNote, Long.class);
 		cancelANewJob(client);
+		assertThat(jdbc.queryForObject(lastNote, Long.class)).as("the sequence goes on").isGreaterThan(copied);
 		try (ChildJvm node = shop.configure(jdbcUrl, SHORT_LEASE).startNode()) {
 			ShopDatabase.await(client, running, JobState.SUCCEEDED);
 			ShopDatabase.await(client, waiting, endOfWaitingJob);
