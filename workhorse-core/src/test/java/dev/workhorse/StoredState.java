@@ -7,7 +7,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * The states a job can be in, each reached by SQL alone.
  */
-enum StoredState {
+public enum StoredState {
 
 	READY("select 1 where cast(? as uuid) is not null"),
 
@@ -71,7 +71,7 @@ enum StoredState {
 	/**
 	 * Brings a job that was just accepted into this state.
 	 */
-	void bringAbout(JdbcTemplate jdbc, UUID job) {
+	public void bringAbout(JdbcTemplate jdbc, UUID job) {
 		jdbc.queryForObject(this.sql, Integer.class, job);
 	}
 

@@ -26,7 +26,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.call.AttemptRunner;
-import dev.workhorse.internal.worker.call.HandlerRunner;
+import dev.workhorse.internal.worker.call.HandlerInvoker;
 import dev.workhorse.internal.worker.call.HandlerTransactions;
 import dev.workhorse.internal.worker.call.TransactionalRunner;
 import dev.workhorse.internal.worker.claim.JobClaimer;
@@ -91,7 +91,7 @@ public final class WorkerPool {
 
 	private final ResultRecorder recorder;
 
-	private final HandlerRunner handlerRunner;
+	private final HandlerInvoker handlerRunner;
 
 	private final Heartbeat heartbeat;
 
@@ -140,7 +140,7 @@ public final class WorkerPool {
 		if (handlers.values().stream().anyMatch((handler) -> handler.batching() != null)) {
 			Interceptors.warnIfBatchesAreMissed(support.interceptor());
 		}
-		this.handlerRunner = new HandlerRunner(support.codec(), attempts,
+		this.handlerRunner = new HandlerInvoker(support.codec(), attempts,
 				new TransactionalRunner(transactions, withinTransactions, this.held), support.interceptor());
 		QueuePauses pauses = new QueuePauses(jdbc, wakeUps,
 				(queue) -> settings.queues().getOrDefault(queue, QueueSettings.DEFAULTS).newBreaker());

@@ -20,7 +20,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
-import dev.workhorse.internal.worker.call.HandlerRunner;
+import dev.workhorse.internal.worker.call.HandlerInvoker;
 import dev.workhorse.internal.worker.call.HandlerTransactions;
 import dev.workhorse.internal.worker.call.TransactionalRunner;
 import dev.workhorse.internal.worker.claim.ClaimRequest;
@@ -111,10 +111,10 @@ public abstract class AbstractPartsTests extends AbstractStatementTests {
 				this.recorder, this.listeners, this.timer, "node", this.pauses);
 	}
 
-	private HandlerRunner handlerRunner() {
+	private HandlerInvoker handlerRunner() {
 		HandlerTransactions transactions = new HandlerTransactions(this.database.transaction().getTransactionManager(),
 				new CallerTransaction(this.database.dataSource(), "workhorse"));
-		return new HandlerRunner(new Jackson2PayloadCodec(), this.attempts,
+		return new HandlerInvoker(new Jackson2PayloadCodec(), this.attempts,
 				new TransactionalRunner(transactions, this.attempts, this.held), new WorkhorseInterceptor() {
 				});
 	}

@@ -37,17 +37,17 @@ import dev.workhorse.payload.Jackson2PayloadCodec;
 /**
  * Attempts as a worker makes them, for tests of its parts.
  */
-final class Attempts {
+public final class Attempts {
 
 	private Attempts() {
 	}
 
-	static Attempt of(CoreDatabase database, ClaimedJob job, HandlerDefinition handler) {
+	public static Attempt of(CoreDatabase database, ClaimedJob job, HandlerDefinition handler) {
 		return new Attempt(job, handler, durable(database), (result) -> {
 		});
 	}
 
-	static DurableExecution durable(CoreDatabase database) {
+	public static DurableExecution durable(CoreDatabase database) {
 		CallerTransaction transaction = new CallerTransaction(database.dataSource(), "workhorse");
 		Jackson2PayloadCodec codec = new Jackson2PayloadCodec();
 		KeyHasher hasher = new KeyHasher(() -> new byte[32]);
@@ -66,25 +66,25 @@ final class Attempts {
 						true));
 	}
 
-	static SchemaJdbc jdbc(CoreDatabase database) {
+	public static SchemaJdbc jdbc(CoreDatabase database) {
 		return new SchemaJdbc(database.dataSource(), "workhorse");
 	}
 
-	static PostgresAttempts statements(CoreDatabase database) {
+	public static PostgresAttempts statements(CoreDatabase database) {
 		return new PostgresAttempts(jdbc(database), new ProgressWriter(jdbc(database), held()),
 				PostgresAttempts.DEFAULT_MAX_POSTPONEMENT);
 	}
 
-	static HeldAttempts held() {
+	public static HeldAttempts held() {
 		return new HeldAttempts(Nodes.LEASE, new WakeUps(), new Listeners(List.of()));
 	}
 
-	static Claim claim(CoreDatabase database, UUID worker, ClaimRequest request) {
+	public static Claim claim(CoreDatabase database, UUID worker, ClaimRequest request) {
 		return new PostgresClaims(jdbc(database), worker, Nodes.LEASE, Integer.MAX_VALUE).claim(request);
 	}
 
 	/** The attempts of a claim for free slots. */
-	static List<Attempt> claim(CoreDatabase database, String queue, HandlerDefinition handler) {
+	public static List<Attempt> claim(CoreDatabase database, String queue, HandlerDefinition handler) {
 		ClaimRequest request = new ClaimRequest(queue, List.of(handler.type()), null, 20, ClaimRequest.FROM_START);
 		return claim(database, UUID.randomUUID(), request).jobs()
 			.stream()

@@ -45,7 +45,7 @@ public final class Logs implements AutoCloseable {
 	/**
 	 * The MDC of each message that contains a text.
 	 */
-	List<Map<String, String>> contexts(String text) {
+	public List<Map<String, String>> contexts(String text) {
 		return this.events.stream()
 			.filter((event) -> event.getFormattedMessage().contains(text))
 			.map(ILoggingEvent::getMDCPropertyMap)

@@ -15,7 +15,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /**
  * A data source that loses the answers to statements which were carried out.
  */
-final class LostAnswers extends DelegatingDataSource {
+public final class LostAnswers extends DelegatingDataSource {
 
 	private final String part;
 
@@ -26,7 +26,7 @@ final class LostAnswers extends DelegatingDataSource {
 	 * @param target where statements go
 	 * @param part what the statements contain whose answers are lost
 	 */
-	LostAnswers(DataSource target, String part) {
+	public LostAnswers(DataSource target, String part) {
 		super(target);
 		this.part = part;
 	}
@@ -34,11 +34,11 @@ final class LostAnswers extends DelegatingDataSource {
 	/**
 	 * Lose the answers to the next such statements.
 	 */
-	void lose(int answers) {
+	public void lose(int answers) {
 		this.left.set(answers);
 	}
 
-	int left() {
+	public int left() {
 		return this.left.get();
 	}
 

@@ -29,13 +29,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The nodes of one test, all in this JVM. Their leases outlast any stall of the machine,
  * so a test that needs one to expire moves the clocks.
  */
-final class Nodes implements AutoCloseable {
+public final class Nodes implements AutoCloseable {
 
 	/** A lease that is short enough to wait for its end. */
-	static final Duration LEASE = Duration.ofSeconds(2);
+	public static final Duration LEASE = Duration.ofSeconds(2);
 
 	/** The lease of a node, unless the test sets another. */
-	static final Duration LONG_LEASE = Duration.ofSeconds(270);
+	public static final Duration LONG_LEASE = Duration.ofSeconds(270);
 
 	private final CoreDatabase database;
 
@@ -43,7 +43,7 @@ final class Nodes implements AutoCloseable {
 
 	private final List<Loops> workers = new CopyOnWriteArrayList<>();
 
-	Nodes(CoreDatabase database) {
+	public Nodes(CoreDatabase database) {
 		this.database = database;
 	}
 
@@ -51,11 +51,11 @@ final class Nodes implements AutoCloseable {
 	 * Start a node that polls every 50 ms, and sends heartbeats as often as with a short
 	 * lease.
 	 */
-	Workhorse start(UnaryOperator<WorkhorseBuilder> customizer) {
+	public Workhorse start(UnaryOperator<WorkhorseBuilder> customizer) {
 		return start(this.database.dataSource(), customizer);
 	}
 
-	Workhorse start(DataSource dataSource, UnaryOperator<WorkhorseBuilder> customizer) {
+	public Workhorse start(DataSource dataSource, UnaryOperator<WorkhorseBuilder> customizer) {
 		WorkhorseBuilder builder = Workhorse.builder(dataSource)
 			.codec(CoreDatabase.CODEC)
 			.lease(LONG_LEASE)
@@ -82,7 +82,7 @@ final class Nodes implements AutoCloseable {
 	 * Let each worker poll and then claim, so that a job that could start has been
 	 * claimed.
 	 */
-	void pollAndClaim() {
+	public void pollAndClaim() {
 		workers().forEach(Loops::poll);
 		workers().forEach(Loops::dispatch);
 	}
@@ -91,21 +91,21 @@ final class Nodes implements AutoCloseable {
 	 * Stop the workers' clock until the end of the test. Handlers then take no time, jobs
 	 * that are claimed ahead never go stale, and workers poll only on request.
 	 */
-	void freezeClock() {
+	public void freezeClock() {
 		NodeClock.freeze();
 	}
 
 	/**
 	 * Move the workers' clock, but not that of the database.
 	 */
-	void advance(Duration time) {
+	public void advance(Duration time) {
 		Loops.advance(time, workers());
 	}
 
 	/**
 	 * Let time pass in the database and on the workers, which stay healthy.
 	 */
-	void pass(Duration time) {
+	public void pass(Duration time) {
 		Loops.pass(time, this.database.clock(), workers());
 	}
 
@@ -117,17 +117,17 @@ final class Nodes implements AutoCloseable {
 	 * Run the due jobs of a manual node.
 	 * @return how many ran
 	 */
-	static long runDue(Workhorse node) {
+	public static long runDue(Workhorse node) {
 		long runs = Stream.generate(node::runNext).takeWhile(Optional::isPresent).limit(1_000).count();
 		assertThat(runs).isLessThan(1_000);
 		return runs;
 	}
 
-	JobDetails job(UUID id) {
+	public JobDetails job(UUID id) {
 		return this.database.jobs().find(id).orElseThrow();
 	}
 
-	JobDetails await(UUID id, JobState state) {
+	public JobDetails await(UUID id, JobState state) {
 		Polling.await(state + " of job " + id).until(() -> job(id), (job) -> job.state() == state);
 		// the job and its errors are read one after the other
 		return job(id);
@@ -136,7 +136,7 @@ final class Nodes implements AutoCloseable {
 	/**
 	 * A handler that takes its payload as the declared type.
 	 */
-	static <P> HandlerDefinition handling(String type, Class<P> payloadType, TypedHandler<P> handler) {
+	public static <P> HandlerDefinition handling(String type, Class<P> payloadType, TypedHandler<P> handler) {
 		return HandlerDefinition.of(type, payloadType, handler::handle);
 	}
 
@@ -151,7 +151,7 @@ final class Nodes implements AutoCloseable {
 	 * A handler that takes its payload as the declared type.
 	 */
 	@FunctionalInterface
-	interface TypedHandler<P> {
+	public interface TypedHandler<P> {
 
 		Object handle(P payload, JobContext job) throws Exception;
 

@@ -11,7 +11,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /**
  * A data source that can be cut off from its database.
  */
-final class Outage extends DelegatingDataSource {
+public final class Outage extends DelegatingDataSource {
 
 	private enum Link {
 
@@ -21,25 +21,25 @@ final class Outage extends DelegatingDataSource {
 
 	private volatile Link link = Link.UP;
 
-	Outage(DataSource target) {
+	public Outage(DataSource target) {
 		super(target);
 	}
 
 	/**
 	 * Refuse connections.
 	 */
-	void begin() {
+	public void begin() {
 		this.link = Link.DOWN;
 	}
 
 	/**
 	 * Let requests for a connection wait, as a pool does.
 	 */
-	void beginHanging() {
+	public void beginHanging() {
 		this.link = Link.HANGING;
 	}
 
-	void end() {
+	public void end() {
 		this.link = Link.UP;
 	}
 

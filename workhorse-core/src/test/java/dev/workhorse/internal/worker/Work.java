@@ -7,12 +7,12 @@ import java.util.concurrent.locks.LockSupport;
  * Takes real time, so that the handlers and callers of a load overlap. Never use it to
  * wait for something.
  */
-final class Work {
+public final class Work {
 
 	private Work() {
 	}
 
-	static void simulate(Duration duration) {
+	public static void simulate(Duration duration) {
 		long end = System.nanoTime() + duration.toNanos();
 		while (System.nanoTime() - end < 0) {
 			LockSupport.parkNanos(end - System.nanoTime());

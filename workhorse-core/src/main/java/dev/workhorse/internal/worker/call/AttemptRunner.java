@@ -28,7 +28,7 @@ public final class AttemptRunner {
 
 	private final DurableExecution durable;
 
-	private final HandlerRunner handlerRunner;
+	private final HandlerInvoker handlerRunner;
 
 	private final HeldAttempts held;
 
@@ -36,16 +36,16 @@ public final class AttemptRunner {
 
 	private final Listeners listeners;
 
-	private final HandlerCalls calls;
+	private final CallSupervisor calls;
 
 	private final String node;
 
 	private Predicate<Attempt> admission = (attempt) -> true;
 
-	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerRunner handlerRunner,
+	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerInvoker handlerRunner,
 			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
 			String node, QueuePauses pauses) {
-		this.calls = new HandlerCalls(held, recorder, listeners, timer, new CallReports(pauses));
+		this.calls = new CallSupervisor(held, recorder, listeners, timer, new CallReports(pauses));
 		this.node = node;
 		this.handlers = handlers;
 		this.durable = durable;
@@ -148,7 +148,7 @@ public final class AttemptRunner {
 	/**
 	 * One call of a handler of single jobs.
 	 */
-	private final class SingleCall implements HandlerCalls.Call {
+	private final class SingleCall implements CallSupervisor.Call {
 
 		private final Attempt attempt;
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import dev.workhorse.PrintableText;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.LeaseLostException;
-import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.CurrentCall;
 import dev.workhorse.internal.handler.Rollbacks;
 import dev.workhorse.internal.observation.TraceContext;
 import dev.workhorse.internal.worker.attempt.Attempt;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a batch handler. Decides the result of each item from how the call ended.
  */
-final class BatchCall implements HandlerCalls.Call {
+final class BatchCall implements CallSupervisor.Call {
 
 	private final List<BatchItem> all;
 
@@ -94,7 +94,7 @@ final class BatchCall implements HandlerCalls.Call {
 	private void handle() throws Exception {
 		this.attempts.forEach(Attempt::handlerCalled);
 		try {
-			ThreadState.call(() -> HandlerCall.runBatch(this.attempts, this::hasFailedItem, () -> {
+			ThreadState.call(() -> CurrentCall.runBatch(this.attempts, this::hasFailedItem, () -> {
 				Objects.requireNonNull(this.definition.batching()).handler().handle(new ArrayList<>(this.items));
 				return true;
 			}));

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchRunner {
 
-	private final HandlerRunner handlerRunner;
+	private final HandlerInvoker handlerRunner;
 
-	private final HandlerCalls calls;
+	private final CallSupervisor calls;
 
 	private final ResultRecorder recorder;
 
 	private final Listeners listeners;
 
-	BatchRunner(HandlerRunner handlerRunner, HandlerCalls calls, ResultRecorder recorder, Listeners listeners) {
+	BatchRunner(HandlerInvoker handlerRunner, CallSupervisor calls, ResultRecorder recorder, Listeners listeners) {
 		this.handlerRunner = handlerRunner;
 		this.calls = calls;
 		this.recorder = recorder;
@@ -76,7 +76,7 @@ public final class BatchRunner {
 	}
 
 	private @Nullable BatchItem read(Attempt attempt, BatchResults results) {
-		AttemptResult failure = HandlerRunner.refuse(attempt);
+		AttemptResult failure = HandlerInvoker.refuse(attempt);
 		if (failure == null) {
 			try {
 				this.handlerRunner.fetchPayload(attempt);

@@ -1,5 +1,13 @@
 /**
- * Calls handlers for one attempt or a batch, under their timeouts and transactions.
+ * Calls handlers for one attempt or a batch. A call passes through these classes in turn:
+ * <ol>
+ * <li>{@code AttemptRunner} turns claimed jobs into attempts, and begins them.</li>
+ * <li>{@code CallSupervisor} enforces the timeout, and reports and records the end.</li>
+ * <li>{@code HandlerInvoker} reads the payload, invokes the handler, and turns its return
+ * value or exception into a result.</li>
+ * <li>{@code CurrentCall} tells the code on the handler's thread about its attempt.</li>
+ * <li>In Spring, {@code AdvisedCall} follows the call through the bean's proxies.</li>
+ * </ol>
  */
 @NullMarked
 package dev.workhorse.internal.worker.call;

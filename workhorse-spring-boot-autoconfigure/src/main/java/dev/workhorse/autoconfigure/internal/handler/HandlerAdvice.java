@@ -27,7 +27,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Adds advice to the proxies that handler beans already have; it creates no proxy. One
- * advice runs next to the method and reports to the {@link ProxyCall}. Others stand
+ * advice runs next to the method and reports to the {@link AdvisedCall}. Others stand
  * between the application's advices and pass a suspension on, whatever the advice inside
  * has made of it, in the form that {@link HiddenWaits} chooses. Calls that are not jobs
  * pass through unchanged.
@@ -47,7 +47,7 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	private static final Advisor AT_METHOD = advisor(HandlerAdvice::callMethod);
 
 	private static final MethodInterceptor IN_AROUND_ADVICE = (invocation) -> {
-		ProxyCall call = ProxyCall.of(invocation.getMethod());
+		AdvisedCall call = AdvisedCall.of(invocation.getMethod());
 		if (call != null) {
 			call.enterAroundAdvice();
 		}
@@ -127,13 +127,13 @@ final class HandlerAdvice implements SmartInstantiationAwareBeanPostProcessor {
 	}
 
 	private static @Nullable Object callMethod(MethodInvocation invocation) throws Throwable {
-		ProxyCall call = ProxyCall.of(invocation.getMethod());
+		AdvisedCall call = AdvisedCall.of(invocation.getMethod());
 		return (call == null || isAdvised(invocation.getThis())) ? invocation.proceed() : call.enter(invocation);
 	}
 
 	private @Nullable Object passSuspension(MethodInvocation invocation, @Nullable Advice outer, @Nullable Advice inner)
 			throws Throwable {
-		ProxyCall call = ProxyCall.of(invocation.getMethod());
+		AdvisedCall call = AdvisedCall.of(invocation.getMethod());
 		if (call == null) {
 			return invocation.proceed();
 		}

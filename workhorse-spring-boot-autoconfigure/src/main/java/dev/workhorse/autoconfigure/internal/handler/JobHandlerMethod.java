@@ -122,7 +122,7 @@ final class JobHandlerMethod implements Handler<Object> {
 	@Nullable Object call(@Nullable Object[] arguments) throws Exception {
 		Object bean = this.beanFactory.getBean(this.beanName);
 		Method target = this.invocable.computeIfAbsent(bean.getClass(), this::invocable);
-		return (bean instanceof Advised) ? new ProxyCall(this, target).run(() -> call(target, bean, arguments))
+		return (bean instanceof Advised) ? new AdvisedCall(this, target).run(() -> call(target, bean, arguments))
 				: call(target, bean, arguments);
 	}
 

@@ -3,7 +3,7 @@ package dev.workhorse.autoconfigure.internal.handler;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 
-import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.CurrentCall;
 
 import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
@@ -20,20 +20,20 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 
 	private final Method method;
 
-	private final HandlerCall call;
+	private final CurrentCall call;
 
 	private final long cancellationsSeenBefore;
 
 	/** Advice around the transaction may catch an exception, and rely on the commit. */
 	private final boolean mayHaveFallback;
 
-	JobTransactionAttribute(RuleBasedTransactionAttribute rules, Method method, HandlerCall call) {
+	JobTransactionAttribute(RuleBasedTransactionAttribute rules, Method method, CurrentCall call) {
 		super(rules);
 		this.rules = rules;
 		this.method = method;
 		this.call = call;
 		this.cancellationsSeenBefore = call.cancellationsSeen();
-		ProxyCall proxyCall = ProxyCall.of(method);
+		AdvisedCall proxyCall = AdvisedCall.of(method);
 		this.mayHaveFallback = proxyCall != null && proxyCall.hasEnteredAroundAdvice();
 	}
 
@@ -42,7 +42,7 @@ final class JobTransactionAttribute extends DelegatingTransactionAttribute {
 		if (ex instanceof RuntimeException || ex instanceof Error || hasRuleFor(ex)) {
 			return super.rollbackOn(ex);
 		}
-		if (ProxyCall.of(this.method) != null) {
+		if (AdvisedCall.of(this.method) != null) {
 			return this.call.isStopped()
 					|| (!this.mayHaveFallback && !declares(ex) && this.call.mayRollBackForStep(ex));
 		}

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.lang.reflect.Method;
 
 import dev.workhorse.handler.SuspendExecution;
-import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.CurrentCall;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -54,7 +54,7 @@ public final class RollbackRules implements BeanPostProcessor, PriorityOrdered {
 		@Override
 		public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> targetClass) {
 			TransactionAttribute attribute = this.source.getTransactionAttribute(method, targetClass);
-			HandlerCall call = HandlerCall.current();
+			CurrentCall call = CurrentCall.current();
 			return (call != null && attribute instanceof RuleBasedTransactionAttribute rules)
 					? new JobTransactionAttribute(rules, method, call) : attribute;
 		}

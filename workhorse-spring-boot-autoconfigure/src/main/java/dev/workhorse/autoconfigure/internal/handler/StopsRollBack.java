@@ -1,6 +1,6 @@
 package dev.workhorse.autoconfigure.internal.handler;
 
-import dev.workhorse.internal.handler.HandlerCall;
+import dev.workhorse.internal.handler.CurrentCall;
 
 import org.springframework.transaction.interceptor.RollbackRuleAttribute;
 
@@ -23,7 +23,7 @@ final class StopsRollBack extends RollbackRuleAttribute {
 
 	@Override
 	public int getDepth(Throwable exception) {
-		HandlerCall call = HandlerCall.current();
+		CurrentCall call = CurrentCall.current();
 		return (call != null && call.isStopped()) ? FARTHEST : NO_MATCH;
 	}
 

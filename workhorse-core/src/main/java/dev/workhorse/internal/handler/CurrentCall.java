@@ -1,0 +1,113 @@
+package dev.workhorse.internal.handler;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+
+import dev.workhorse.internal.worker.attempt.Attempt;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The call of a handler that runs on this thread, for one attempt or a batch.
+ */
+public final class CurrentCall {
+
+	private static final ThreadLocal<@Nullable CurrentCall> OF_THREAD = new ThreadLocal<>();
+
+	private final List<Attempt> attempts;
+
+	private final BooleanSupplier hasFailedItem;
+
+	private CurrentCall(List<Attempt> attempts, BooleanSupplier hasFailedItem) {
+		this.attempts = attempts;
+		this.hasFailedItem = hasFailedItem;
+	}
+
+	/**
+	 * Call the handler of a single job.
+	 */
+	public static <T extends @Nullable Object> T run(Attempt attempt, Callable<T> handler) throws Exception {
+		return runBatch(List.of(attempt), () -> false, handler);
+	}
+
+	/**
+	 * Call a batch handler.
+	 */
+	public static <T extends @Nullable Object> T runBatch(List<Attempt> attempts, BooleanSupplier hasFailedItem,
+			Callable<T> handler) throws Exception {
+		CurrentCall outer = OF_THREAD.get();
+		OF_THREAD.set(new CurrentCall(attempts, hasFailedItem));
+		try {
+			attempts.get(0).noteTransaction();
+			return handler.call();
+		}
+		finally {
+			OF_THREAD.set(outer);
+		}
+	}
+
+	public static @Nullable CurrentCall current() {
+		return OF_THREAD.get();
+	}
+
+	/**
+	 * Whether Workhorse has stopped the handler: by a timeout, a shutdown, a cancellation
+	 * or the loss of its lease. A batch is stopped once all its jobs are.
+	 */
+	public boolean isStopped() {
+		return this.attempts.stream().allMatch(Attempt::isStopped);
+	}
+
+	/**
+	 * Whether a stop may have cut short the code that has run since an earlier count of
+	 * {@link #cancellationsSeen()}. A plain cancellation reaches only code that asks for
+	 * it.
+	 */
+	public boolean hasStopReachedCodeSince(long cancellationsSeen) {
+		boolean forced = this.attempts.stream()
+			.anyMatch((attempt) -> attempt.hasLostItsJob() || attempt.thread().wasInterruptedForCancellation());
+		// in this order, because isStopped() also asks for the cancellation
+		return (forced || cancellationsSeen() > cancellationsSeen) && isStopped();
+	}
+
+	public long cancellationsSeen() {
+		return this.attempts.stream().mapToLong(Attempt::cancellationsSeen).sum();
+	}
+
+	/**
+	 * Whether the work of a step has thrown an exception, and a rollback repeats no
+	 * outside call. A handler without effects may have made one in a checkpoint.
+	 */
+	public boolean mayRollBackForStep(Throwable exception) {
+		return this.attempts.stream().anyMatch((attempt) -> exception.equals(attempt.failureOfWork()))
+				&& this.attempts.stream().allMatch((attempt) -> attempt.hasUsedEffects() || !attempt.hasStoredValue());
+	}
+
+	/**
+	 * Whether this thread runs a job that has reached a wait before. Reads its steps.
+	 */
+	public static boolean hasWaited() {
+		CurrentCall call = OF_THREAD.get();
+		return call != null && call.attempts.size() == 1 && call.attempts.get(0).hasWaited();
+	}
+
+	/**
+	 * Follow the transaction that advice has begun around the handler's method.
+	 * @param handler names the handler in messages
+	 * @return {@code null} if there is none
+	 */
+	public static @Nullable DeclaredTransaction watchTransaction(Object handler) {
+		CurrentCall call = OF_THREAD.get();
+		if (call == null || !TransactionSynchronizationManager.isActualTransactionActive()
+				|| !TransactionSynchronizationManager.isSynchronizationActive()) {
+			return null;
+		}
+		call.attempts.get(0).noteTransaction();
+		DeclaredTransaction transaction = new DeclaredTransaction(handler, call.attempts.size(), call.hasFailedItem);
+		TransactionSynchronizationManager.registerSynchronization(transaction);
+		return transaction;
+	}
+
+}

@@ -1,0 +1,165 @@
+package dev.workhorse.internal.worker.call;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.workhorse.internal.durable.Suspension;
+import dev.workhorse.internal.handler.CurrentCall;
+import dev.workhorse.internal.legacy.ReceivedTimes;
+import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.observation.TraceContext;
+import dev.workhorse.internal.worker.attempt.Attempt;
+import dev.workhorse.internal.worker.attempt.AttemptError;
+import dev.workhorse.internal.worker.attempt.AttemptResult;
+import dev.workhorse.internal.worker.attempt.ClaimedJob;
+import dev.workhorse.internal.worker.attempt.RetryDecision;
+import dev.workhorse.internal.worker.attempt.ThreadState;
+import dev.workhorse.internal.worker.attempt.WaitOutcome;
+import dev.workhorse.internal.worker.recording.PostgresAttempts;
+import dev.workhorse.observation.WorkhorseInterceptor;
+import dev.workhorse.payload.PayloadCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the handler of an attempt. Nothing a handler throws, not even an {@code Error},
+ * gets past this class.
+ */
+public final class HandlerInvoker {
+
+	private final PayloadCodec codec;
+
+	private final PostgresAttempts attempts;
+
+	private final TransactionalRunner transactions;
+
+	private final WorkhorseInterceptor interceptor;
+
+	private final Map<String, UUID> unreadable = new ConcurrentHashMap<>();
+
+	public HandlerInvoker(PayloadCodec codec, PostgresAttempts attempts, TransactionalRunner transactions,
+			WorkhorseInterceptor interceptor) {
+		this.codec = codec;
+		this.attempts = attempts;
+		this.transactions = transactions;
+		this.interceptor = interceptor;
+	}
+
+	BatchCall newCall(List<BatchItem> items, BatchResults results) {
+		return new BatchCall(items, results, this.interceptor, this.transactions, this::payload);
+	}
+
+	void fetchPayload(Attempt attempt) {
+		attempt.fetchPayload(this.attempts::payload);
+	}
+
+	AttemptResult run(Attempt attempt) {
+		long start = NodeClock.nanos();
+		try {
+			AttemptResult refused = refuse(attempt);
+			return (refused != null) ? refused
+					: this.interceptor.aroundAttempt(attempt, TraceContext.read(attempt.job().origin().traceContext()),
+							() -> (attempt.definition().transactional()) ? handleInTransaction(attempt, start)
+									: handle(attempt, start));
+		}
+		catch (Throwable ex) {
+			if (attempt.effects().hasGivenWay()) {
+				return AttemptResult.released(attempt);
+			}
+			// an ended one was interrupted because its time or the grace period is over
+			return (attempt.stage().hasEnded()) ? AttemptResult.failed(attempt, AttemptError.json(ex), since(start))
+					: RetryDecision.after(ex, attempt, since(start));
+		}
+	}
+
+	/**
+	 * Refuse to start a job that has no attempt or no time left, or that was enqueued for
+	 * a failure handler.
+	 */
+	static @Nullable AttemptResult refuse(Attempt attempt) {
+		int started = attempt.attempt() - 1;
+		if (attempt.definition().failedType() != null && attempt.failure() == null) {
+			return notRun(attempt, "not-a-failure",
+					"Only Workhorse creates jobs for a failure handler; enqueue a job of another type");
+		}
+		if (attempt.job().crashes() >= ClaimedJob.MAX_CRASHES) {
+			return notRun(attempt, "node-died",
+					("The node died %d times while it had this job; check whether the job crashes it, for "
+							+ "example by exhausting memory")
+						.formatted(attempt.job().crashes()));
+		}
+		if (started >= attempt.maxAttempts()) {
+			String reason = (started > attempt.maxAttempts()) ? "maxAttempts was lowered after it began"
+					: "it lost its lease before its result was stored, because its node died or could not reach the "
+							+ "database";
+			return notRun(attempt, "attempts-exhausted",
+					"Attempt %d was the last of %d: %s".formatted(started, attempt.maxAttempts(), reason));
+		}
+		if (attempt.isOverdueIn(Duration.ZERO)) {
+			return notRun(attempt, "deadline-passed",
+					"The deadline %s passed before attempt %d".formatted(attempt.deadline(), started + 1));
+		}
+		return null;
+	}
+
+	private static AttemptResult notRun(Attempt attempt, String type, String message) {
+		return AttemptResult.failed(attempt, AttemptError.json(type, message, null), null);
+	}
+
+	private AttemptResult handleInTransaction(Attempt attempt, long start) throws Exception {
+		// before the transaction takes a connection, perhaps from the same pool
+		fetchPayload(attempt);
+		return this.transactions.run(attempt, () -> handle(attempt, start));
+	}
+
+	@SuppressWarnings("NullAway") // a job without a payload has null for any type
+	private AttemptResult handle(Attempt attempt, long start) throws Exception {
+		Object payload = payload(attempt);
+		attempt.handlerCalled();
+		Object result;
+		try {
+			result = ThreadState
+				.call(() -> CurrentCall.run(attempt, () -> attempt.definition().handler().handle(payload, attempt)));
+		}
+		catch (Throwable ex) {
+			Suspension suspension = attempt.suspension();
+			if (suspension == null) {
+				throw ex;
+			}
+			return WaitOutcome.of(attempt, suspension, ex, since(start));
+		}
+		attempt.effects().leaveIfGivingWay();
+		Suspension swallowed = attempt.suspension();
+		if (swallowed != null) {
+			return WaitOutcome.of(attempt, swallowed, null, since(start));
+		}
+		return AttemptResult.succeeded(attempt, (result != null) ? attempt.write("result", result) : null,
+				since(start));
+	}
+
+	private @Nullable Object payload(Attempt attempt) {
+		fetchPayload(attempt);
+		try {
+			return this.codec.read(ReceivedTimes.note(attempt.takePayload()), attempt.definition().payloadType());
+		}
+		catch (RuntimeException ex) {
+			attempt.markPayloadAsUnreadable();
+			this.unreadable.put(attempt.type(), attempt.jobId());
+			throw ex;
+		}
+	}
+
+	/**
+	 * The latest job of each type whose payload could not be read.
+	 */
+	public Map<String, UUID> unreadable() {
+		return Map.copyOf(this.unreadable);
+	}
+
+	private static Duration since(long start) {
+		return Duration.ofNanos(NodeClock.nanos() - start);
+	}
+
+}

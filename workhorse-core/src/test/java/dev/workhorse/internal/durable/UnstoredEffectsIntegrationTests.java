@@ -1,0 +1,298 @@
+package dev.workhorse.internal.durable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.workhorse.CoreDatabase;
+import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.handler.JobContext;
+import dev.workhorse.internal.worker.Logs;
+import dev.workhorse.internal.worker.Nodes;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.TcpProxy;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * No handler gets past an effect that is not stored, and no attempt ends without it. The
+ * trouble always begins during the first of three effects.
+ */
+class UnstoredEffectsIntegrationTests {
+
+	@RegisterExtension
+	private static final CoreDatabase database = CoreDatabase.create();
+
+	private static final String LOCK_RUN = "select from workhorse.job_run where job_id = '%s' for update";
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+	@AutoClose
+	private final Logs logs = new Logs();
+
+	private final Nodes nodes = new Nodes(database);
+
+	private final TcpProxy network = TcpProxy.inFrontOf(database.database().jdbcUrl());
+
+	private final HikariDataSource pool = newPool();
+
+	private final HikariDataSource workerPool = newPool();
+
+	private final String type = database.unique("order");
+
+	private final List<String> calls = new CopyOnWriteArrayList<>();
+
+	private final AtomicInteger runs = new AtomicInteger();
+
+	private Consumer<JobContext> trouble = (job) -> this.network.refuse();
+
+	@AfterEach
+	void close() {
+		this.network.heal();
+		this.nodes.close();
+		this.pool.close();
+		this.workerPool.close();
+		this.network.close();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void takeoverRepeatsOnlyTheCallUnderWay(Form form) {
+		UUID id = enqueue(2);
+		start(define(form, this.pool, this::fulfil));
+		awaitTrouble(id);
+		database.clock().advance(Nodes.LONG_LEASE.multipliedBy(2));
+		this.nodes
+			.start((node) -> node.workOn(this.type, 1).handler(define(form, database.dataSource(), this::fulfil)));
+		this.nodes.await(id, JobState.SUCCEEDED);
+		this.network.heal();
+		Polling.await("the old node").until(() -> !this.logs.containing("Lease lost").isEmpty());
+		assertThat(this.calls).containsExactly("reserve", "reserve", "charge", "ship");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void outageWithinTheLeaseRepeatsNothingAndCostsNoAttempt(Form form) {
+		UUID id = enqueue(1);
+		start(define(form, this.pool, this::fulfil));
+		awaitTrouble(id);
+		this.network.heal();
+		assertFulfilledOnce(id);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "PLAIN", mode = Mode.EXCLUDE)
+	void handlerThatCatchesEverythingCommitsNothingWhenItMustGiveWay(Form form) {
+		JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+		jdbc.execute("create table if not exists booking (job_id uuid)");
+		List<Boolean> sameExits = new CopyOnWriteArrayList<>();
+		this.trouble = (job) -> jdbc.execute(LOCK_RUN.formatted(job.jobId()));
+		UUID id = enqueue(1);
+		start(define(form, this.pool, (job) -> {
+			jdbc.update("insert into booking values (?)", job.jobId());
+			Throwable exit = catchThrowable(() -> fulfil(job));
+			sameExits.add(Objects.equals(exit, catchThrowable(() -> fulfil(job))));
+		}));
+		assertFulfilledOnce(id);
+		assertThat(jdbc.queryForList("select from booking where job_id = ?", id)).hasSize(1);
+		assertThat(sameExits).containsExactly(true, true);
+	}
+
+	@Test
+	void itemThatIsFailedForGivingWayRunsAgainWithItsBatch() {
+		this.trouble = (job) -> new JdbcTemplate(this.pool).execute(LOCK_RUN.formatted(job.jobId()));
+		List<UUID> ids = List.of(enqueue(1), enqueue(1));
+		start(HandlerDefinition
+			.ofBatch(this.type, String.class, 10, (items) -> items.forEach(
+					(item) -> Optional.ofNullable(catchThrowable(() -> fulfil(item.context()))).ifPresent(item::fail)))
+			.inTransaction());
+		assertThat(ids).extracting(this::awaitEnd).containsOnly(JobState.SUCCEEDED);
+		assertThat(this.calls).hasSize(6);
+	}
+
+	@Test
+	void timeoutIsStoredTogetherWithTheEffect() {
+		UUID id = enqueue(1);
+		start(define(Form.PLAIN, this.pool, this::fulfil));
+		awaitTrouble(id);
+		this.nodes.advance(TIMEOUT);
+		Polling.await("the handler").until(() -> !this.logs.containing("after its timeout").isEmpty());
+		this.network.heal();
+		assertThat(awaitEnd(id)).isEqualTo(JobState.FAILED);
+		assertThat(this.calls).containsExactly("reserve").isEqualTo(storedSteps(id));
+	}
+
+	@Test
+	void interruptDoesNotLetTheHandlerGoOn() {
+		this.trouble = (job) -> Thread.currentThread().interrupt();
+		UUID id = enqueue(1);
+		start(define(Form.TRANSACTIONAL, this.pool, (job) -> {
+			fulfil(job);
+			assertThat(Thread.interrupted()).isTrue();
+			assertThat(storedSteps(id)).hasSize(3);
+		}));
+		assertFulfilledOnce(id);
+	}
+
+	@Test
+	void slowDatabaseRollsNothingBack() {
+		this.trouble = (job) -> database.jdbc()
+			.execute(
+					"""
+							create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(2.5); return new; end';
+							create trigger slow before insert on workhorse.checkpoint
+							for each row when (new.name = 'reserve') execute function slow()
+							""");
+		UUID id = enqueue(1);
+		start(define(Form.TRANSACTIONAL, this.pool, this::fulfil));
+		try {
+			assertFulfilledOnce(id);
+			assertThat(this.runs).hasValue(1);
+		}
+		finally {
+			database.jdbc().execute("drop function slow cascade");
+		}
+	}
+
+	@Test
+	void manualRunEndsInAnOutageAndKeepsItsEffect() {
+		UUID id = enqueue(1);
+		Workhorse node = this.nodes.start(this.pool,
+				(builder) -> builder.manual()
+					.workOn(this.type, 1)
+					.handler(define(Form.PLAIN, this.pool, this::fulfil)));
+		assertThatRuntimeException().isThrownBy(() -> node.run(id));
+		this.network.heal();
+		Polling.await("the database").ignoreExceptions().until(() -> node.runNext().isPresent());
+		assertFulfilledOnce(id);
+	}
+
+	@Test
+	void handlersThatHoldASharedPoolThroughAShutdownChargeOnce() {
+		int handlers = 3;
+		CountDownLatch allBegun = new CountDownLatch(handlers);
+		List<UUID> ids = IntStream.range(0, handlers).mapToObj((index) -> enqueue(1)).toList();
+		// the last one listens
+		this.pool.setMaximumPoolSize(handlers + 1);
+		this.pool.setConnectionTimeout(TIMEOUT.toMillis());
+		HandlerDefinition handler = define(Form.TRANSACTIONAL, this.pool,
+				(job) -> job.effect("charge", Boolean.class, () -> {
+					allBegun.countDown();
+					allBegun.await();
+					return this.calls.add("charge");
+				}));
+		Workhorse first = this.nodes.start(this.pool, (node) -> node.workOn(this.type, handlers).handler(handler));
+		Polling.await("the charges").until(() -> this.calls.size() == handlers);
+		first.stop(Duration.ZERO);
+		database.clock().advance(Nodes.LONG_LEASE.multipliedBy(2));
+		start(handler);
+		assertThat(ids).extracting(this::awaitEnd).containsOnly(JobState.SUCCEEDED);
+		assertThat(this.calls).hasSize(handlers);
+	}
+
+	private void fulfil(JobContext job) {
+		this.runs.incrementAndGet();
+		for (String step : List.of("reserve", "charge", "ship")) {
+			job.effect(step, String.class, () -> {
+				this.calls.add(step);
+				if (this.calls.size() == 1) {
+					this.trouble.accept(job);
+				}
+				return step;
+			});
+		}
+	}
+
+	private void awaitTrouble(UUID id) {
+		Polling.await("the warning").until(() -> !this.logs.containing("'reserve' of job " + id).isEmpty());
+	}
+
+	private void assertFulfilledOnce(UUID id) {
+		assertThat(awaitEnd(id)).as("%s", this.nodes.job(id).errors()).isEqualTo(JobState.SUCCEEDED);
+		assertThat(this.calls).containsExactly("reserve", "charge", "ship");
+	}
+
+	private JobState awaitEnd(UUID id) {
+		return Polling.await("the end of the job").until(() -> this.nodes.job(id).state(), JobState::isFinished);
+	}
+
+	private static List<String> storedSteps(UUID id) {
+		return database.jdbc().queryForList("select name from workhorse.checkpoint where job_id = ?", String.class, id);
+	}
+
+	private UUID enqueue(int attempts) {
+		return database.queue()
+			.enqueue(this.type, "x",
+					EnqueueOptions.defaults().queue(this.type).maxAttempts(attempts).executionTimeout(TIMEOUT));
+	}
+
+	private void start(HandlerDefinition handler) {
+		this.nodes.start(this.pool,
+				(node) -> node.workerDataSource(this.workerPool).workOn(this.type, 1).handler(handler));
+	}
+
+	private HikariDataSource newPool() {
+		HikariDataSource created = new HikariDataSource();
+		created.setJdbcUrl(this.network.jdbcUrl(database.database().jdbcUrl()));
+		created.setConnectionTimeout(3_000);
+		created.setMinimumIdle(0);
+		return created;
+	}
+
+	private HandlerDefinition define(Form form, DataSource dataSource, Consumer<JobContext> work) {
+		TransactionTemplate own = new TransactionTemplate(new JdbcTransactionManager(dataSource));
+		Consumer<JobContext> inOwn = (job) -> own.executeWithoutResult((status) -> work.accept(job));
+		return switch (form) {
+			case PLAIN -> single(work);
+			case OWN_TRANSACTION -> single(inOwn);
+			case TRANSACTIONAL -> single(work).inTransaction();
+			case BATCH_WITH_OWN_TRANSACTION -> batch(inOwn);
+			case TRANSACTIONAL_BATCH -> batch(work).inTransaction();
+		};
+	}
+
+	private HandlerDefinition single(Consumer<JobContext> work) {
+		return HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+			work.accept(job);
+			return null;
+		});
+	}
+
+	private HandlerDefinition batch(Consumer<JobContext> work) {
+		return HandlerDefinition.ofBatch(this.type, String.class, 10,
+				(items) -> items.forEach((item) -> work.accept(item.context())));
+	}
+
+	enum Form {
+
+		PLAIN, OWN_TRANSACTION, TRANSACTIONAL, BATCH_WITH_OWN_TRANSACTION, TRANSACTIONAL_BATCH
+
+	}
+
+}
