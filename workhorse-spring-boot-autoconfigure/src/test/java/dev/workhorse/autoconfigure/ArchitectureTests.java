@@ -1,11 +1,13 @@
 package dev.workhorse.autoconfigure;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.testsupport.Kind;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -20,9 +22,10 @@ class ArchitectureTests {
 		.dependOnClassesThat(Predicates.resideInAPackage("dev.workhorse.internal..")
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
-					"dev.workhorse.internal.setup")))
+					"dev.workhorse.internal.setup"))
+.and(DescribedPredicate.not(Predicates.equivalentTo(SharedThreads.class))))
 		.because(
-				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, and the set-up warnings with the page");
+				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings with the page, and the way to create a thread");
 
 	@ArchTest
 	static final ArchRule packagesHaveNoCycles = slices().matching("dev.workhorse.(**)").should().beFreeOfCycles();

@@ -2,8 +2,10 @@ package dev.workhorse.internal.accept;
 
 import java.util.function.Function;
 
+import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.transaction.Session;
 import dev.workhorse.internal.wakeup.FreeSlot;
+import dev.workhorse.observation.RequestMode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -11,8 +13,14 @@ import org.springframework.dao.DataAccessException;
 /**
  * Lets one request claim its own job for this node's worker, which saves a statement.
  * Closing it starts the job, if one was claimed.
+ * <p>
+ * This class decides whether the request qualifies, and {@code QueueDispatcher.lend}
+ * whether the queue does.
  */
 final class DirectStart implements AutoCloseable {
+
+	/** The request waits while the payload is sent back. */
+	private static final int LONGEST_RETURNED_PAYLOAD = 8 * 1024;
 
 	private final Function<FreeSlot.NewJob, @Nullable FreeSlot> lender;
 
@@ -35,8 +43,7 @@ final class DirectStart implements AutoCloseable {
 	 * @return what it has inserted, {@code null} if the key is held
 	 */
 	@Nullable NewRun insert(Session session, JobRequest request, Insert insert) {
-		// In a transaction, the job could still be changed or taken back after its claim.
-		FreeSlot slot = (request.mayStartAtOnce() && session.isAutoCommit())
+		FreeSlot slot = (mayStart(session, request))
 				? this.lender.apply(new FreeSlot.NewJob(request.id(), request.definition(), request.traceContext()))
 				: null;
 		if (slot == null) {
@@ -51,6 +58,18 @@ final class DirectStart implements AutoCloseable {
 			slot.giveBack();
 		}
 		return run;
+	}
+
+	private static boolean mayStart(Session session, JobRequest request) {
+		JobDefinition job = request.definition();
+		boolean due = job.runAt() == null && request.delayMillis() == 0;
+		// A later request, or the caller's transaction, could change the job after its claim.
+		boolean settled = (request.key() == null || request.key().mode() == RequestMode.IDEMPOTENCY)
+				&& session.isAutoCommit();
+		// If this node dies with the caller, a job with one attempt would never run.
+		boolean plain = job.options().maxAttempts() > 1 && job.options().deadline() == null
+				&& job.concurrencyKey() == null && job.payload().length() <= LONGEST_RETURNED_PAYLOAD;
+		return due && settled && plain;
 	}
 
 	private static @Nullable NewRun run(Insert insert, FreeSlot slot) {

@@ -56,14 +56,6 @@ public record JobRequest(UUID id, JobDefinition definition, @Nullable RequestKey
 				&& (this.key == null || this.key.isCompared() || this.key.mode() == RequestMode.DEDUPE);
 	}
 
-	/**
-	 * Whether the job is due at once, and no later request can replace it.
-	 */
-	boolean mayStartAtOnce() {
-		return this.definition.runAt() == null && delayMillis() == 0
-				&& (this.key == null || this.key.mode() == RequestMode.IDEMPOTENCY);
-	}
-
 	JobRequest inTrace(@Nullable String traceContext) {
 		return new JobRequest(this.id, this.definition, this.key, this.content, traceContext, this.occurrence);
 	}

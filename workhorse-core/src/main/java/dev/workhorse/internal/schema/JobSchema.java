@@ -11,6 +11,7 @@ import dev.workhorse.internal.changelog.IsolatedLiquibase;
 import dev.workhorse.internal.sql.DatabaseFailure;
 import dev.workhorse.internal.sql.DistributedSchemas;
 import dev.workhorse.internal.sql.SchemaName;
+import dev.workhorse.internal.sql.ServerCheck;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +31,6 @@ public final class JobSchema {
 	public static final int VERSION = 5;
 
 	private static final Logger logger = LoggerFactory.getLogger(JobSchema.class);
-
-	private static final int OLDEST_POSTGRESQL = 15;
 
 	/**
 	 * Finds a table in a schema where Workhorse has never been: every version has the
@@ -247,18 +246,10 @@ public final class JobSchema {
 
 	private void checkServer() {
 		try (Connection connection = this.dataSource.getConnection()) {
-			String product = connection.getMetaData().getDatabaseProductName();
-			int version = connection.getMetaData().getDatabaseMajorVersion();
-			if (!"PostgreSQL".equals(product) || version < OLDEST_POSTGRESQL) {
-				throw new SchemaException(
-						("Workhorse needs PostgreSQL %d or later, but the DataSource connects to %s %d; "
-								+ "point spring.datasource.url at a PostgreSQL database, and build any DataSource bean of "
-								+ "your own from that property. To develop without PostgreSQL, add "
-								+ "workhorse-spring-boot-starter-test, and start from a main class in src/test with "
-								+ "SpringApplication.from(YourApplication::main).with(EmbeddedPostgresConfiguration.class)"
-								+ ".run(args), as docs/development.md shows")
-							.formatted(OLDEST_POSTGRESQL, product, version),
-						null);
+			String refusal = ServerCheck.refusal(connection, "point spring.datasource.url at a PostgreSQL database, "
+					+ "and build any DataSource bean of your own from that property");
+			if (refusal != null) {
+				throw new SchemaException(refusal, null);
 			}
 		}
 		catch (SQLException ex) {

@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.JobStoreException;
 import dev.workhorse.internal.loop.SharedThreads;
+import dev.workhorse.internal.sql.ServerCheck;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,11 +145,9 @@ public final class DatabaseGuard {
 
 	private Home homeAt(Connection connection) throws SQLException {
 		// A declared store is identified before the check of its schema can say this.
-		String product = connection.getMetaData().getDatabaseProductName();
-		if (this.mode == Mode.DECLARED && !"PostgreSQL".equals(product)) {
-			throw new JobStoreException(("A job store needs PostgreSQL, but its DataSource connects to %s; give it one "
-					+ "for PostgreSQL, or see docs/development.md to develop without installing it")
-				.formatted(product), null);
+		if (this.mode == Mode.DECLARED && !ServerCheck.isPostgres(connection)) {
+			throw new JobStoreException(
+					String.valueOf(ServerCheck.refusal(connection, "give the job store a DataSource for PostgreSQL")), null);
 		}
 		return new Home(DatabaseId.of(connection), new ConcurrentHashMap<>(Map.of(Address.of(connection), true)));
 	}

@@ -488,7 +488,9 @@ insert into ${schema}.job_run (
 select
   given.id, given.queue, given.type, given.priority, given.concurrency_key, given.run_at, given.placed_at,
   given.place_id, given.after_id,
-  case when given.claimed_by is null then given.fence else cast(date_part('epoch', given.at) * 1000000 as bigint) end,
+  case when given.claimed_by is null then given.fence else
+cast(date_part('epoch', at) * 1000000 as bigint)
+  end,
   case
     when given.claimed_by is not null then 'running'
     when given.after_id is not null then 'waiting'

@@ -1,6 +1,4 @@
 -- Gives ready jobs to a worker, with a lease and a new fence. Continuing a suspended attempt counts as no new attempt.
--- A fence is at least the time in microseconds. It thus differs from the fences of claims that were lost in a failover
--- to an asynchronous standby, whose handlers may still run.
 -- A claim ahead of free slots names :ahead_types. It leaves out jobs that have only one attempt or whose node has died.
 -- A job whose node has died is marked as ahead by any claim, because it may have to wait for its turn (CrashTurns).
 --
@@ -13,7 +11,10 @@
 update workhorse.job_run
 set state = 'running',
     attempt = job_run.attempt + case when job_run.suspended then 0 else 1 end,
-    fence = greatest(job_run.fence + 1, cast(date_part('epoch', claiming.at) * 1000000 as bigint)),
+    fence = greatest(
+      job_run.fence + 1,
+      \ir fence-at.part.sql
+    ),
     ahead = cast(:ahead_types as text[]) is not null or job_run.crashes > 0,
     holds_key = case
       when claiming.ordered is null then job_run.holds_key

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
-import dev.workhorse.autoconfigure.internal.StarterThreads;
+import dev.workhorse.internal.loop.SharedThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +45,7 @@ final class RecentIssues {
 		if (outdated && System.nanoTime() - this.next >= 0 && this.reading.compareAndSet(false, true)) {
 			this.checked = true;
 			this.next = System.nanoTime() + FRESH.toNanos();
-			StarterThreads.run("health", PATIENCE, this::read);
+			SharedThreads.runUntil(System.nanoTime() + PATIENCE.toNanos(), "health", this::read);
 		}
 		return this.issues.latest();
 	}

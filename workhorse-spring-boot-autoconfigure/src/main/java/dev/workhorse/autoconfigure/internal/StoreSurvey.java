@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.runtime.StoreStatus;
 import dev.workhorse.runtime.Workhorse;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +109,7 @@ public final class StoreSurvey<T> {
 	// The threads end when they are idle, so there is nothing to close.
 	private static Executor newThreads() {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS_PER_DATABASE, THREADS_PER_DATABASE, 100,
-				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), StarterThreads.factory("survey"));
+				TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), SharedThreads.factory("survey"));
 		threads.allowCoreThreadTimeOut(true);
 		return threads;
 	}

@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import dev.workhorse.autoconfigure.internal.AllIssues;
-import dev.workhorse.autoconfigure.internal.StarterThreads;
 import dev.workhorse.autoconfigure.internal.StoreSurvey;
+import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.operations.DeadLetterCount;
 import dev.workhorse.operations.DeadLetterFilter;
 import dev.workhorse.operations.Issue;
@@ -92,7 +92,7 @@ final class JobStatisticsPoller implements SmartLifecycle {
 		if (this.interval.isZero() || this.schedule != null) {
 			return;
 		}
-		ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, StarterThreads.factory("statistics"));
+		ScheduledThreadPoolExecutor started = new ScheduledThreadPoolExecutor(1, SharedThreads.factory("statistics"));
 		ScheduledFuture<?> unused = started.scheduleWithFixedDelay(this::poll, 0, this.interval.toMillis(),
 				TimeUnit.MILLISECONDS);
 		this.schedule = started;

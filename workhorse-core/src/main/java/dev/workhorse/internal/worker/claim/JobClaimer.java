@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.workhorse.handler.HandlerDefinition;
-import dev.workhorse.internal.job.JobDefinition;
 import dev.workhorse.internal.wakeup.Lead;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.claim.PostgresClaims.Claim;
@@ -35,9 +34,6 @@ public final class JobClaimer {
 	 * await vacuum. A sweep then finds the jobs that have appeared behind them.
 	 */
 	private static final Duration LARGE_CLAIMS_SWEEP = Duration.ofMillis(200);
-
-	/** A request that claims its job waits while the payload is sent back. */
-	private static final int LONGEST_RETURNED_PAYLOAD = 8 * 1024;
 
 	private final String queue;
 
@@ -156,17 +152,22 @@ public final class JobClaimer {
 	}
 
 	/**
-	 * How the statement that accepts a job can claim it.
-	 * @return the claims, {@code null} if the job needs an ordinary one
+	 * Whether claims simply take the first ready jobs: no limit applies, and no old
+	 * snapshot makes them read dead entries.
 	 */
-	public @Nullable DirectClaims directClaimsFor(JobDefinition job) {
-		// An old snapshot would make each request read the dead entries of ready jobs.
-		boolean plainQueue = this.limited == null && !this.snapshot.exists();
-		// If this node dies with the caller, a job with one attempt would never run.
-		boolean plainJob = this.repeatable.contains(job.type()) && job.options().maxAttempts() > 1
-				&& job.options().deadline() == null && job.concurrencyKey() == null
-				&& job.payload().length() <= LONGEST_RETURNED_PAYLOAD;
-		return (plainQueue && plainJob) ? this.claims.direct() : null;
+	public boolean isPlain() {
+		return this.limited == null && !this.snapshot.exists();
+	}
+
+	/**
+	 * Whether a type's handler takes single jobs, and may run again after a lost claim.
+	 */
+	public boolean isRepeatable(String type) {
+		return this.repeatable.contains(type);
+	}
+
+	public DirectClaims direct() {
+		return this.claims.direct();
 	}
 
 	@Nullable LimitedClaims limited() {
@@ -240,7 +241,7 @@ public final class JobClaimer {
 	}
 
 	private boolean isRepeatable(ClaimedJob job) {
-		return job.crashes() == 0 && job.options().maxAttempts() > 1 && this.repeatable.contains(job.type());
+		return job.crashes() == 0 && job.options().maxAttempts() > 1 && isRepeatable(job.type());
 	}
 
 }

@@ -17,7 +17,6 @@ import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.claim.Batch;
-import dev.workhorse.internal.worker.claim.DirectClaims;
 import dev.workhorse.internal.worker.claim.JobClaimer;
 import dev.workhorse.internal.worker.claim.LimitsInForce;
 import dev.workhorse.internal.worker.claim.QueueSettings;
@@ -142,8 +141,9 @@ public final class QueueDispatcher extends Loop implements WakeUps.Listener {
 	@Nullable FreeSlot lend(FreeSlot.NewJob job) {
 		boolean calm = !this.moreToClaim && !isFailing() && this.limits.areCurrent() && this.breaker.isAtRest()
 				&& !this.nodeSlots.areInDemand();
-		DirectClaims claims = (calm) ? claimer().directClaimsFor(job.definition()) : null;
-		return (claims != null) ? this.lent.lend(job, claims) : null;
+		JobClaimer claimer = claimer();
+		return (calm && claimer.isPlain() && claimer.isRepeatable(job.definition().type()))
+				? this.lent.lend(job, claimer.direct()) : null;
 	}
 
 	public void onPromoted(Instant since) {

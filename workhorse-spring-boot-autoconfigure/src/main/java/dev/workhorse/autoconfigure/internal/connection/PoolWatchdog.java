@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
-import dev.workhorse.autoconfigure.internal.StarterThreads;
+import dev.workhorse.internal.loop.SharedThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	private final Set<HikariDataSource> pools = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-	private final Thread thread = StarterThreads.factory("pool-watchdog").newThread(this::run);
+	private final Thread thread = SharedThreads.newThread("pool-watchdog", this::run);
 
 	@Override
 	public void afterPropertiesSet() {

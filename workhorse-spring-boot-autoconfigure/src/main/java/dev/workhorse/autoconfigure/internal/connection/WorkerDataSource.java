@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
-import dev.workhorse.autoconfigure.internal.StarterThreads;
+import dev.workhorse.internal.loop.SharedThreads;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +94,7 @@ final class WorkerDataSource extends HikariDataSource {
 	// HikariCP waits for connection attempts, which hang if the database is gone.
 	@Override
 	public void close() {
-		StarterThreads.run("pool-close", MAX_CLOSE, super::close);
+		SharedThreads.runUntil(System.nanoTime() + MAX_CLOSE.toNanos(), "pool-close", super::close);
 	}
 
 	private void prepare(Connection connection) throws SQLException {

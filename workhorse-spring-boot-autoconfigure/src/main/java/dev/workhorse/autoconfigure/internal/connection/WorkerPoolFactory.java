@@ -5,9 +5,9 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.workhorse.autoconfigure.internal.StarterThreads;
 import dev.workhorse.autoconfigure.internal.properties.PropertyBounds;
 import dev.workhorse.autoconfigure.internal.properties.WorkhorseProperties;
+import dev.workhorse.internal.loop.SharedThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +120,7 @@ final class WorkerPoolFactory {
 		config.setMetricsTrackerFactory(null);
 		config.setHealthCheckRegistry(null);
 		if (config.getThreadFactory() == null) {
-			config.setThreadFactory(StarterThreads.factory("connections"));
+			config.setThreadFactory(SharedThreads.factory("connections"));
 		}
 		// LISTEN keeps its connection
 		config.setLeakDetectionThreshold(0);
