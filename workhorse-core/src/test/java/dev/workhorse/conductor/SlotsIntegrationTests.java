@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.StoredState;
-import dev.workhorse.Throttle;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Race;

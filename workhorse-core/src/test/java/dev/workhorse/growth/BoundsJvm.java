@@ -20,7 +20,6 @@ import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.json.HeapShare;
-import dev.workhorse.internal.worker.Work;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Workhorse;

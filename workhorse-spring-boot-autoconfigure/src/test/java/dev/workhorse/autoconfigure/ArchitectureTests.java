@@ -23,7 +23,7 @@ class ArchitectureTests {
 			.and(Predicates.resideOutsideOfPackages("dev.workhorse.internal.handler",
 					"dev.workhorse.internal.validation", "dev.workhorse.internal.legacy",
 					"dev.workhorse.internal.setup"))
-.and(DescribedPredicate.not(Predicates.equivalentTo(SharedThreads.class))))
+			.and(DescribedPredicate.not(Predicates.equivalentTo(SharedThreads.class))))
 		.because(
 				"what the starter can do, an application without Spring Boot must be able to do; only the rules for a handler's transaction are shared with @Transactional, the list of violations with @Valid, the spellings of stored JSON with Jackson 3, the set-up warnings with the page, and the way to create a thread");
 

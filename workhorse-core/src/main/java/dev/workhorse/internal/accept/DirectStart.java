@@ -63,7 +63,8 @@ final class DirectStart implements AutoCloseable {
 	private static boolean mayStart(Session session, JobRequest request) {
 		JobDefinition job = request.definition();
 		boolean due = job.runAt() == null && request.delayMillis() == 0;
-		// A later request, or the caller's transaction, could change the job after its claim.
+		// A later request, or the caller's transaction, could change the job after its
+		// claim.
 		boolean settled = (request.key() == null || request.key().mode() == RequestMode.IDEMPOTENCY)
 				&& session.isAutoCommit();
 		// If this node dies with the caller, a job with one attempt would never run.

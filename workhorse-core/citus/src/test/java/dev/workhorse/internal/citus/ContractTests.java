@@ -9,9 +9,10 @@ import org.junit.platform.suite.api.Suite;
  */
 @Suite
 @SelectClasses(names = { "dev.workhorse.EnqueueContractIntegrationTests",
-		"dev.workhorse.conductor.DedupeContractIntegrationTests", "dev.workhorse.conductor.LatestContractIntegrationTests",
-		"dev.workhorse.FollowUpContractIntegrationTests", "dev.workhorse.DebounceIntegrationTests",
-		"dev.workhorse.ThrottleIntegrationTests", "dev.workhorse.conductor.SlotsIntegrationTests",
+		"dev.workhorse.conductor.DedupeContractIntegrationTests",
+		"dev.workhorse.conductor.LatestContractIntegrationTests", "dev.workhorse.FollowUpContractIntegrationTests",
+		"dev.workhorse.DebounceIntegrationTests", "dev.workhorse.ThrottleIntegrationTests",
+		"dev.workhorse.conductor.SlotsIntegrationTests",
 		"dev.workhorse.internal.worker.claim.StoredOrderIntegrationTests",
 		"dev.workhorse.internal.link.DependenciesIntegrationTests",
 		"dev.workhorse.internal.link.OpenPrerequisiteIntegrationTests",

@@ -42,9 +42,9 @@ public final class AttemptRunner {
 
 	private Predicate<Attempt> admission = (attempt) -> true;
 
-	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable, HandlerInvoker handlerRunner,
-			HeldAttempts held, ResultRecorder recorder, Listeners listeners, ScheduledExecutorService timer,
-			String node, QueuePauses pauses) {
+	public AttemptRunner(Map<String, HandlerDefinition> handlers, DurableExecution durable,
+			HandlerInvoker handlerRunner, HeldAttempts held, ResultRecorder recorder, Listeners listeners,
+			ScheduledExecutorService timer, String node, QueuePauses pauses) {
 		this.calls = new CallSupervisor(held, recorder, listeners, timer, new CallReports(pauses));
 		this.node = node;
 		this.handlers = handlers;
