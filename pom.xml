@@ -545,8 +545,8 @@
 									<goal>check</goal>
 								</goals>
 								<configuration>
-									<configLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/checkstyle.xml</configLocation>
-									<suppressionsLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/suppressions.xml</suppressionsLocation>
+									<configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle/checkstyle.xml</configLocation>
+									<suppressionsLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle/suppressions.xml</suppressionsLocation>
 									<includeTestSourceDirectory>true</includeTestSourceDirectory>
 									<includeResources>false</includeResources>
 									<includeTestResources>false</includeTestResources>
@@ -560,8 +560,8 @@
 									<goal>check</goal>
 								</goals>
 								<configuration>
-									<configLocation>${project.basedir}/src/checkstyle/checkstyle.xml</configLocation>
-									<suppressionsLocation>${project.basedir}/src/checkstyle/suppressions.xml</suppressionsLocation>
+									<configLocation>${project.basedir}/.ci/checkstyle/checkstyle.xml</configLocation>
+									<suppressionsLocation>${project.basedir}/.ci/checkstyle/suppressions.xml</suppressionsLocation>
 									<sourceDirectories>${project.basedir}/.ci/compatibility</sourceDirectories>
 								</configuration>
 							</execution>

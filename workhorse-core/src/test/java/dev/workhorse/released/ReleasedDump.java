@@ -1,7 +1,7 @@
 package dev.workhorse.released;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -10,10 +10,9 @@ import javax.sql.DataSource;
 
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
+import dev.workhorse.testsupport.ReleasedFiles;
 import dev.workhorse.testsupport.TestDatabase;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.core.io.ClassPathResource;
 
 /**
  * A database that a release has filled itself, written by
@@ -65,8 +64,7 @@ public enum ReleasedDump {
 	}
 
 	private String read(String file) throws IOException {
-		return new ClassPathResource("released/" + this.release + "/" + file)
-			.getContentAsString(StandardCharsets.UTF_8);
+		return Files.readString(ReleasedFiles.data().resolve(this.release).resolve(file));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.ReleasedFiles;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReleasedFilesTests {
 
 	static List<String> checksums() throws IOException {
-		return Files.readAllLines(Path.of("src/test/resources/released/SHA256SUMS"));
+		return Files.readAllLines(ReleasedFiles.data().resolve("SHA256SUMS"));
 	}
 
 	@ParameterizedTest

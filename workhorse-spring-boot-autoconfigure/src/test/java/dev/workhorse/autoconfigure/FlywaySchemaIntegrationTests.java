@@ -16,6 +16,7 @@ import dev.workhorse.handler.JobHandler;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaSql;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.ReleasedFiles;
 import dev.workhorse.testsupport.TestDatabase;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -131,7 +132,7 @@ class FlywaySchemaIntegrationTests {
 	}
 
 	private void restore(String release, String data) throws Exception {
-		Path dumps = Path.of("../workhorse-core/src/test/resources/released", release);
+		Path dumps = ReleasedFiles.data().resolve(release);
 		try (Connection connection = this.database.newConnection();
 				Statement statement = connection.createStatement()) {
 			statement.execute(Files.readString(dumps.resolve("schema.sql")));

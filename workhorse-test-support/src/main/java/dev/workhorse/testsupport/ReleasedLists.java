@@ -14,24 +14,18 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The lists in {@code src/compatibility}: what each release offered to programs, one fact
- * per line. With {@code -Dworkhorse.release=<name>}, a check also records the list of a
- * new release. It never overwrites one.
+ * The lists in {@code .ci/compatibility/api}: what each release offered to programs, one
+ * fact per line. With {@code -Dworkhorse.release=<name>}, a check also records the list
+ * of a new release. It never overwrites one.
  */
 public final class ReleasedLists {
 
-	static final Path ROOT = findRoot();
+	static final Path ROOT = ReleasedFiles.api();
 
 	/** The only release with exceptions, because the next one contradicts it. */
 	private static final String FIRST_RELEASE = "0.1.0";
 
 	private ReleasedLists() {
-	}
-
-	private static Path findRoot() {
-		Path fromModule = Path.of("../src/compatibility");
-		// the Citus module is one level deeper
-		return (Files.isDirectory(fromModule)) ? fromModule : Path.of("..").resolve(fromModule);
 	}
 
 	/**

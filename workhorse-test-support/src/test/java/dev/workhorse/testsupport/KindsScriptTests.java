@@ -31,8 +31,10 @@ class KindsScriptTests {
 			CORE + "internal/operations/query/list-jobs.sql, browser compatibility cost",
 			STARTER + "autoconfigure/actuate/page/holds.js, browser compatibility scripts",
 			"workhorse-spring-boot-starter-test/src/main/java/dev/workhorse/test/postgres/LocalServer.java, compatibility lint process",
-			TESTS + "ThrottleIntegrationTests.java, lint", TESTS + "TwoJvmRaceIntegrationTests.java, lint process",
-			TESTS + "growth/AbstractGrowthTests.java, cost lint", TESTS + "EnqueueingJvm.java, lint process",
+			TESTS + "ThrottleIntegrationTests.java, lint",
+			TESTS + "internal/accept/TwoJvmRaceIntegrationTests.java, lint process",
+			TESTS + "growth/AbstractGrowthTests.java, cost lint",
+			TESTS + "internal/accept/EnqueueingJvm.java, lint process",
 			TESTS + "chaos/SlotTraffic.java, lint process" })
 	void changedPathNeedsItsKinds(String path, String kinds) throws IOException, InterruptedException {
 		assertThat(Files.exists(ROOT.resolve(path))).as("%s exists", path).isTrue();

@@ -19,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class KeyHasherTests {
 
+	private static final String HASHES = "../.ci/compatibility/data/key-hashes.csv";
+
 	private static final String EXPECTED = "eb378b9d73ea24cee97b162747baae1df1e5af0713aa11d1f5a3c442c1c66ea3";
 
 	private final KeyHasher hasher = hasher("pepper-é");
@@ -29,7 +31,7 @@ class KeyHasherTests {
 	}
 
 	@ParameterizedTest
-	@CsvFileSource(resources = "/released/key-hashes.csv")
+	@CsvFileSource(files = HASHES)
 	void hashesNeverChange(KeySpace space, boolean wraps, String pepper, String expected) {
 		byte[] generated = HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
 		byte[] secret = (pepper != null) ? pepper.getBytes(StandardCharsets.UTF_8) : null;
@@ -41,8 +43,7 @@ class KeyHasherTests {
 	@ParameterizedTest
 	@EnumSource
 	void everySpaceHasFixedHashes(KeySpace space) {
-		assertThat(Path.of("src/test/resources/released/key-hashes.csv")).content(StandardCharsets.UTF_8)
-			.contains("\n" + space + ",");
+		assertThat(Path.of(HASHES)).content(StandardCharsets.UTF_8).contains("\n" + space + ",");
 	}
 
 	@Test

@@ -52,7 +52,7 @@ record SchemaSources(Path root) {
 	}
 
 	Path released() {
-		return core().resolve("src/test/resources/released");
+		return root().resolve(".ci/compatibility/data");
 	}
 
 	Path checksums() {

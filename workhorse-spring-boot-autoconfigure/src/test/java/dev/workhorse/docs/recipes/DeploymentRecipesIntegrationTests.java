@@ -25,6 +25,7 @@ import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.PgBouncer;
 import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.PostgresServer;
+import dev.workhorse.testsupport.ReleasedFiles;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +96,7 @@ class DeploymentRecipesIntegrationTests {
 
 	@Test
 	void initContainerUpgradesTheSchemaAndExits() throws IOException {
-		Path release = Path.of("../workhorse-core/src/test/resources/released/0.5.0");
+		Path release = ReleasedFiles.data().resolve("0.5.0");
 		this.database.jdbc().execute(Files.readString(release.resolve("schema.sql")));
 		this.database.jdbc().execute(Files.readString(release.resolve("data.sql")));
 		this.database.jdbc().execute("update workhorse.worker set alive_until = least(alive_until, now())");

@@ -1,7 +1,7 @@
 package dev.workhorse.internal.citus;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.SchemaMode;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.ReleasedFiles;
 import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -150,8 +150,7 @@ class UpgradeIntegrationTests {
 
 	private static void restore(JdbcTemplate jdbc, String release) throws IOException {
 		for (String file : List.of("schema.sql", "data.sql")) {
-			jdbc.execute(new ClassPathResource("released/" + release + "/" + file)
-				.getContentAsString(StandardCharsets.UTF_8));
+			jdbc.execute(Files.readString(ReleasedFiles.data().resolve(release).resolve(file)));
 		}
 	}
 
