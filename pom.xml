@@ -44,9 +44,9 @@
 	</modules>
 
 	<properties>
-		<!-- To be set before the first publication; the published POMs take them from here -->
-		<home.url>https://github.com/workhorse-jobs/workhorse</home.url>
-		<home.developer>The Workhorse maintainers</home.developer>
+		<!-- The published POMs take these from here. .ci/publish refuses them while they say "placeholder". -->
+		<home.url>https://placeholder.invalid/workhorse</home.url>
+		<home.developer>Placeholder</home.developer>
 
 		<!-- The line: one property -->
 		<spring-boot.version>4.2.1</spring-boot.version>
@@ -349,14 +349,6 @@
 					<groupId>io.spring.javaformat</groupId>
 					<artifactId>spring-javaformat-maven-plugin</artifactId>
 					<version>${spring-javaformat.version}</version>
-				</plugin>
-				<plugin>
-					<groupId>org.codehaus.mojo</groupId>
-					<artifactId>versions-maven-plugin</artifactId>
-					<version>2.21.0</version>
-					<configuration>
-						<generateBackupPoms>false</generateBackupPoms>
-					</configuration>
 				</plugin>
 				<plugin>
 					<!-- docs/performance.md -->
@@ -676,9 +668,6 @@
 		<profile>
 			<!-- What a repository wants beyond the ordinary build: docs/contributing/releases.md -->
 			<id>release</id>
-			<properties>
-				<gpg.skip>true</gpg.skip>
-			</properties>
 			<build>
 				<plugins>
 					<plugin>
@@ -719,19 +708,6 @@
 								<phase>package</phase>
 								<goals>
 									<goal>makeBom</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-gpg-plugin</artifactId>
-						<version>3.2.8</version>
-						<executions>
-							<execution>
-								<id>sign</id>
-								<goals>
-									<goal>sign</goal>
 								</goals>
 							</execution>
 						</executions>

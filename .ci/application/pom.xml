@@ -4,7 +4,7 @@
 	xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- An application as start.spring.io makes it; .ci/release fills in the @values@ -->
+	<!-- An application as start.spring.io makes it, with one dependency outside its tests; .ci/release fills in the @values@ -->
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
@@ -61,7 +61,7 @@
 
 	<repositories>
 		<repository>
-			<id>release</id>
+			<id>company</id>
 			<url>@repository@</url>
 			<releases>
 				<checksumPolicy>fail</checksumPolicy>
