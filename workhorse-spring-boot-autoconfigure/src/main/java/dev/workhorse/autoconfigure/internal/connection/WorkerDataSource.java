@@ -37,17 +37,12 @@ final class WorkerDataSource extends HikariDataSource {
 			+ "set jit = off; set plan_cache_mode = force_generic_plan";
 
 	/**
-	 * Ends a statement whose client has given up. Otherwise, each retry would leave
-	 * another session waiting for the same lock. A server on Windows refuses the setting.
+	 * Ends a statement after the driver's {@code socketTimeout}. Otherwise, each retry
+	 * would leave another session waiting for the same lock. A server on Windows refuses
+	 * the setting.
 	 */
 	private static final String WATCH_CLIENT = "do $$ begin set client_connection_check_interval = '1s'; "
 			+ "exception when invalid_parameter_value then null; end $$";
-
-	/**
-	 * Without a timeout, a loop whose server has vanished may never run again. After this
-	 * time, the loop counts as failing anyway.
-	 */
-	private static final int MAX_SILENCE_MILLIS = 60_000;
 
 	private static final Duration MAX_CLOSE = Duration.ofSeconds(1);
 
@@ -75,10 +70,6 @@ final class WorkerDataSource extends HikariDataSource {
 	public Connection getConnection() throws SQLException {
 		Connection connection = super.getConnection();
 		try {
-			// Not a driver property, because the application's pool shares those.
-			if (connection.getNetworkTimeout() == 0) {
-				connection.setNetworkTimeout(Runnable::run, MAX_SILENCE_MILLIS);
-			}
 			if (connection.isWrapperFor(PGConnection.class)
 					&& this.prepared.add(connection.unwrap(PGConnection.class))) {
 				prepare(connection);

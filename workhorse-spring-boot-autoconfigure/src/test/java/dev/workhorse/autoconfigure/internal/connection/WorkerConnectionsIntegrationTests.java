@@ -81,22 +81,19 @@ class WorkerConnectionsIntegrationTests {
 		}
 	}
 
+	// A timeout of its own would give up claims that a stalled server commits later.
 	@ParameterizedTest
-	@CsvSource({ "'', 0, 60000", "&socketTimeout=300, 300000, 300000" })
-	void workerGivesUpOnASilentServerUnlessTheApplicationHasItsOwnTimeout(String parameter, int ofApplication,
-			int ofWorker) throws Exception {
+	@CsvSource({ "'', 0", "&socketTimeout=300, 300000" })
+	void workerWaitsForTheServerAsLongAsTheApplication(String parameter, int timeout) throws Exception {
 		try (HikariDataSource application = database
 			.newDataSource((config) -> config.setJdbcUrl(database.jdbcUrl() + parameter));
 				WorkerConnections connections = WorkerConnections.of(application, worker(true, 2))) {
-			// the pool resets the timeout of a connection that comes back
-			for (int use = 0; use < 3; use++) {
-				try (Connection connection = connections.dataSource().getConnection()) {
-					assertThat(connection.getNetworkTimeout()).isEqualTo(ofWorker);
-				}
+			try (Connection connection = connections.dataSource().getConnection()) {
+				assertThat(connection.getNetworkTimeout()).isEqualTo(timeout);
 			}
 			application.getHikariPoolMXBean().softEvictConnections();
 			try (Connection connection = application.getConnection()) {
-				assertThat(connection.getNetworkTimeout()).isEqualTo(ofApplication);
+				assertThat(connection.getNetworkTimeout()).isEqualTo(timeout);
 				assertThat(show(connection, "client_connection_check_interval")).isEqualTo("0");
 			}
 		}
