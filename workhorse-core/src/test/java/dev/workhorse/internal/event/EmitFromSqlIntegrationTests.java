@@ -92,7 +92,8 @@ class EmitFromSqlIntegrationTests {
 		return Stream.of(Arguments.of(null, "1", name), Arguments.of("", "1", name), Arguments.of(" \t", "1", name),
 				Arguments.of("é".repeat(Bounds.MAX_NAME_BYTES / 2) + "x", "1", name),
 				Arguments.of(Bounds.signalEvent(UUID.randomUUID(), "approved"), "1", "reserved prefix"),
-				Arguments.of("paid", null, "is SQL null"),
+				Arguments.of("paid", null, "is SQL null"), Arguments.of("paid", "{\"n\": [1e1000]}", "1000 digits"),
+				Arguments.of("paid", "1e-1000", "1000 digits"),
 				Arguments.of("paid", Named.of("too long", text(MAX_BYTES + 1)),
 						"at most %d bytes of JSON, but has %d".formatted(MAX_BYTES, MAX_BYTES + 1)),
 				Arguments.of("paid", Named.of("too deep", nested(JsonCanonicalizer.MAX_DEPTH + 1, "")), "levels deep"));
@@ -102,9 +103,9 @@ class EmitFromSqlIntegrationTests {
 	void handlerGetsInputAtTheBounds() {
 		String name = "é".repeat(Bounds.MAX_NAME_BYTES / 2);
 		this.emitters.start((builder) -> builder.handler(Emitters.subscriber(this.type, Subscription.to(name))));
-		List.of(text(MAX_BYTES), nested(JsonCanonicalizer.MAX_DEPTH, "1"), "null")
+		List.of(text(MAX_BYTES), nested(JsonCanonicalizer.MAX_DEPTH, "1"), "[null, -1e999, -1e-999]", "null")
 			.forEach((payload) -> emit(name, payload));
-		Polling.await("three jobs have succeeded").until(() -> succeeded() == 3);
+		Polling.await("all jobs have succeeded").until(() -> succeeded() == 4);
 	}
 
 	@Test

@@ -34,6 +34,14 @@ begin
     raise invalid_parameter_value using
       message = format('payload of event %L must be at most 1000 levels deep', event),
       hint = 'Pass an id, and load the data in the handler.';
+  elsif bytes > 1000 and exists (
+    select
+    from jsonb_path_query(payload, 'strict $.** ? (@.type() == "number")') as number
+    where length(translate(cast(number as text), '-.', '')) > 1000
+  ) then
+    raise invalid_parameter_value using
+      message = format('payload of event %L must have numbers of at most 1000 digits in plain notation', event),
+      hint = 'Round the number, or pass it as text.';
   elsif require_subscriber is not false and not exists (
     select from workhorse.subscription where subscription.event = $1 and subscription.ended_at is null
   ) then
