@@ -36,10 +36,6 @@ final class TestJobStore implements DisposableBean {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-	private static final String FORWARD_EMIT = read("forward-emit.sql");
-
-	private static final String STOP_FORWARDING_EMIT = read("stop-forwarding-emit.sql");
-
 	private static final String COUNT_STARTS = """
 			select count(*)
 			from ${schema}.test_start as start
@@ -102,8 +98,7 @@ final class TestJobStore implements DisposableBean {
 
 	private final String schema;
 
-	/** Where the application's own SQL expects the store. */
-	private final String productionSchema;
+	private final EmitForwarder emit;
 
 	private final boolean workers;
 
@@ -112,7 +107,7 @@ final class TestJobStore implements DisposableBean {
 	TestJobStore(DataSource dataSource, String schema, String productionSchema, boolean workers) {
 		this.jdbc = new JdbcTemplate(new AutoCommitDataSource(dataSource));
 		this.schema = schema;
-		this.productionSchema = productionSchema;
+		this.emit = new EmitForwarder(this.jdbc, schema, productionSchema);
 		this.workers = workers;
 		TestDatabaseCheck.requirePostgres(this.jdbc);
 		this.jdbc.queryForList(FIND_ABANDONED, String.class).forEach(this::drop);
@@ -146,16 +141,16 @@ final class TestJobStore implements DisposableBean {
 	}
 
 	private String in(String sql) {
-		return sql.replace("${schema}", this.schema).replace("${production}", '"' + this.productionSchema + '"');
+		return sql.replace("${schema}", this.schema);
 	}
 
 	private void drop(String old) {
-		cleanUp("drop schema if exists " + old + " cascade");
+		cleanUp(() -> this.jdbc.execute("drop schema if exists " + old + " cascade"));
 	}
 
-	private void cleanUp(String sql) {
+	private void cleanUp(Runnable work) {
 		try {
-			this.jdbc.execute(sql);
+			work.run();
 		}
 		catch (DataAccessException ex) {
 			logger.debug("Could not clean up; a later test run will", ex);
@@ -168,12 +163,16 @@ final class TestJobStore implements DisposableBean {
 	 */
 	void reset(RecurringJobs recurringJobs) {
 		this.jdbc.execute(this.empty);
-		this.jdbc.execute(in(FORWARD_EMIT));
+		this.emit.forward();
 		this.jdbc.queryForList(in("select name from ${schema}.recurring_job where paused is not null"), String.class)
 			.forEach(recurringJobs::resume);
 		if (!this.workers) {
 			this.jdbc.execute(in("update ${schema}.test_clock set now = clock_timestamp()"));
 		}
+	}
+
+	EmitForwarder emit() {
+		return this.emit;
 	}
 
 	Instant now() {
@@ -246,7 +245,7 @@ final class TestJobStore implements DisposableBean {
 	public void destroy() throws InterruptedException {
 		Thread dropping = new Thread(() -> {
 			drop(this.schema);
-			cleanUp(in(STOP_FORWARDING_EMIT));
+			cleanUp(this.emit::stop);
 		}, "drop-" + this.schema);
 		dropping.setDaemon(true);
 		dropping.start();

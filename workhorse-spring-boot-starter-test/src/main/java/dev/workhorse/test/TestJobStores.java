@@ -26,6 +26,8 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -36,7 +38,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The job stores of a test: a single one, or one for each store that the application
  * declares, in a new schema of that store's database.
  */
-final class TestJobStores implements DisposableBean {
+final class TestJobStores implements ApplicationListener<ContextRefreshedEvent>, DisposableBean {
 
 	private final DataSource application;
 
@@ -71,6 +73,14 @@ final class TestJobStores implements DisposableBean {
 	void applyTo(WorkhorseBuilder builder) {
 		if (this.single == null) {
 			builder.stores(new InTestSchemas());
+		}
+	}
+
+	// Application runners may emit from SQL before the first test begins.
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (this.single != null) {
+			this.single.emit().forward();
 		}
 	}
 

@@ -2,6 +2,7 @@ package dev.workhorse.test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 import javax.sql.DataSource;
 
@@ -11,8 +12,12 @@ import dev.workhorse.testsupport.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -30,7 +35,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The application's SQL calls {@code emit} in the schema of production, and a test has
  * another one.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class SqlEventsIntegrationTests {
+
+	private static final String CALLER = """
+			create schema jobs;
+			create function jobs.caller() returns uuid language plpgsql
+			as $$ begin return workhorse.emit('awaited', '1', require_subscriber => false); end $$""";
 
 	@AutoClose
 	private static final TestDatabase database = TestDatabase.create("empty", (dataSource) -> {
@@ -73,6 +84,29 @@ class SqlEventsIntegrationTests {
 	void applicationWithoutSubscribersGetsNoSchema() {
 		begin(WithoutSubscriber.class);
 		assertThat(schemas()).doesNotContain("workhorse");
+	}
+
+	@Test
+	void functionMayEmitAnEventThatNobodySubscribesTo() {
+		this.jdbc.execute(CALLER);
+		begin(WithoutSubscriber.class);
+		assertThat(this.jdbc.queryForObject("select jobs.caller()", UUID.class)).isNotNull();
+	}
+
+	@Test
+	void runnerMayEmitBeforeTheFirstTest() {
+		assertThat(begin(WithRunner.class)).isNotNull();
+	}
+
+	@Test
+	void realStoreIsNamedIfAFunctionEmitsIntoIt(CapturedOutput output) {
+		Workhorse.builder(database.dataSource()).build().prepareSchema();
+		begin(Plain.class);
+		assertThat(output).doesNotContain("has a real job store");
+		this.jdbc.execute(CALLER);
+		begin(Plain.class);
+		begin(Plain.class);
+		assertThat(output).containsOnlyOnce("has a real job store");
 	}
 
 	@Test
@@ -136,6 +170,22 @@ class SqlEventsIntegrationTests {
 	@SpringBootTest(classes = Database.class)
 	@AutoConfigureWorkhorse
 	static class WithoutSubscriber {
+
+	}
+
+	@SpringBootTest(classes = { Subscriber.class, Runner.class })
+	@AutoConfigureWorkhorse
+	static class WithRunner {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Runner {
+
+		@Bean
+		ApplicationRunner emitAtStart(DataSource dataSource) {
+			return (arguments) -> new JdbcTemplate(dataSource).execute("select workhorse.emit('paid', '1')");
+		}
 
 	}
 
