@@ -104,7 +104,12 @@ class DataRecipesIntegrationTests {
 
 	@Test
 	void nothingOfProductionRunsInStaging() {
+		this.database.jdbc().execute("""
+				insert into workhorse.subscription (event, type, queue, options, declared_at)
+				values ('migrated', 'reindex', 'default', '{}', now())""");
 		this.database.jdbc().execute(Recipe.of("backup.md", "Copy production to staging").block("sql"));
+		// as a migration does, before any node has declared its subscriptions
+		this.database.jdbc().execute("begin; select workhorse.emit('migrated', '1'); rollback");
 		try (ChildJvm node = shop.configure(this.database.jdbcUrl(), "workhorse.keys.pepper=staging").startNode()) {
 			Workhorse client = Workhorse.builder(this.database.jdbc().getDataSource()).pepper("staging").build();
 			UUID own = enqueueWithKey(client);

@@ -122,7 +122,7 @@ class DeploymentRecipesIntegrationTests {
 	void commandEnqueuesTakesNoJobAndExits() {
 		this.client.prepareSchema();
 		this.client.queue().enqueue(MAIL);
-		String output = this.shop.configure(this.database.jdbcUrl())
+		String output = this.shop.configure(this.database.jdbcUrl(), "management.server.port=0")
 			.run(Recipe.of("command.md", "Run a one-off command").block("bash"));
 		assertThat(output).doesNotContainPattern("started on port [1-9]");
 		assertThat(column("""
