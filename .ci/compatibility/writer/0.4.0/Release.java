@@ -1,13 +1,9 @@
 package dev.workhorse.released;
 
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.workhorse.operations.Audit;
-import dev.workhorse.operations.JobSearch;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.runtime.WorkhorseBuilder;
 
@@ -17,8 +13,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * The calls of {@link FillDatabase} that are particular to this release.
  */
 final class Release {
-
-	private static final Audit AUDIT = new Audit("operator", "test");
 
 	private Release() {
 	}
@@ -34,10 +28,7 @@ final class Release {
 
 	static Map<String, UUID> accept(Workhorse node, Function<String, UUID> jobs, JdbcTemplate jdbc) {
 		Map<String, UUID> answers = Version2Calls.accept(node, jobs);
-		answers.putAll(Version3Requests.started().sendTo(node));
-		answers.putAll(Version3Requests.accepted().sendTo(node));
-		node.jobs().erase(JobSearch.all().among(List.of(answers.get("erased"))), AUDIT);
-		node.jobs().pause("maintained", Instant.now().plus(StoredRequests.HOUR), AUDIT);
+		answers.putAll(Version3Calls.accept(node));
 		return answers;
 	}
 
