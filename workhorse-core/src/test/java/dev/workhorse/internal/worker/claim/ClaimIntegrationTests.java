@@ -95,8 +95,9 @@ class ClaimIntegrationTests {
 	void nodeListsItsQueuesByName() {
 		Workhorse node = this.nodes
 			.start((builder) -> builder.workOn("sms", 1).workOn("billing", 1).workOn("mail", 1).workOn("audit", 1));
-		Polling.await("it is alive").until(() -> database.count("worker") == 1);
-		assertThat(node.jobs().workers().get(0).queues()).containsExactly("audit", "billing", "default", "mail", "sms");
+		Polling.await("it is alive").until(() -> database.count("worker where 'audit' = any (queues)") == 1);
+		assertThat(node.jobs().workers()).extracting(WorkerNode::queues)
+			.contains(List.of("audit", "billing", "default", "mail", "sms"));
 	}
 
 	@Test
