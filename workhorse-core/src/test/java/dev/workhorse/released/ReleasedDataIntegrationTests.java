@@ -83,6 +83,10 @@ class ReleasedDataIntegrationTests {
 			version4.assertReadable();
 			version4.assertCountedErasureContinues(bulkAction("kind = 'erase' and criteria is not null"));
 		}
+		Version5Checks version5 = new Version5Checks(this.node, this.jdbc, this::answer);
+		if (dump.version() >= 5) {
+			version5.assertReadable();
+		}
 		finishJobs();
 		assertResults(dump);
 		if (dump.version() >= 2) {
@@ -95,6 +99,16 @@ class ReleasedDataIntegrationTests {
 			version4.assertResults();
 			version4.assertErasureFindsTheChildOfThePurgedJob();
 		}
+		if (dump.version() >= 5) {
+			version5.assertResults();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "VERSION_5")
+	void jobsOfTheReleaseHangByWhatItHasStored(ReleasedDump dump) throws Exception {
+		upgrade(dump);
+		new Version5Checks(this.node, this.jdbc, this::answer).assertJobsHangByTheStoredRunTimeAndTimeout(this.clock);
 	}
 
 	private void upgrade(ReleasedDump dump) throws Exception {
@@ -117,6 +131,8 @@ class ReleasedDataIntegrationTests {
 		Version2Handlers.addTo(builder, "today", () -> {
 		});
 		Version3Handlers.addTo(builder, "today");
+		Version5Calls.addHandlers(builder, "today", () -> {
+		});
 		this.node = Version4Calls.addHandlers(builder, "today").build();
 		this.node.prepareSchema();
 		this.clock = DatabaseClock.install(this.database.dataSource());
@@ -183,7 +199,9 @@ class ReleasedDataIntegrationTests {
 		this.node.start();
 		Polling.await().untilAsserted(() -> {
 			// Skips the back-off of the attempts that died with the release.
-			ids("select job_id from workhorse.job_run where state = 'scheduled' and type in ('long', 'batch')")
+			ids("""
+					select job_id from workhorse.job_run
+					where state = 'scheduled' and type in ('long', 'batch', 'hanging', 'overdue')""")
 				.forEach((id) -> this.node.jobs().runNow(id, AUDIT));
 			assertThat(ids("select id from workhorse.event where dispatched_at is null")).isEmpty();
 			assertThat(this.jdbc.queryForList("select * from workhorse.job_run")).isEmpty();
@@ -200,8 +218,10 @@ class ReleasedDataIntegrationTests {
 					(job) -> job.newerJob() == null && job.erasure() == null && !cancelledParent.equals(job.parentId()))
 			.extracting(JobDetails::state)
 			.containsOnly(JobState.SUCCEEDED);
+		List<String> orders = (dump.version() >= 5) ? List.of("dispatched-event", "pending-event", "from-sql")
+				: List.of("dispatched-event", "pending-event");
 		assertThat(ids("select id from workhorse.job where type = 'subscriber'")).extracting((id) -> job(id).result())
-			.containsExactlyInAnyOrder("{\"order\": \"dispatched-event\"}", "{\"order\": \"pending-event\"}");
+			.containsExactlyInAnyOrderElementsOf(orders.stream().map("{\"order\": \"%s\"}"::formatted).toList());
 		assertThat(job(answer("dead")).redrivenAs()).extracting((id) -> job(id).state())
 			.containsExactly(JobState.SUCCEEDED);
 		if (dump.version() >= 1) {

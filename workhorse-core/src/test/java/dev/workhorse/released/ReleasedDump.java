@@ -24,7 +24,8 @@ public enum ReleasedDump {
 	VERSION_1_WITH_PEPPER("0.2.0", 1, "released-pepper"), VERSION_2("0.3.0", 2, null),
 	VERSION_2_WITH_PEPPER("0.3.0", 2, "released-pepper"), VERSION_3("0.4.0", 3, null),
 	VERSION_3_WITH_PEPPER("0.4.0", 3, "released-pepper"), VERSION_4("0.5.0", 4, null),
-	VERSION_4_WITH_PEPPER("0.5.0", 4, "released-pepper");
+	VERSION_4_WITH_PEPPER("0.5.0", 4, "released-pepper"), VERSION_5("0.6.0", 5, null),
+	VERSION_5_WITH_PEPPER("0.6.0", 5, "released-pepper");
 
 	private final String release;
 
