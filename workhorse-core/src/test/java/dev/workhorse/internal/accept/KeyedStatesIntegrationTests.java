@@ -51,9 +51,9 @@ class KeyedStatesIntegrationTests {
 		// seen elsewhere: timgit/pg-boss#535, #536, #610, oban-bg/oban#1416, #1259
 		CountDownLatch fail = new CountDownLatch(1);
 		Workhorse first = start(fail, "both");
-		EnqueueResult failing = debounce("both");
+		EnqueueResult failing = debounce("both", "failing", Duration.ofMillis(1));
 		this.nodes.await(failing.jobId(), JobState.RUNNING);
-		EnqueueResult next = debounce("both");
+		EnqueueResult next = debounce("both", "next", Duration.ofHours(1));
 		assertThat(next).returns(EnqueueOutcome.ACCEPTED, EnqueueResult::outcome);
 		assertThat(next.jobId()).isNotEqualTo(failing.jobId());
 		fail.countDown();
@@ -130,7 +130,7 @@ class KeyedStatesIntegrationTests {
 	private Workhorse start(CountDownLatch fail, String queue) {
 		return this.nodes.start((builder) -> builder.workOn(queue, 10)
 			.handler(HandlerDefinition.of(queue, String.class, (payload, context) -> {
-				if (payload.equals("debounced") && context.attempt() == 1 && fail.getCount() > 0) {
+				if (payload.equals("failing") && context.attempt() == 1) {
 					fail.await();
 					throw new IllegalStateException("first attempt");
 				}
@@ -138,10 +138,10 @@ class KeyedStatesIntegrationTests {
 			})));
 	}
 
-	private static EnqueueResult debounce(String queue) {
+	private static EnqueueResult debounce(String queue, String payload, Duration window) {
 		return database.queue()
-			.enqueueWithResult(queue, "debounced",
-					EnqueueOptions.debounce(Debounce.reset("key", Duration.ofMillis(300)))
+			.enqueueWithResult(queue, payload,
+					EnqueueOptions.debounce(Debounce.reset("key", window))
 						.queue(queue)
 						.retryPolicy(RetryPolicy.fixed(Duration.ofHours(1))));
 	}
