@@ -148,7 +148,7 @@ public final class WorkerPool {
 				this.recorder, listeners, node.timer(), settings.name(), pauses);
 
 		PostgresLeases leases = new PostgresLeases(jdbc, settings.lease());
-		runner.admitBy((attempt) -> node.crashTurns().admit(attempt, leases));
+		runner.admitBy((attempt) -> node.crashTurns().admit(attempt, leases, store.awaited()));
 		Map<String, JsonNode> configured = new LinkedHashMap<>();
 		settings.queues().forEach((queue, limits) -> configured.put(queue, limits.toJson()));
 		this.heartbeat = new Heartbeat(new Node(id, settings.name(), configured, settings.slots(), handlers),
@@ -177,6 +177,7 @@ public final class WorkerPool {
 				this.promoter, this.recurringDispatcher, this.recorder, this.manualLeases));
 		this.woken = new ArrayList<>(this.dispatchers.values());
 		this.woken.addAll(List.of(this.promoter, this.eventDispatcher, this.held, this.watchedEnds, this.recorder));
+		this.woken.add(node.crashTurns());
 		this.woken.add(new SlotLender(this.dispatchers, this.recorder, List.of(this.heartbeat, this.promoter)));
 		List<Loop> loops = new ArrayList<>(loops());
 		loops.forEach((loop) -> loop.expectRoundsWithin(MAX_ROUND));

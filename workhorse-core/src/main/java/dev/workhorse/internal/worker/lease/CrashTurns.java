@@ -3,7 +3,10 @@ package dev.workhorse.internal.worker.lease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
 
+import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.ClaimedJob;
 
@@ -13,9 +16,11 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
  * Before that last chance, jobs run together, because most nodes die for other reasons.
  * <p>
  * A job that waits for its turn keeps its lease, but no slot. It is then released and
- * claimed again, so that all limits apply. Heartbeats release it too, for other nodes.
+ * claimed again, so that all limits apply. Heartbeats release it too, for other nodes. A
+ * job does not wait if its deadline is near, or if somebody awaits its result: that may
+ * be the handler that has the turn.
  */
-public final class CrashTurns {
+public final class CrashTurns implements WakeUps.Listener {
 
 	/** A job that has run for so long holds nobody back. */
 	static final Duration MAX_TURN = Duration.ofMinutes(10);
@@ -28,12 +33,13 @@ public final class CrashTurns {
 	/**
 	 * Whether an attempt may begin now. If it has been through a crash, the database
 	 * learns of its beginning first, and counts a further crash only from then on.
+	 * @param awaited whether a caller on this node waits for the result of a job
 	 */
-	public boolean admit(Attempt attempt, PostgresLeases leases) {
+	public boolean admit(Attempt attempt, PostgresLeases leases, Predicate<UUID> awaited) {
 		if (!isSuspect(attempt)) {
 			return true;
 		}
-		if (!takeTurn(attempt)) {
+		if (!takeTurn(attempt, awaited)) {
 			return false;
 		}
 		if (leases.tryBegin(attempt.lease())) {
@@ -53,18 +59,26 @@ public final class CrashTurns {
 		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1;
 	}
 
-	private synchronized boolean takeTurn(Attempt attempt) {
+	private synchronized boolean takeTurn(Attempt attempt, Predicate<UUID> awaited) {
 		forgetEnded();
 		boolean free = (isLastChance(attempt)) ? this.running.isEmpty()
 				: this.running.stream().noneMatch(CrashTurns::isLastChance);
-		if (free) {
-			attempt.onSettled(() -> next().forEach(Attempt::release));
-			this.running.add(attempt);
-		}
-		else {
+		if (!free && !attempt.isOverdueIn(MAX_TURN) && !awaited.test(attempt.jobId())) {
 			this.waiting.add(attempt);
+			return false;
 		}
-		return free;
+		attempt.onSettled(() -> next().forEach(Attempt::release));
+		this.running.add(attempt);
+		return true;
+	}
+
+	@Override
+	public void onAwaited(UUID jobId) {
+		waitingAttemptsOf(jobId).forEach(Attempt::release);
+	}
+
+	private synchronized List<Attempt> waitingAttemptsOf(UUID jobId) {
+		return this.waiting.stream().filter((attempt) -> attempt.jobId().equals(jobId)).toList();
 	}
 
 	private synchronized List<Attempt> next() {

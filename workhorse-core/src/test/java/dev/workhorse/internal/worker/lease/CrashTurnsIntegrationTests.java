@@ -60,6 +60,29 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void jobNearItsDeadlineDoesNotWait() {
+		jobs(2, "crashes = 2");
+		execute("update workhorse.job set options = options || jsonb_build_object('deadline', cast(? as text))",
+				NOW.plus(CrashTurns.MAX_TURN).minusSeconds(1).toString());
+		assertThat(holdAll()).hasSize(2).allMatch(this::admit);
+	}
+
+	@Test
+	void awaitedJobDoesNotWait() {
+		List<Attempt> attempts = hold(2, "crashes = 2");
+		this.awaited.add(attempts.get(1).jobId());
+		assertThat(attempts).allMatch(this::admit);
+	}
+
+	@Test
+	void waitingJobIsReleasedWhenSomebodyAwaitsIt() {
+		List<Attempt> attempts = hold(3, "crashes = 2");
+		assertThat(attempts).map(this::admit).containsExactly(true, false, false);
+		this.turns.onAwaited(attempts.get(2).jobId());
+		assertThat(attempts).map((attempt) -> attempt.stage().hasEnded()).containsExactly(false, false, true);
+	}
+
+	@Test
 	void jobWhoseBeginningCannotBeStoredIsReleased() {
 		Attempt attempt = hold(1, "crashes = 1").get(0);
 		execute("update workhorse.job_run set fence = fence + 1");
@@ -75,7 +98,7 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	}
 
 	private boolean admit(Attempt attempt) {
-		return this.turns.admit(attempt, new PostgresLeases(this.jdbc, LEASE));
+		return this.turns.admit(attempt, new PostgresLeases(this.jdbc, LEASE), this.awaited::contains);
 	}
 
 }
