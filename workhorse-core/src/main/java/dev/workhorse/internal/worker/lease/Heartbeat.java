@@ -42,6 +42,8 @@ public final class Heartbeat extends Loop {
 	/** Since when no heartbeat has been too late for the leases. */
 	private volatile long steadySince;
 
+	private volatile boolean assumed;
+
 	public Heartbeat(Node node, Duration lease, PostgresLeases leases, HeldAttempts held, PostgresAttempts attempts) {
 		super("heartbeat");
 		this.node = node;
@@ -67,7 +69,15 @@ public final class Heartbeat extends Loop {
 	}
 
 	void assumeBeat() {
+		this.assumed = true;
 		this.last = NodeClock.nanos();
+	}
+
+	/**
+	 * Whether this is a manual node, which misses an outage between two of its runs.
+	 */
+	boolean isAssumed() {
+		return this.assumed;
 	}
 
 	void assumeOutage() {

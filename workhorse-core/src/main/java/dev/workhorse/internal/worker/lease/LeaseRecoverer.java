@@ -59,6 +59,7 @@ public final class LeaseRecoverer {
 		// a live node is late to renew a row that another transaction had locked
 		long patience = 2 * this.heartbeat.interval().toNanos();
 		List<Lease> lost = found.stream()
+			.filter(this::mayJudge)
 			.filter((expired) -> !expired.workerAlive() || now - seen.getOrDefault(expired.lease(), now) > patience)
 			.map(ExpiredLease::lease)
 			.toList();
@@ -71,6 +72,11 @@ public final class LeaseRecoverer {
 			freed.addAll(this.leases.removeDeadHandlers());
 		}
 		return freed;
+	}
+
+	// After an outage, a worker's lease looks expired until it has renewed it.
+	private boolean mayJudge(ExpiredLease expired) {
+		return !this.heartbeat.isAssumed() || !expired.workerKnown();
 	}
 
 }

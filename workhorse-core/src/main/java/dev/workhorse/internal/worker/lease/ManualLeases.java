@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Does the work of the heartbeat for a manual node, which other nodes do not know of: it
@@ -65,7 +66,7 @@ public final class ManualLeases extends Loop {
 			this.heartbeat.assumeBeat();
 			return run.get();
 		}
-		catch (DataAccessException ex) {
+		catch (DataAccessException | TransactionException ex) {
 			this.heartbeat.assumeOutage();
 			throw ex;
 		}

@@ -166,7 +166,8 @@ public final class PostgresLeases {
 
 	public List<ExpiredLease> findExpired() {
 		return this.jdbc.query(FIND_EXPIRED_LEASES, new MapSqlParameterSource(),
-				(row, index) -> new ExpiredLease(Lease.of(row, index), row.getBoolean("worker_alive")));
+				(row, index) -> new ExpiredLease(Lease.of(row, index), row.getBoolean("worker_known"),
+						row.getBoolean("worker_alive")));
 	}
 
 	/**
@@ -216,9 +217,10 @@ public final class PostgresLeases {
 	 * A lease that is over.
 	 *
 	 * @param lease the lease
+	 * @param workerKnown whether its node sends heartbeats, or did until it died
 	 * @param workerAlive whether the node that holds it still shows signs of life
 	 */
-	public record ExpiredLease(Lease lease, boolean workerAlive) {
+	public record ExpiredLease(Lease lease, boolean workerKnown, boolean workerAlive) {
 
 	}
 

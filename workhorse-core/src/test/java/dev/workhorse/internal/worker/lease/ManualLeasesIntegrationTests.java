@@ -3,14 +3,17 @@ package dev.workhorse.internal.worker.lease;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.internal.loop.NodeClock;
+import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.worker.Attempts;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.claim.ClaimRequest;
+import dev.workhorse.internal.worker.lease.PostgresLeases.Node;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
 import dev.workhorse.runtime.Workhorse;
@@ -19,7 +22,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import org.springframework.transaction.CannotCreateTransactionException;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the leases of a manual node.
@@ -46,6 +52,35 @@ class ManualLeasesIntegrationTests {
 		assertThat(this.nodes.job(job)).returns(JobState.SUCCEEDED, JobDetails::state)
 			.returns(2, JobDetails::attempt)
 			.returns("0", JobDetails::result);
+	}
+
+	@Test
+	void jobOfAWorkerIsLeftToTheWorkers() {
+		UUID job = database.queue().enqueue(this.type, 1);
+		UUID worker = UUID.randomUUID();
+		new PostgresLeases(Attempts.jdbc(database), Nodes.LEASE)
+			.recordHeartbeat(new Node(worker, "cut off", Map.of(), 1, Map.of()), List.of());
+		Attempts.claim(database, worker,
+				new ClaimRequest("default", List.of(this.type), null, 1, ClaimRequest.FROM_START));
+		// an outage that the manual node has not seen
+		database.clock().advance(Duration.ofMinutes(1));
+		assertThat(manual(Nodes.LEASE, (payload, context) -> null).runNext()).isEmpty();
+		assertThat(this.nodes.job(job).state()).isEqualTo(JobState.RUNNING);
+	}
+
+	@Test
+	void failedTransactionCountsAsAnOutage() {
+		SchemaJdbc jdbc = Attempts.jdbc(database);
+		PostgresLeases leases = new PostgresLeases(jdbc, Nodes.LONG_LEASE);
+		Heartbeat heartbeat = new Heartbeat(null, Nodes.LONG_LEASE, leases, null, null);
+		ManualLeases manual = new ManualLeases(heartbeat, leases, null);
+		manual.prepare(null);
+		assertThat(heartbeat.isSteady()).isTrue();
+		assertThatExceptionOfType(CannotCreateTransactionException.class).isThrownBy(() -> manual.during(() -> {
+			throw new CannotCreateTransactionException("refused");
+		}));
+		manual.stop();
+		assertThat(heartbeat.isSteady()).isFalse();
 	}
 
 	@Test
