@@ -213,6 +213,17 @@ class UnstoredEffectsIntegrationTests {
 	}
 
 	@Test
+	void manualRunFinishesABatchWhoseItemsHadToGiveWay() {
+		this.pool.setMaximumPoolSize(1);
+		List<UUID> ids = List.of(enqueue(1), enqueue(1));
+		HandlerDefinition handler = define(Form.TRANSACTIONAL_BATCH, this.pool,
+				(job) -> job.effect("charge", Boolean.class, () -> this.calls.add("charge")));
+		this.nodes.start(this.pool, (builder) -> builder.manual().workOn(this.type, 1).handler(handler)).runNext();
+		assertThat(ids).map((id) -> this.nodes.job(id).state()).containsOnly(JobState.SUCCEEDED);
+		assertThat(this.calls).hasSize(2);
+	}
+
+	@Test
 	void handlersThatHoldASharedPoolThroughAShutdownChargeOnce() {
 		int handlers = 3;
 		CountDownLatch allBegun = new CountDownLatch(handlers);

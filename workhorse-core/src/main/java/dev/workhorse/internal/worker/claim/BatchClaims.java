@@ -60,7 +60,7 @@ public final class BatchClaims {
 	/**
 	 * Run a batch on this thread.
 	 * @param alone whether to add no other jobs
-	 * @return an attempt that failed, or else the first one
+	 * @return an attempt that failed, or else one that gave way, or else the first one
 	 */
 	public Attempt runManually(Attempt first, boolean alone, AttemptRunner runner) {
 		Batch batch = (alone) ? newBatch(first) : form(List.of(first), 1, runner).get(0);
@@ -69,6 +69,7 @@ public final class BatchClaims {
 			.stream()
 			.filter((attempt) -> attempt.error() != null && !(attempt.error() instanceof RetryLaterException))
 			.findFirst()
+			.or(() -> batch.attempts().stream().filter((attempt) -> attempt.effects().hasGivenWay()).findFirst())
 			.orElse(first);
 	}
 
