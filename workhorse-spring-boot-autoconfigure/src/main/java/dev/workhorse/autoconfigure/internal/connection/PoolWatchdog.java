@@ -130,7 +130,7 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	private record Pool(HikariDataSource source) {
 
 		void evictIfStuck() throws InterruptedException {
-			if (!isHandingOver()) {
+			if (!isHandingOver() || mayHoldItsDatabase()) {
 				return;
 			}
 			Executor virtualThreads = new VirtualThreadTaskExecutor();
@@ -146,6 +146,12 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 			virtualThreads.execute(() -> logger.info(
 					"Replacing the connections of pool '{}', because virtual threads were stuck in it",
 					this.source.getPoolName()));
+		}
+
+		// An in-memory database ends with its last connection.
+		private boolean mayHoldItsDatabase() {
+			return this.source.getMaxLifetime() == 0
+					&& !String.valueOf(this.source.getJdbcUrl()).startsWith("jdbc:postgresql:");
 		}
 
 		private boolean isHandingOver() {

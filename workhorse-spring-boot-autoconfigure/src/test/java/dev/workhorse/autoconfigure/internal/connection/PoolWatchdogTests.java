@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -25,6 +27,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.withSettings;
 
 @EnabledForJreRange(min = JRE.JAVA_21)
@@ -82,6 +85,17 @@ class PoolWatchdogTests {
 		this.watchdog.watch(this.pool);
 		checkWhileAllCarriersAreBusy();
 		then(this.counts).should(never()).softEvictConnections();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "jdbc:h2:mem:reports, 0, 0", "jdbc:mysql:///reports, 60000, 1", "jdbc:postgresql:reports, 0, 1" })
+	void connectionsThatMayHoldTheirDatabaseAreKept(String url, long maxLifetime, int evictions)
+			throws InterruptedException {
+		this.pool.setJdbcUrl(url);
+		this.pool.setMaxLifetime(maxLifetime);
+		this.watchdog.watch(this.pool);
+		checkWhileAllCarriersAreBusy();
+		then(this.counts).should(times(evictions)).softEvictConnections();
 	}
 
 	@Test
