@@ -170,8 +170,7 @@ final class TestJobStore implements DisposableBean {
 			// anew.
 			this.jdbc.execute(
 					in("update ${schema}.recurring_job set declared_until = ${schema}.clock() + interval '2 minutes'"));
-			schedules("next_at < ${schema}.clock()")
-				.forEach((name) -> recurringJobs.pause(name, new Audit("test", "reset")));
+			schedules("next_at is not null").forEach((name) -> recurringJobs.pause(name, new Audit("test", "reset")));
 		}
 		schedules("paused is not null").forEach(recurringJobs::resume);
 	}

@@ -116,6 +116,13 @@ class JobTesterIntegrationTests {
 				""".formatted(schema));
 	}
 
+	@RepeatedTest(2)
+	void scheduleIsOnTimeHoweverFarAnEarlierTestHasMovedIt(@Autowired Jobs operations) {
+		assertThat(operations.issues().items()).isEmpty();
+		this.jobs.advance(Duration.ofDays(400));
+		assertThat(this.jobs.runNext("note.tidy")).isOne();
+	}
+
 	@Test
 	void fixedDelayRunsWhenAskedUpToItsEnd() {
 		Instant start = this.jobs.now();
