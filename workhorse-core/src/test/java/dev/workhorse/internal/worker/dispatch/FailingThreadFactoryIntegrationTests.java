@@ -6,6 +6,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.HandlerDefinition;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,15 +37,21 @@ class FailingThreadFactoryIntegrationTests {
 
 	private final AtomicInteger calls = new AtomicInteger();
 
+	// From Java 21 on, an executor starts a thread without calling its start method.
+	static Stream<Failure> failures() {
+		return Stream.of(Failure.values())
+			.filter((failure) -> failure != Failure.DOES_NOT_START || Runtime.version().feature() < 21);
+	}
+
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("failures")
 	void allSlotsWorkOnceTheFactoryHasRecovered(Failure failure) {
 		assertJobsRun(SLOTS,
 				(task) -> (this.calls.incrementAndGet() <= SLOTS) ? failure.newThread() : new Thread(task));
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("failures")
 	void jobsRunOnTheThreadsThatExist(Failure failure) {
 		assertJobsRun(1, (task) -> (this.calls.incrementAndGet() > 1) ? failure.newThread() : new Thread(task));
 	}
