@@ -68,7 +68,7 @@ public final class LeaseRecoverer {
 			logger.info("Recovered jobs with expired leases: {}", queues.size());
 		}
 		Set<String> freed = new HashSet<>(queues);
-		if (anyExpired && this.heartbeat.isSteady()) {
+		if (anyExpired && this.heartbeat.isSteady() && !this.heartbeat.isAssumed()) {
 			freed.addAll(this.leases.removeDeadHandlers());
 		}
 		return freed;

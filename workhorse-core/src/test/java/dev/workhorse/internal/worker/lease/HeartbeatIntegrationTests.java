@@ -147,6 +147,13 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 	}
 
 	@Test
+	void manualNodeLeavesLingeringHandlersToTheWorkers() {
+		lingering("queue = 'other', worker = ?", newId());
+		this.heartbeat.assumeBeat();
+		assertThat(this.recoverer.recover(true)).isEmpty();
+	}
+
+	@Test
 	void searchThatWaitedThroughAnOutageRecoversNothing() {
 		running("lease_until = ?, worker = ?", at(-1), newId());
 		CompletableFuture<Set<String>> recovered = inTransaction(() -> {
