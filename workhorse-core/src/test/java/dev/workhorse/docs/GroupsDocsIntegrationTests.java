@@ -54,7 +54,8 @@ class GroupsDocsIntegrationTests {
 
 	@Test
 	void queryForARollbackListsHeldJobsUntilTheyHaveRun() {
-		String held = Docs.page("upgrade.md").split("### Roll back to 0.2.0", 2)[1].split("```(sql)?", 3)[1];
+		String page = Docs.page("upgrade-from-older-releases.md");
+		String held = page.split("### Roll back to 0.2.0", 2)[1].split("```(sql)?", 3)[1];
 		Queue queue = this.node.queue();
 		UUID pdf = queue.enqueue("invoice.render", 4712);
 		UUID mail = queue.enqueue("invoice.mail", 4712, EnqueueOptions.defaults().after(pdf));
