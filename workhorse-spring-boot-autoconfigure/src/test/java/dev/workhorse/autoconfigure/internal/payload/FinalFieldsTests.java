@@ -30,6 +30,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests the final fields that Jackson 3 writes, but by default does not read.
@@ -104,6 +105,14 @@ class FinalFieldsTests {
 	}
 
 	@Test
+	void listThatTheConstructorFillsStaysImmutableUnlessItIsAnArrayList() {
+		Menu menu = (Menu) this.codec.read(this.codec.write(new Menu()), Menu.class);
+		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> menu.fixed.add("milk"));
+		menu.growing.add("milk");
+		assertThat(menu.growing).containsExactly("tea", "milk");
+	}
+
+	@Test
 	void emptyCollectionThatTheHandlerCanAddToKeepsItsOrder() {
 		Basket basket = (Basket) this.codec.read(this.codec.write(new Basket()), Basket.class);
 		basket.sizes.addAll(List.of("a", "b", "c"));
@@ -157,6 +166,14 @@ class FinalFieldsTests {
 		public final Map<String, String> notes = Map.of();
 
 		public final Set<String> sizes = new TreeSet<>(Comparator.reverseOrder());
+
+	}
+
+	static class Menu {
+
+		public final List<String> fixed = List.of("tea");
+
+		public final List<String> growing = new ArrayList<>(List.of("tea"));
 
 	}
 

@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.payload;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -129,6 +130,14 @@ class TypedDatesTests {
 	}
 
 	@Test
+	void patternWithMinutesIgnoresATrailingZ() {
+		String json = """
+				{"inBerlin": "2030-01-31T14:30:00Z", "instant": "2030-01-31T14:30:00Z"}""";
+		assertThat(codecs).allSatisfy((codec) -> assertThat(codec.readStrictly(json, Times.class)).isEqualTo(
+				new Times(Date.from(Instant.parse("2030-01-31T13:30:00Z")), Instant.parse("2030-01-31T14:30:00Z"))));
+	}
+
+	@Test
 	void zoneOfTheMapperAppliesUnlessTheMemberHasOne() {
 		TimeZone berlin = TimeZone.getTimeZone("Europe/Berlin");
 		List<PayloadCodec> inBerlin = List.of(
@@ -152,6 +161,10 @@ class TypedDatesTests {
 		assertThat(codec.readStrictly("\"04/30/2030\"", LocalDate.class)).isEqualTo(LocalDate.of(2030, 4, 30));
 		assertThatExceptionOfType(PayloadException.class)
 			.isThrownBy(() -> codec.readStrictly("\"04/31/2030\"", LocalDate.class));
+	}
+
+	record Times(@JsonFormat(pattern = "yyyy-MM-dd'T'HH:mm", timezone = "Europe/Berlin") Date inBerlin,
+			Instant instant) {
 	}
 
 	record Dates(@JsonFormat(pattern = "dd.MM.yyyy") LocalDate day,
