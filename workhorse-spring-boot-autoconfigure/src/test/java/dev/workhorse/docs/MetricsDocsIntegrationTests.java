@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,7 +55,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Holds the table in {@code docs/reference/metrics.md} to what a scrape of a whole
  * application shows: the same meters with the same tags, neither more nor less. The
- * alerts and the dashboard ask for nothing that is not there.
+ * alerts, the dashboard and the autoscaler ask for nothing that is not there, if the
+ * application is labelled as the manual says.
  */
 @Tag(Kind.DOCS)
 class MetricsDocsIntegrationTests {
@@ -70,8 +70,10 @@ class MetricsDocsIntegrationTests {
 
 	private static final Pattern SAMPLE = Pattern.compile("(?m)^(workhorse\\w+)(?:\\{([^}]*)})? ");
 
-	/** A series in an expression of Prometheus, with a matcher for one label. */
-	private static final Pattern SELECTOR = Pattern.compile("(workhorse_\\w+)(?:\\{(\\w+)=~\"([^\"]+)\"})?");
+	/** A series in an expression of Prometheus, with its matchers. */
+	private static final Pattern SELECTOR = Pattern.compile("(workhorse_\\w+)(?:\\{[^}]*})?");
+
+	private static final Pattern MATCHED_LABEL = Pattern.compile("(\\w+)[=!]~?\"");
 
 	private static final Pattern GROUPING = Pattern.compile("by \\(([^)]+)\\)");
 
@@ -100,8 +102,32 @@ class MetricsDocsIntegrationTests {
 				.gauge()
 				.value()).isBetween(7_100.0, 7_800.0);
 			assertThat(registry.scrape()).contains("workhorse_handler_seconds_bucket")
-				.contains("workhorse_jobs{queue=\"elsewhere\",state=\"ready\"}");
+				.contains("workhorse_jobs{application=\"shop\",queue=\"elsewhere\",state=\"ready\"}");
+			assertAllSamplesNameTheShop(registry.scrape());
+			webNodeSharesTheLabelAndServesTheAutoscaler(database);
 		}
+	}
+
+	private static void webNodeSharesTheLabelAndServesTheAutoscaler(TestDatabase database) {
+		List<String> queries = page("scaling.md").lines().filter((line) -> line.contains("(workhorse_")).toList();
+		assertThat(queries).hasSize(2).allMatch((query) -> query.contains("application=\"shop\""));
+		try (ConfigurableApplicationContext web = application(database, "workhorse.worker.enabled=false")) {
+			PrometheusMeterRegistry registry = web.getBean(PrometheusMeterRegistry.class);
+			Polling.await("what the autoscaler asks for")
+				.until(() -> missing(queries, registry.scrape()), List::isEmpty);
+			Polling.await("the worker")
+				.until(() -> registry.scrape().contains("workhorse_nodes{application=\"shop\"} 1.0"));
+			assertAllSamplesNameTheShop(registry.scrape());
+		}
+	}
+
+	private static void assertAllSamplesNameTheShop(String scrape) {
+		assertThat(scrape.lines().filter((line) -> line.startsWith("workhorse"))).isNotEmpty()
+			.allMatch((sample) -> sample.contains("application=\"shop\""));
+	}
+
+	private static String page(String name) {
+		return Book.read(Book.root().resolve("docs/operating").resolve(name));
 	}
 
 	private static void useEverything(ConfigurableApplicationContext context) {
@@ -147,13 +173,12 @@ class MetricsDocsIntegrationTests {
 	}
 
 	private static List<String> alerts() {
-		Map<String, List<Map<String, List<Map<String, String>>>>> file = new Yaml()
-			.load(Book.read(Book.root().resolve("docs/operating/alerts.yml")));
+		Map<String, List<Map<String, List<Map<String, String>>>>> file = new Yaml().load(page("alerts.yml"));
 		return file.get("groups").get(0).get("rules").stream().map((rule) -> rule.get("expr")).toList();
 	}
 
 	private static List<String> dashboard() {
-		JsonNode file = JsonMapper.shared().readTree(Book.read(Book.root().resolve("docs/operating/dashboard.json")));
+		JsonNode file = JsonMapper.shared().readTree(page("dashboard.json"));
 		return file.findValues("expr").stream().map(JsonNode::stringValue).toList();
 	}
 
@@ -162,23 +187,20 @@ class MetricsDocsIntegrationTests {
 	 */
 	private static List<String> missing(List<String> queries, String scrape) {
 		List<String> missing = new ArrayList<>();
-		for (String query : queries) {
+		for (String query : queries.stream().flatMap(Pattern.compile("\\sor\\s")::splitAsStream).toList()) {
 			List<String> labels = GROUPING.matcher(query)
 				.results()
 				.flatMap((by) -> Arrays.stream(by.group(1).split(", ")))
+				// only an application with several stores can have this one
+				.filter((label) -> !label.equals("store"))
 				.map((label) -> label + "=")
 				.distinct()
 				.toList();
 			SELECTOR.matcher(query).results().forEach((series) -> {
-				// a variable of the dashboard may stand for any value
-				String matched = Objects.requireNonNullElse(series.group(3), "").replace("$queue", "");
-				for (String value : matched.split("\\|", -1)) {
-					List<String> wanted = new ArrayList<>(labels);
-					String label = series.group(2);
-					wanted.add((label != null) ? label + "=\"" + ((!value.isEmpty()) ? value + "\"" : "") : "");
-					if (!isShown(scrape, series.group(1), wanted)) {
-						missing.add(series.group(1) + wanted);
-					}
+				List<String> wanted = new ArrayList<>(labels);
+				MATCHED_LABEL.matcher(series.group()).results().forEach((label) -> wanted.add(label.group(1) + "="));
+				if (!isShown(scrape, series.group(1), wanted)) {
+					missing.add(series.group(1) + wanted);
 				}
 			});
 		}
@@ -203,16 +225,22 @@ class MetricsDocsIntegrationTests {
 			if (tags != null && sample.group(2) != null) {
 				tags.addAll(Arrays.stream(sample.group(2).split(",(?=\\w+=)"))
 					.map((tag) -> tag.substring(0, tag.indexOf('=')))
-					.filter((tag) -> !tag.equals("le"))
+					.filter((tag) -> !tag.equals("le") && !tag.equals("application"))
 					.collect(Collectors.toSet()));
 			}
 		});
 		return meters;
 	}
 
-	private static ConfigurableApplicationContext application(TestDatabase database) {
+	private static ConfigurableApplicationContext application(TestDatabase database, String... properties) {
+		String label = page("observability.md").lines()
+			.filter((line) -> line.startsWith("management.metrics.tags."))
+			.findFirst()
+			.orElseThrow();
 		return new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
 			.properties(TestJobStore.properties(database))
+			.properties(label)
+			.properties(properties)
 			.properties("spring.flyway.enabled=false", "spring.liquibase.enabled=false", "spring.main.banner-mode=off",
 					"workhorse.metrics.interval=1s", "workhorse.retention.interval=100ms",
 					"workhorse.retention.succeeded=0s", "workhorse.worker.shutdown-grace=1s",
