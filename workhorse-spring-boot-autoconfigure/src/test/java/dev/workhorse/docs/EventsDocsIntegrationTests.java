@@ -33,10 +33,8 @@ class EventsDocsIntegrationTests {
 		node.start();
 		node.stop(Duration.ZERO);
 		Jobs jobs = Workhorse.builder(database.dataSource()).build().jobs();
-		// tag::end[]
 		boolean ended = jobs.endSubscription("order.shipped", "reserve-stock",
 				new Audit("ada", "the shop ships nothing now"));
-		// end::end[]
 		assertThat(ended).isTrue();
 	}
 

@@ -16,7 +16,6 @@ class TypedInvoices {
 		this.queue = queue;
 	}
 
-	// tag::typed[]
 	@JobType(value = "invoice.overdue", ttl = "P90D")
 	record OverdueInvoice(@JobKey long invoiceId, BigDecimal amount) {
 	}
@@ -25,7 +24,6 @@ class TypedInvoices {
 	String remind(OverdueInvoice invoice) {
 		return "reminded of " + invoice.amount();
 	}
-	// end::typed[]
 
 	UUID remind(long invoiceId, BigDecimal amount) {
 		return this.queue.enqueue(new OverdueInvoice(invoiceId, amount));

@@ -25,7 +25,6 @@ import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.times;
 
 @Tag(Kind.DOCS)
-// tag::flow[]
 @SpringBootTest
 @AutoConfigureWorkhorse(strict = true)
 @Transactional
@@ -49,7 +48,6 @@ class BillingFlowIntegrationTests {
 		then(this.mails).should().remind(1, "ada@example.com");
 	}
 
-	// end::flow[]
 	@Test
 	void reminderIsSentAgainWhenTheMailServerWasDown() {
 		willThrow(new IllegalStateException("no mail server")).willDoNothing()
@@ -81,7 +79,6 @@ class BillingFlowIntegrationTests {
 		assertThat(bills.findById(1L).orElseThrow().isPaid()).isTrue();
 	}
 
-	// tag::dead-letter[]
 	@Test
 	void reminderThatNeverSucceedsBecomesADeadLetter() {
 		willThrow(new IllegalStateException("no mail server")).given(this.mails).remind(anyLong(), any());
@@ -89,9 +86,5 @@ class BillingFlowIntegrationTests {
 		this.jobs.ignoringFailures().advance(Duration.ofDays(90));
 		assertThat(this.jobs).hasFailed(Billing.RemindCustomer.class).withError(IllegalStateException.class);
 	}
-	// end::dead-letter[]
-
-	// tag::flow[]
 
 }
-// end::flow[]
