@@ -1,5 +1,6 @@
 package dev.workhorse.autoconfigure.internal.connection;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.SharedThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +24,8 @@ import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -30,7 +34,9 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  * Frees virtual threads that are stuck in HikariCP 7.1. A thread that returns a
  * connection parks there until a waiting thread has taken it. An interrupted thread
  * cannot park, and spins on its carrier instead. Once that happens on all carriers, no
- * virtual thread runs again. Evicting the connection ends the spin.
+ * virtual thread runs again. Evicting the connection ends the spin. Handlers that only
+ * compute look the same from outside, so this acts only after Workhorse has interrupted
+ * one.
  * <p>
  * Platform threads would avoid this for handlers, but an interrupt does not end their
  * reads from a socket, and a node could not afford as many of them.
@@ -42,7 +48,8 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 	private static final Logger logger = LoggerFactory.getLogger(PoolWatchdog.class);
 
-	private static final boolean NEEDED = WorkerConnections.HIKARI && Runtime.version().feature() >= 21;
+	private static final boolean NEEDED = WorkerConnections.HIKARI && Runtime.version().feature() >= 21
+			&& maySpin(hikariVersion());
 
 	private static final long INTERVAL_MILLIS = 100;
 
@@ -54,6 +61,33 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	private final Thread thread = SharedThreads.newThread("pool-watchdog", this::run);
+
+	private final HandlerInterrupts interrupts;
+
+	public PoolWatchdog() {
+		this(HandlerInterrupts.SHARED);
+	}
+
+	PoolWatchdog(HandlerInterrupts interrupts) {
+		this.interrupts = interrupts;
+	}
+
+	// A shaded jar may not say its version.
+	static boolean maySpin(@Nullable String version) {
+		return version == null || version.startsWith("7.1.");
+	}
+
+	static @Nullable String hikariVersion() {
+		try {
+			return PropertiesLoaderUtils
+				.loadProperties(new ClassPathResource("META-INF/maven/com.zaxxer/HikariCP/pom.properties",
+						PoolWatchdog.class.getClassLoader()))
+				.getProperty("version");
+		}
+		catch (IOException ex) {
+			return null;
+		}
+	}
 
 	@Override
 	public void afterPropertiesSet() {
@@ -114,6 +148,9 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 	}
 
 	void check() throws InterruptedException {
+		if (!this.interrupts.areRecent()) {
+			return;
+		}
 		for (HikariDataSource pool : List.copyOf(this.pools)) {
 			new Pool(pool).evictIfStuck();
 		}
@@ -150,8 +187,9 @@ public final class PoolWatchdog implements BeanPostProcessor, InitializingBean, 
 
 		// An in-memory database ends with its last connection.
 		private boolean mayHoldItsDatabase() {
-			return this.source.getMaxLifetime() == 0
-					&& !String.valueOf(this.source.getJdbcUrl()).startsWith("jdbc:postgresql:");
+			String url = String.valueOf(this.source.getJdbcUrl());
+			return !url.startsWith("jdbc:postgresql:")
+					&& (this.source.getMaxLifetime() == 0 || url.contains(":mem:") || url.contains(":memory:"));
 		}
 
 		private boolean isHandingOver() {

@@ -1,5 +1,7 @@
 package dev.workhorse.autoconfigure.internal.connection;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -8,6 +10,8 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import dev.workhorse.internal.loop.HandlerInterrupts;
+import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +27,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
@@ -33,7 +38,9 @@ import static org.mockito.Mockito.withSettings;
 @EnabledForJreRange(min = JRE.JAVA_21)
 class PoolWatchdogTests {
 
-	private final PoolWatchdog watchdog = new PoolWatchdog();
+	private final HandlerInterrupts interrupts = new HandlerInterrupts();
+
+	private final PoolWatchdog watchdog = new PoolWatchdog(this.interrupts);
 
 	private final HikariPoolMXBean counts = mock();
 
@@ -47,7 +54,10 @@ class PoolWatchdogTests {
 	};
 
 	@BeforeEach
-	void handOverAConnection() {
+	void handOverAConnectionAfterAnInterrupt() {
+		assumeTrue(PoolWatchdog.maySpin(PoolWatchdog.hikariVersion()), "needs HikariCP 7.1");
+		this.interrupts.interrupt(Thread.currentThread());
+		Thread.interrupted();
 		given(this.counts.getThreadsAwaitingConnection()).willReturn(1);
 		given(this.counts.getIdleConnections()).willReturn(1);
 	}
@@ -80,6 +90,22 @@ class PoolWatchdogTests {
 	}
 
 	@Test
+	void poolKeepsItsConnectionsWhileHandlersComputeLongAfterTheLastInterrupt() throws InterruptedException {
+		NodeClock.advance(Duration.ofMinutes(1));
+		this.watchdog.watch(this.pool);
+		checkWhileAllCarriersAreBusy();
+		then(this.counts).should(never()).softEvictConnections();
+	}
+
+	@Test
+	void onlyTheVersionThatSpinsIsWatched() {
+		assertThat(PoolWatchdog.hikariVersion()).matches("\\d+\\.\\d+\\.\\d+");
+		assertThat(List.of("6.3.3", "7.0.2", "7.1.0", "7.10.0")).filteredOn(PoolWatchdog::maySpin)
+			.containsExactly("7.1.0");
+		assertThat(PoolWatchdog.maySpin(null)).isTrue();
+	}
+
+	@Test
 	void poolKeepsItsConnectionsIfNobodyWaits() throws InterruptedException {
 		given(this.counts.getThreadsAwaitingConnection()).willReturn(0);
 		this.watchdog.watch(this.pool);
@@ -88,7 +114,8 @@ class PoolWatchdogTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "jdbc:h2:mem:reports, 0, 0", "jdbc:mysql:///reports, 60000, 1", "jdbc:postgresql:reports, 0, 1" })
+	@CsvSource({ "jdbc:h2:reports, 0, 0", "jdbc:h2:mem:reports, 60000, 0", "jdbc:sqlite::memory:, 60000, 0",
+			"jdbc:mysql:///reports, 60000, 1", "jdbc:postgresql:reports, 0, 1" })
 	void connectionsThatMayHoldTheirDatabaseAreKept(String url, long maxLifetime, int evictions)
 			throws InterruptedException {
 		this.pool.setJdbcUrl(url);
