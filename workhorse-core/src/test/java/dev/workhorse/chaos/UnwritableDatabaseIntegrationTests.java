@@ -19,9 +19,13 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Invariants;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.JobDetails;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurrence;
+import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
+import dev.workhorse.testsupport.DatabaseClock;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.OwnPostgresServer;
 import dev.workhorse.testsupport.Polling;
@@ -73,6 +77,38 @@ class UnwritableDatabaseIntegrationTests {
 		}
 		finally {
 			setReadOnly(false);
+		}
+	}
+
+	@Test
+	void readOnlyDatabaseCostsEachLoopAFewLinesWithoutAStack() {
+		this.admin.execute("create database quiet");
+		try (HikariDataSource pool = Pools.pool(server.server().jdbcUrl("quiet"), Nature.WILD, 10)) {
+			Workhorse node = Workhorse.builder(pool)
+				.handler(HandlerDefinition.of("sync", String.class, (payload, job) -> null)
+					.recurring(Recurrence.every(Duration.ofSeconds(10))))
+				.build();
+			node.prepareSchema();
+			DatabaseClock.install(pool);
+			node.start();
+			Loops loops = Loops.of(node);
+			try (Logs logs = new Logs()) {
+				setReadOnly(true);
+				for (int i = 0; i < 8; i++) {
+					new JdbcTemplate(pool).execute("""
+							begin read write;
+							update workhorse_test.clock_offset set shift = shift + interval '30 seconds';
+							commit""");
+					loops.advanceAndRun(Duration.ofSeconds(30));
+				}
+				assertThat(logs.containing("read-only transaction")).isNotEmpty();
+				assertThat(logs.containing("")).hasSizeLessThan(50);
+				assertThat(logs.traces()).isEmpty();
+			}
+			finally {
+				setReadOnly(false);
+				node.stop(Duration.ZERO);
+			}
 		}
 	}
 
