@@ -11,7 +11,8 @@ import dev.workhorse.internal.loop.NodeClock;
 
 /**
  * Bounds the lines of one log level, for each topic and in total, and counts those that
- * it refuses.
+ * it refuses. A new topic's first line does not need room in the total, so an outage
+ * cannot hide another bug.
  */
 final class LogBudget {
 
@@ -21,7 +22,10 @@ final class LogBudget {
 
 	static final int MAX_SUMMARIES = 10;
 
-	private static final int MAX_TOPICS = 1_000;
+	static final int MAX_TOPICS = 1_000;
+
+	/** A topic that has had no line for so long is new again. */
+	private static final Duration MEMORY = Duration.ofHours(1);
 
 	private final int linesPerTopic;
 
@@ -57,10 +61,11 @@ final class LogBudget {
 	synchronized boolean admit(String topic, String variant) {
 		long now = NodeClock.nanos();
 		Usage usage = this.usages.get(topic + variant);
+		boolean first = usage == null || now - usage.since() >= MEMORY.toNanos();
 		if (usage == null || now - usage.since() >= this.period.toNanos()) {
 			usage = new Usage(now, 0);
 		}
-		if (this.lines < MAX_LINES && usage.lines() < this.linesPerTopic) {
+		if (this.lines < ((first) ? MAX_TOPICS : MAX_LINES) && usage.lines() < this.linesPerTopic) {
 			this.lines++;
 			this.usages.put(topic + variant, new Usage(usage.since(), usage.lines() + 1));
 			return true;

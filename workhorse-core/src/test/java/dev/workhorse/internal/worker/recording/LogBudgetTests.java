@@ -22,7 +22,7 @@ class LogBudgetTests {
 	@ValueSource(ints = { 1, 50, 100_000 })
 	void outageLogsFewLinesThatCountEveryFailure(int topics) {
 		long lines = IntStream.range(0, 100_000).filter((i) -> this.budget.admit("type " + i % topics, "")).count();
-		assertThat(lines).isEqualTo(Math.min(topics, LogBudget.MAX_LINES));
+		assertThat(lines).isEqualTo(Math.min(topics, LogBudget.MAX_TOPICS));
 		NodeClock.advance(LogBudget.WINDOW);
 		List<String> summaries = this.budget.endWindow(false);
 		assertThat(summaries).hasSizeLessThanOrEqualTo(LogBudget.MAX_SUMMARIES + 1);
@@ -33,8 +33,31 @@ class LogBudgetTests {
 	}
 
 	@Test
+	void firstLineOfATopicIsWrittenAlthoughOthersHaveUsedTheTotal() {
+		LogBudget letters = new LogBudget(10, LogBudget.WINDOW);
+		assertThat(IntStream.range(0, 36).filter((i) -> letters.admit("type " + i % 3, ""))).hasSize(30);
+		assertThat(letters.admit("fourth", "")).isTrue();
+		assertThat(letters.admit("fourth", "")).isFalse();
+		assertThat(letters.admit("fourth", "another bug")).isTrue();
+	}
+
+	@Test
+	void topicsThatGoOnShareTheTotalUntilTheyHaveHadNoLineForAnHour() {
+		LogBudget letters = new LogBudget(10, LogBudget.WINDOW);
+		assertThat(linesAfter(Duration.ZERO, letters)).isEqualTo(50);
+		assertThat(linesAfter(LogBudget.WINDOW, letters)).isEqualTo(LogBudget.MAX_LINES);
+		assertThat(linesAfter(Duration.ofHours(1), letters)).isEqualTo(50);
+	}
+
+	private static long linesAfter(Duration time, LogBudget budget) {
+		NodeClock.advance(time);
+		budget.endWindow(true);
+		return IntStream.range(0, 50).filter((i) -> budget.admit("type " + i, "")).count();
+	}
+
+	@Test
 	void topicThatFoundNoRoomGetsItsLineInTheNextWindow() {
-		IntStream.range(0, LogBudget.MAX_LINES).forEach((i) -> this.budget.admit("type " + i, ""));
+		IntStream.range(0, LogBudget.MAX_TOPICS).forEach((i) -> this.budget.admit("type " + i, ""));
 		assertThat(this.budget.endWindow(false)).isEmpty();
 		assertThat(this.budget.admit("late", "")).isFalse();
 		NodeClock.advance(LogBudget.WINDOW);
