@@ -1,6 +1,7 @@
 package dev.workhorse.internal.legacy;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,12 @@ public final class Spellings {
 	public @Nullable Object read(Supplier<@Nullable Object> asStored, Supplier<@Nullable Object> respelled) {
 		Reading reading = read(Mode.AS_STORED, asStored);
 		if (reading.suspicious || reading.failure != null) {
-			reading = read(Mode.RESPELLING, respelled).ifRenamedElse(reading);
+			Reading second = read(Mode.RESPELLING, respelled);
+			reading = second.ifRenamedElse(reading);
+			// a class that fails without them gets them in the next reading
+			if (reading.failure == null) {
+				second.prefixed.forEach(this::report);
+			}
 		}
 		if (reading.failure != null) {
 			reading = read(Mode.IGNORING_PREFIXES, respelled).ifRenamedElse(reading);
@@ -55,6 +61,13 @@ public final class Spellings {
 			throw reading.failure;
 		}
 		return reading.value;
+	}
+
+	private void report(Prefixed property) {
+		this.warnings.report(SetupWarning.UNREAD_JSON,
+				"Ignored the stored property '{}', so '{}' of {} is empty. Add @JsonAlias with the stored name, "
+						+ "or list it in @JsonIgnoreProperties if you do not need it",
+				PrintableText.of(property.stored()), property.expected(), property.type().getName());
 	}
 
 	private Reading read(Mode mode, Supplier<@Nullable Object> reader) {
@@ -131,6 +144,9 @@ public final class Spellings {
 				this.log.onceFor(known.type(), "Renamed the stored property '{}', because {} expects '{}'",
 						PrintableText.of(name), known.type().getName(), expected);
 			}
+			else {
+				reading.prefixed.add(new Prefixed(known.type(), name, expected));
+			}
 		}
 		if (takesNothing) {
 			this.warnings.reportOnce(SetupWarning.UNREAD_JSON, known.type().getName(),
@@ -156,6 +172,8 @@ public final class Spellings {
 
 		private final Mode mode;
 
+		private final Set<Prefixed> prefixed = new LinkedHashSet<>();
+
 		private boolean suspicious;
 
 		private boolean renamed;
@@ -171,6 +189,17 @@ public final class Spellings {
 		Reading ifRenamedElse(Reading earlier) {
 			return (this.renamed) ? this : earlier;
 		}
+
+	}
+
+	/**
+	 * A stored property that differs from an absent one only by its prefix.
+	 *
+	 * @param type the class
+	 * @param stored the stored name
+	 * @param expected the name in the class
+	 */
+	private record Prefixed(Class<?> type, String stored, String expected) {
 
 	}
 

@@ -203,7 +203,15 @@ class PayloadRoundTripTests {
 	@Test
 	void classWithoutCreatorIsReported(CapturedOutput output) {
 		check(new Built(new StringBuilder("a"), 1));
-		assertThat(output).contains(Built.class.getName() + " cannot be read back", "@JsonCreator");
+		assertThat(output).contains(Built.class.getName() + " cannot be read back", "@JsonCreator")
+			.doesNotContain("record");
+	}
+
+	@Test
+	void unreadableClassWithFluentAccessorsIsToldWhatACreatorWouldStillLose(CapturedOutput output) {
+		check(new Invoice("ada", 7));
+		assertThat(output).contains(Invoice.class.getName() + " cannot be read back",
+				"The fields [customer, total] can be lost", "Use a record");
 	}
 
 	@Test
@@ -368,6 +376,39 @@ class PayloadRoundTripTests {
 		@Override
 		public String toString() {
 			return this.name;
+		}
+
+	}
+
+	public static class Document {
+
+		public String getKind() {
+			return "document";
+		}
+
+	}
+
+	public static class Invoice extends Document {
+
+		private final String customer;
+
+		private final int total;
+
+		Invoice(String customer, int total) {
+			this.customer = customer;
+			this.total = total;
+		}
+
+		Invoice(String customer, long cents, int rate) {
+			this(customer, (int) (cents / rate));
+		}
+
+		public String customer() {
+			return this.customer;
+		}
+
+		public int total() {
+			return this.total;
 		}
 
 	}

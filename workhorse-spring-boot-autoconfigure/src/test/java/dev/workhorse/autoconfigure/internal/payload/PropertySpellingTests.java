@@ -68,6 +68,16 @@ class PropertySpellingTests {
 	void nameWithAPrefixIsAnotherName(String name, CapturedOutput output) {
 		assertThat(this.codec.read("{\"%s\":\"5f\",\"userName\":\"ada\"}".formatted(name), Document.class))
 			.isEqualTo(new Document(null, "ada"));
+		assertThat(output).containsOnlyOnce("Ignored the stored property '%s'".formatted(name)).contains("@JsonAlias");
+	}
+
+	@Test
+	void prefixedNameIsNotReportedIfItIsAnAliasOrIgnoredOrBesideThePlainOne(CapturedOutput output) {
+		String json = "{\"_id\":\"5f\",\"name\":\"ada\"}";
+		assertThat(this.codec.read(json, WithMongoId.class)).isEqualTo(new WithMongoId("5f", "ada"));
+		assertThat(this.codec.read(json, WithoutMongoId.class)).isEqualTo(new WithoutMongoId(null, "ada"));
+		assertThat(this.codec.read("{\"_id\":\"5f\",\"id\":\"7\",\"userName\":\"ada\"}", Document.class))
+			.isEqualTo(new Document("7", "ada"));
 		assertThat(output).doesNotContain("WARN");
 	}
 
@@ -86,8 +96,9 @@ class PropertySpellingTests {
 	}
 
 	@Test
-	void classThatFailsWithoutAPrefixedNameGetsIt() {
+	void classThatFailsWithoutAPrefixedNameGetsIt(CapturedOutput output) {
 		assertThat(this.codec.read("{\"_userName\":\"ada\"}", Demanding.class)).isEqualTo(new Demanding("ada"));
+		assertThat(output).doesNotContain("WARN");
 	}
 
 	@Test
@@ -177,6 +188,13 @@ class PropertySpellingTests {
 
 	@JsonIgnoreProperties("USERNAME")
 	record Account(long orderId, @JsonAlias("user_name") String login, @Nullable String userName) {
+	}
+
+	record WithMongoId(@JsonAlias("_id") String id, String name) {
+	}
+
+	@JsonIgnoreProperties("_id")
+	record WithoutMongoId(String id, String name) {
 	}
 
 	record Document(@Nullable String id, String userName) {
