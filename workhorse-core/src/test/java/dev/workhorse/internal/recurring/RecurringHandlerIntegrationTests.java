@@ -21,6 +21,7 @@ import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
+import dev.workhorse.testsupport.StatementCounter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,22 @@ class RecurringHandlerIntegrationTests {
 
 	@AutoClose
 	private final Nodes nodes = new Nodes(database);
+
+	@Test
+	void manualNodeLocksNoScheduleUntilAnOperatorAsksForARun() {
+		StatementCounter counter = StatementCounter.on(database.dataSource());
+		Workhorse node = this.nodes.start(counter.dataSource(),
+				(builder) -> builder.manual().handler(HandlerDefinition.of("tick", String.class, (text, job) -> null)));
+		node.recurringJobs().put("hourly", "tick", "tock", Recurrence.every(Duration.ofHours(1)));
+		database.clock().advance(Duration.ofHours(2));
+		counter.reset();
+		assertThat(node.runNext()).isEmpty();
+		assertThat(counter.sql()).noneMatch((sql) -> sql.contains("for update of recurring_job"));
+		node.recurringJobs().runNow("hourly", new Audit("ada", "check"));
+		assertThat(node.runNext()).isPresent();
+		assertThat(counter.sql()).anyMatch((sql) -> sql.contains("for update of recurring_job"));
+		node.recurringJobs().remove("hourly");
+	}
 
 	@Test
 	void occurrencesRunInTimeOnOneOfSeveralNodes() {
