@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -23,6 +24,8 @@ public final class PostgresServer {
 	private static final String URL_VARIABLE = "WORKHORSE_TEST_JDBC_URL";
 
 	private static final String DOCKER_VARIABLE = "WORKHORSE_TEST_DOCKER";
+
+	private static final String EMBEDDED = "embedded PostgreSQL";
 
 	private static final String CONTAINER_IMAGE = "postgres:17-alpine";
 
@@ -91,7 +94,7 @@ public final class PostgresServer {
 		if (dockerAnswers()) {
 			return new PostgresServer("container " + CONTAINER_IMAGE, startContainer(), false);
 		}
-		return new PostgresServer("embedded PostgreSQL", new EmbeddedServer(Map.of()).address(), false);
+		return new PostgresServer(EMBEDDED, new EmbeddedServer(Map.of()).address(), false);
 	}
 
 	private static Map<String, String> environmentLogin() {
@@ -144,6 +147,16 @@ public final class PostgresServer {
 
 	public String password() {
 		return this.address.password();
+	}
+
+	/**
+	 * Reads a clock for the work of this JVM and this server: their {@link CpuTime} where
+	 * it is known, and otherwise the real time.
+	 * @return the time since an arbitrary start
+	 */
+	public Duration workTime() {
+		Duration cpu = CpuTime.total();
+		return (this.description.equals(EMBEDDED) && !cpu.isZero()) ? cpu : Duration.ofNanos(System.nanoTime());
 	}
 
 	boolean outlivesJvm() {

@@ -6,8 +6,8 @@ import java.util.Map;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.recurring.Recurrence;
-import dev.workhorse.testsupport.CpuTime;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.PostgresServer;
 import dev.workhorse.testsupport.TestSize;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,12 @@ class ManyRecurringJobsIntegrationTests {
 		RecurringDispatcher node = dispatchers.start(Map.of());
 		for (int hour = 1; hour <= 3; hour++) {
 			database.clock().advance(Duration.ofHours(1));
-			Duration begin = CpuTime.total();
+			Duration begin = PostgresServer.shared().workTime();
 			Duration wait = node.round();
 			while (wait.isZero()) {
 				wait = node.round();
 			}
-			assertThat(CpuTime.total().minus(begin)).as("CPU time of node and database")
+			assertThat(PostgresServer.shared().workTime().minus(begin)).as("work of node and database")
 				.isLessThan(Duration.ofSeconds(20));
 		}
 		assertThat(database.jdbc().queryForObject("""
