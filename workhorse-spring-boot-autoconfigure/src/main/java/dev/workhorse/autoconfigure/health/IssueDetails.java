@@ -92,7 +92,8 @@ final class IssueDetails {
 		if (issue.since() == null) {
 			return issue.summary();
 		}
-		return ((job.unsuccessfulSince() != null) ? "%s has not succeeded since %s" : "%s is late; it was due at %s")
+		return ((issue.since().equals(job.unsuccessfulSince())) ? "%s has not succeeded since %s"
+				: "%s is late; it was due at %s")
 			.formatted(job.name(), issue.since());
 	}
 

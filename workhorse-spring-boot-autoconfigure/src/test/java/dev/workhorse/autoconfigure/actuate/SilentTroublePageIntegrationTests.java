@@ -3,12 +3,18 @@ package dev.workhorse.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
+import javax.sql.DataSource;
+
 import dev.workhorse.Queue;
 import dev.workhorse.event.DurableEventListener;
+import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.recurring.RecurringJobs;
+import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Kind;
 import dev.workhorse.testsupport.Polling;
 import org.junit.jupiter.api.AfterAll;
@@ -63,6 +69,37 @@ class SilentTroublePageIntegrationTests {
 
 		browser.click("Jobs");
 		browser.awaitText("IllegalStateException, then superseded");
+	}
+
+	@Test
+	void scheduleThatIsPausedOrDroppedIsNamedUntilItIsResumedOrRemoved() throws Exception {
+		Recurrence yearly = Recurrence.cron("0 0 0 1 1 *").zone("UTC");
+		RecurringJobs schedules = page.bean(RecurringJobs.class);
+		Workhorse oldRelease = Workhorse.builder(page.bean(DataSource.class))
+			.handler(HandlerDefinition.of("archive", String.class, (value, job) -> value).recurring(yearly))
+			.build();
+		oldRelease.start();
+		Polling.await("the declaration").until(() -> schedules.find("archive").isPresent());
+		oldRelease.stop(Duration.ZERO);
+		page.bean(JdbcTemplate.class)
+			.update("update workhorse.recurring_job set declared_until = declared_until - interval '3 minutes'");
+		schedules.put("inventory", "stock.sync", "all", yearly);
+		schedules.pause("inventory", new Audit("ada", "stocktaking"));
+
+		Browser browser = page.open("");
+		assertThat(browser.awaitText("2 recurring jobs do not run")).contains("declares: archive.",
+				"paused: inventory.");
+		page.open("recurring").awaitText("No running node declares it");
+		page.inspect("dropped-schedule");
+		browser.click("Remove…");
+		page.confirm("Remove");
+		browser.awaitText("archive was removed.");
+		browser.click("Resume…");
+		page.confirm("Resume");
+		browser.awaitText("inventory was resumed.");
+
+		assertThat(schedules.find("archive")).isEmpty();
+		assertThat(page.bean(Jobs.class).issues().items()).extracting(Issue::kind).doesNotContain("paused");
 	}
 
 	record OrderPaid(int order) {

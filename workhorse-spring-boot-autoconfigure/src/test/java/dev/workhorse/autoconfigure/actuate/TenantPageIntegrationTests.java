@@ -21,6 +21,7 @@ import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
 import dev.workhorse.runtime.JobStores;
 import dev.workhorse.runtime.Workhorse;
@@ -90,6 +91,12 @@ class TenantPageIntegrationTests {
 			.until(() -> this.workhorse.inStore("zenith", this.workhorse.jobs()::countFinished)
 				.getOrDefault(JobState.SUCCEEDED, 0L) == 10);
 		browser.awaitText("Everything is on time");
+
+		this.workhorse.inStore("globex", () -> {
+			this.workhorse.recurringJobs().put("sync", "crm.sync", 1, Recurrence.cron("0 0 0 1 1 *").zone("UTC"));
+			return this.workhorse.recurringJobs().pause("sync", new Audit("ada", "audit"));
+		});
+		page.open("").awaitText("1 recurring job does not run");
 	}
 
 	private void assertSlowStoreIsNoIssue(Browser browser) throws Exception {

@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.attention;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.workhorse.operations.UnhandledType;
@@ -29,19 +30,21 @@ final class MissingHandlers {
 		String type = unhandled.type();
 		List<WorkerNode> handling = this.live.stream().filter((node) -> node.types().contains(type)).toList();
 		if (handling.isEmpty()) {
-			return "No running node handles this type. " + hint(type, this.live.stream().map(WorkerNode::types),
-					"Deploy a handler for it, or cancel the jobs.");
+			return "No running node handles this type. " + suggestion(type, this.live.stream().map(WorkerNode::types))
+				.orElse("Deploy a handler for it, or cancel the jobs.");
 		}
-		return "No node that handles this type works on the queue '%s'. %s".formatted(unhandled.queue(), hint(
-				unhandled.queue(), handling.stream().map(WorkerNode::queues), "Add it to workhorse.worker.queues."));
+		String queue = unhandled.queue();
+		return "No node that handles this type works on the queue '%s'. %s".formatted(queue,
+				suggestion(queue, handling.stream().map(WorkerNode::queues)).map((name) -> name + " Otherwise set ")
+					.orElse("Set ")
+						+ "workhorse.worker.queues[%s].concurrency above 0 on such a node.".formatted(queue));
 	}
 
-	private static String hint(String name, Stream<List<String>> known, String otherwise) {
+	private static Optional<String> suggestion(String name, Stream<List<String>> known) {
 		return known.flatMap(List::stream)
 			.min(Comparator.comparingInt((other) -> distance(name, other)))
 			.filter((nearest) -> distance(name, nearest) <= (name.length() + 3) / 4)
-			.map("Did you mean '%s'?"::formatted)
-			.orElse(otherwise);
+			.map("Did you mean '%s'?"::formatted);
 	}
 
 	/**

@@ -16,8 +16,9 @@ import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
  * @param schedule the recurring job, or {@code null} for the keys of one type
  * @param queue the queue of the live jobs
  * @param error the latest error
+ * @param keepsFailing whether its failures are many even without its postponements
  */
-public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error) {
+public record FailingChain(@Nullable String schedule, String queue, ErrorGroup error, boolean keepsFailing) {
 
 	private static final SqlStatement FIND_FAILING_CHAINS = SqlStatement.load(FailingChain.class,
 			"find-failing-chains.sql");
@@ -26,7 +27,7 @@ public record FailingChain(@Nullable String schedule, String queue, ErrorGroup e
 		return transaction.queryMany(FIND_FAILING_CHAINS,
 				new MapSqlParameterSource("min_setbacks", JobHolds.MANY_ATTEMPTS),
 				(row, index) -> new FailingChain(row.getString("schedule"), row.getString("queue"),
-						ErrorGroups.superseded(row)));
+						ErrorGroups.superseded(row), row.getBoolean("keeps_failing")));
 	}
 
 }

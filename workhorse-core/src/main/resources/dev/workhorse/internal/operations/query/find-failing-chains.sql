@@ -53,14 +53,15 @@ chain as (
 failed as (
   select
     chain.*, coalesce(setback.at, chain.finished_at) as at, setback.error,
-    greatest(chain.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks
+    greatest(chain.attempts, setback.attempt, cast(setback.at is not null as integer)) as setbacks,
+    greatest(chain.attempts, setback.attempt) as failures
   from chain
   left join lateral workhorse.last_setback(chain.job_id) as setback on true
 ),
 latest as (
   select distinct on (last_id)
     last_id, schedule, queue, type, job_id, at, error, sum(setbacks) over whole as setbacks,
-    min(at) over whole as first_at, max(depth) over whole as depth
+    sum(failures) over whole as failures, min(at) over whole as first_at, max(depth) over whole as depth
   from failed
   where setbacks > 0
   window whole as (partition by last_id)
@@ -70,7 +71,8 @@ select distinct on (schedule, queue, type)
   schedule, queue, type, error ->> 'type' as error_type, workhorse.error_cause(error) as cause,
   workhorse.error_name(error ->> 'type', workhorse.error_cause(error)) as error_name,
   error ->> 'message' as error_message, job_id as latest_id, at as latest_at, setbacks as highest_attempt,
-  count(*) over alike as jobs, min(first_at) over alike as first_at
+  count(*) over alike as jobs, min(first_at) over alike as first_at,
+  max(failures) over alike >= :min_setbacks as keeps_failing
 from latest
 where setbacks >= :min_setbacks and depth > 0
 window alike as (partition by schedule, queue, type)

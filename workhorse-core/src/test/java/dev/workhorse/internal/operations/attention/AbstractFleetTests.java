@@ -2,6 +2,7 @@ package dev.workhorse.internal.operations.attention;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.handler.Handler;
@@ -51,6 +52,19 @@ abstract class AbstractFleetTests {
 
 	final List<String> summaries() {
 		return this.fleet.issues().stream().map(Issue::summary).toList();
+	}
+
+	/**
+	 * The kinds of the issues, with an exclamation mark for an error.
+	 */
+	final List<String> kinds() {
+		return this.fleet.issues().stream().map((issue) -> issue.kind() + (issue.isError() ? "!" : "")).toList();
+	}
+
+	final void enqueue(String type, int jobs) {
+		this.database.transaction()
+			.executeWithoutResult(
+					(status) -> IntStream.range(0, jobs).forEach((job) -> this.web.queue().enqueue(type, "x")));
 	}
 
 	final long succeeded(String type) {

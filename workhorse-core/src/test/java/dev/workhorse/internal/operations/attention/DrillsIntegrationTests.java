@@ -45,18 +45,17 @@ class DrillsIntegrationTests extends AbstractFleetTests {
 
 	/**
 	 * The kinds of the issues for each way in, by drill; in brackets if they name the job
-	 * before it. A schedule that no release declares any more has ended, and a declared
-	 * one has no payload. An event listener of Spring enqueues within the publisher's
-	 * transaction, as the way "listener" does.
+	 * before it. A declared schedule has no payload. An event listener of Spring enqueues
+	 * within the publisher's transaction, as the way "listener" does.
 	 */
 	private static final String TABLE = """
 			way in         | throws    | hangs   | no handler | no worker          | unreadable | withdrawn
 			job            | retrying  | hanging | unhandled  | unhandled          | retrying   | works
 			delayed        | retrying  | hanging | unhandled  | stalled            | retrying   | works
-			cron           | recurring | hanging | nothing    | recurring          | works      | works
-			every          | recurring | hanging | nothing    | recurring          | works      | works
-			fixed-delay    | retrying  | hanging | nothing    | recurring          | works      | works
-			overlapping    | retrying  | hanging | nothing    | recurring          | works      | works
+			cron           | recurring | hanging | paused     | recurring          | works      | works
+			every          | recurring | hanging | paused     | recurring          | works      | works
+			fixed-delay    | retrying  | hanging | paused     | recurring          | works      | works
+			overlapping    | retrying  | hanging | paused     | recurring          | works      | works
 			put            | recurring | hanging | unhandled  | recurring          | recurring  | works
 			no-catch-up    | recurring | hanging | recurring  | recurring          | recurring  | works
 			event          | retrying  | hanging | unhandled  | stalled            | retrying   | works
@@ -249,6 +248,9 @@ class DrillsIntegrationTests extends AbstractFleetTests {
 		boolean recurs = this.web.recurringJobs().find(way).isPresent();
 		if (hasSucceeded(way, recurs ? this.database.clock().now().minusSeconds(60) : this.stoppedAt)) {
 			return "works";
+		}
+		if (issues.stream().anyMatch((issue) -> issue.kind().equals("paused") && issue.nextStep().contains(way))) {
+			return "paused";
 		}
 		if (issues.stream().anyMatch((issue) -> issue.kind().equals("late"))) {
 			return "late";

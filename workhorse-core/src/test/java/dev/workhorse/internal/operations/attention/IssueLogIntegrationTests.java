@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.DeadLetterFilter;
+import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.Loops;
 import dev.workhorse.runtime.Workhorse;
 import dev.workhorse.testsupport.Polling;
@@ -64,6 +66,33 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 	}
 
 	@Test
+	void warningIsLoggedAgainWhenItBecomesAnError() {
+		this.fleet.start(List.of(handler("call", (value, job) -> {
+			throw RetryLaterException.withoutAttempt("Too many requests", Duration.ofDays(1));
+		})));
+		IntStream.range(0, 10).forEach((job) -> this.web.queue().enqueue("call", "x"));
+		this.fleet.workUntil(() -> !summaries().isEmpty());
+		look(3);
+		this.fleet.jump(Duration.ofHours(1));
+		look(3);
+
+		assertThat(lines()).satisfiesExactly((line) -> assertThat(line).contains("If the jobs poll"),
+				(line) -> assertThat(line).contains("Repair the cause"));
+	}
+
+	@Test
+	void secondScheduleThatStopsIsLoggedToo() {
+		for (String name : List.of("first", "second")) {
+			this.web.recurringJobs().put(name, "report", "x", Recurrence.every(Duration.ofDays(1)));
+			this.web.recurringJobs().pause(name, ADA);
+			look(3);
+		}
+
+		assertThat(lines()).containsExactly("INFO Issue: 1 recurring job does not run. Resume what is paused: first.",
+				"INFO Issue: 2 recurring jobs do not run. Resume what is paused: first, second.");
+	}
+
+	@Test
 	void manyIssuesTakeElevenLines() {
 		IntStream.range(0, 50).forEach((type) -> this.web.queue().enqueue("type-" + type, "x"));
 
@@ -85,9 +114,21 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 				"WARN Issue: No handler for invoice.captrue. No running node handles this type. "
 						+ "Did you mean 'invoice.capture'?",
 				"WARN Issue: No handler for invoice.capture. No node that handles this type works on the queue "
-						+ "'emial'. Did you mean 'email'?",
+						+ "'emial'. Did you mean 'email'? "
+						+ "Otherwise set workhorse.worker.queues[emial].concurrency above 0 on such a node.",
 				"WARN Issue: No handler for report\\n. No running node handles this type. "
 						+ "Deploy a handler for it, or cancel the jobs.");
+	}
+
+	@Test
+	void queueWithAConcurrencyOfZeroOnEveryNodeIsNamedAsSuch() {
+		this.fleet.start(this.database.builder().handler(working("mail")).workOn("default", 0));
+		this.web.queue().enqueue("mail", "x");
+		look(2);
+
+		assertThat(lines()).singleElement()
+			.asString()
+			.endsWith("Set workhorse.worker.queues[default].concurrency above 0 on such a node.");
 	}
 
 	@Test

@@ -62,10 +62,10 @@ class IssuesIntegrationTests extends AbstractRecoveryTests {
 	}
 
 	@Test
-	void workflowBehindAPausedQueueIsStuck() {
-		this.jobs.pause("night", ADA);
+	void workflowBehindAJobWithoutAHandlerIsStuck() {
 		UUID first = this.node.queue().enqueue("work", "x", EnqueueOptions.defaults().queue("night"));
 		this.node.queue().enqueue("work", "x", EnqueueOptions.defaults().after(first));
+
 		assertThat(summaries()).contains("1 workflow is stuck");
 	}
 

@@ -35,7 +35,7 @@ function Issues({ name, problem, slow, issues = [], issueCount = 0, lastAnswered
       ${issues.map((issue) => html`
         <li class=${level(issue)}>
           <a href=${storeQuery(name) + (issue.kind === 'stuck-workflows' ? link('workflows') : '')}>${issue.summary}</a>
-          ${issue.kind === 'paused' && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
+          ${issue.kind === 'paused' && issue.queue && html` <span class="details">by ${issue.details.source === 'operator' ? 'an' : 'its'} ${issue.details.source}</span>`}
           ${issue.details?.errorType && html` <span class="details">${errorLabel(issue.details)}</span>`}
         </li>`)}
       ${issueCount > issues.length && html`<li><a href=${storeQuery(name)}>and ${issueCount - issues.length} more</a></li>`}

@@ -1,0 +1,55 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.Jobs;
+import dev.workhorse.operations.QueueLimits;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Tells whether a backlog shrinks as fast as the queue's rate limits allow. It counts the
+ * starts, because a job's holds cannot tell: a rate is not used up between two claims.
+ */
+final class RatePace {
+
+	private static final SqlStatement FIND_BEHIND_PACE = SqlStatement.load(RatePace.class, "find-behind-pace.sql");
+
+	private static final double MOST_OF_A_RATE = 0.8;
+
+	/** With a longer period, a queue that has stopped would be noticed too late. */
+	private static final Duration MAX_PERIOD = Duration.ofMinutes(5);
+
+	private final CallerTransaction transaction;
+
+	private final Instant now;
+
+	RatePace(CallerTransaction transaction, Instant now) {
+		this.transaction = transaction;
+		this.now = now;
+	}
+
+	boolean isKept(String queue, QueueLimits limits) {
+		return isKept(queue, limits.rate(), false) || isKept(queue, limits.ratePerKey(), true);
+	}
+
+	private boolean isKept(String queue, QueueLimits.@Nullable Rate rate, boolean perKey) {
+		if (rate == null || rate.period().compareTo(MAX_PERIOD) > 0) {
+			return false;
+		}
+		Duration span = rate.period().plus(QueueIssues.LATE);
+		MapSqlParameterSource values = new MapSqlParameterSource("queue", queue).addValue("per_key", perKey)
+			.addValue("late_before", SqlValues.utc(this.now.minus(QueueIssues.LATE)))
+			.addValue("span_ms", span.toMillis())
+			.addValue("min_starts", MOST_OF_A_RATE * rate.starts() * span.dividedBy(rate.period()))
+			.addValue("per_second", 1000.0 * rate.starts() / rate.period().toMillis())
+			.addValue("max_rows", Jobs.COUNT_LIMIT);
+		return this.transaction.queryMany(FIND_BEHIND_PACE, values, (row, index) -> true).isEmpty();
+	}
+
+}

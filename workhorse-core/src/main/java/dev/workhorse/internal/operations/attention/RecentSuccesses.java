@@ -1,0 +1,57 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+import dev.workhorse.internal.sql.SqlArrays;
+import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.transaction.CallerTransaction;
+
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+
+/**
+ * Tells from the history of the last 15 minutes whether a job type works, although some
+ * of its jobs fail or are postponed.
+ */
+final class RecentSuccesses {
+
+	private static final SqlStatement FIND_SUCCEEDING_TYPES = SqlStatement.load(RecentSuccesses.class,
+			"find-succeeding-types.sql");
+
+	private final CallerTransaction transaction;
+
+	RecentSuccesses(CallerTransaction transaction) {
+		this.transaction = transaction;
+	}
+
+	/**
+	 * Return the items whose type has fewer successes than expected.
+	 */
+	<T> List<T> missingFor(List<T> items, Function<T, Expected> expectation) {
+		if (items.isEmpty()) {
+			return List.of();
+		}
+		List<Expected> expected = items.stream().map(expectation).toList();
+		MapSqlParameterSource values = new MapSqlParameterSource("types",
+				SqlArrays.of("text", expected, Expected::type))
+			.addValue("successes", SqlArrays.of("bigint", expected, Expected::successes))
+			.addValue("since", SqlArrays.of("text", expected, (each) -> each.since().toString()));
+		List<T> missing = new ArrayList<>(items);
+		missing.removeAll(this.transaction.queryMany(FIND_SUCCEEDING_TYPES, values,
+				(row, index) -> items.get(row.getInt("place") - 1)));
+		return missing;
+	}
+
+	/**
+	 * The successes of a type that works.
+	 *
+	 * @param type the job type
+	 * @param successes how many there must be
+	 * @param since the latest must not be older than this, or than three minutes
+	 */
+	record Expected(String type, long successes, Instant since) {
+	}
+
+}

@@ -1,0 +1,46 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.workhorse.internal.operations.query.OpenWorkflows;
+import dev.workhorse.internal.operations.query.OpenWorkflows.Stuck;
+import dev.workhorse.operations.Excerpt;
+import dev.workhorse.operations.Issue;
+import dev.workhorse.operations.QueuePause;
+
+/**
+ * Finds the workflows that are stuck. A postponement, a lingering handler and an intended
+ * pause are no failure and have warnings of their own, so they do not count here.
+ */
+final class WorkflowIssues {
+
+	private WorkflowIssues() {
+	}
+
+	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues) {
+		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));
+		Set<String> outages = queueIssues.stream()
+			.filter(Issue::isError)
+			.flatMap((issue) -> issue.details(QueuePause.class).map(QueuePause::queue).stream())
+			.collect(Collectors.toSet());
+		Stuck stuck = open.stuck(allReadyServed, (hold) -> switch (hold.kind()) {
+			case "postponed", "lingering-handler" -> true;
+			case "paused" -> !outages.contains(hold.queue());
+			default -> false;
+		});
+		int workflows = stuck.workflows().items().size();
+		boolean capped = stuck.workflows().capped();
+		if (workflows == 0) {
+			return new Excerpt<>(List.of(), capped);
+		}
+		String summary = FoundIssue.count(workflows, capped)
+				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
+		FoundIssue issue = FoundIssue
+			.error("stuck-workflows", summary, "Repair, retry or cancel the job that each one waits for.")
+			.affecting(workflows, capped);
+		return new Excerpt<>(List.of((stuck.onlyEarlyRetries()) ? issue.asWarning() : issue), capped);
+	}
+
+}
