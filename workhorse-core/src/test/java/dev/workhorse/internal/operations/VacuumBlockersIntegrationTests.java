@@ -7,9 +7,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import dev.workhorse.internal.operations.attention.NextStep;
+import dev.workhorse.operations.Issue;
 import dev.workhorse.operations.Jobs;
 import dev.workhorse.operations.VacuumBlocker;
 import dev.workhorse.runtime.Workhorse;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -50,10 +55,12 @@ class VacuumBlockersIntegrationTests {
 	private static Jobs jobs;
 
 	@BeforeAll
-	static void start() {
-		primary = PostgresServer.startOwn(Map.of("max_prepared_transactions", "1", "hot_standby_feedback", "on",
-				"wal_receiver_status_interval", "1s", "autovacuum", "off"));
+	static void start() throws SQLException {
+		primary = PostgresServer.startOwn(Map.of("max_prepared_transactions", "1", "wal_receiver_status_interval", "1s",
+				"wal_retrieve_retry_interval", "100ms", "max_standby_streaming_delay", "0", "autovacuum", "off"));
 		standby = primary.startStandby();
+		// not on the command line, which would win over a later change
+		setOnStandby("hot_standby_feedback = on");
 		database = TestDatabase.createOn(primary.server(), "vacuum",
 				(dataSource) -> Workhorse.builder(dataSource).build().prepareSchema());
 		jdbc = new JdbcTemplate(database.dataSource());
@@ -73,7 +80,9 @@ class VacuumBlockersIntegrationTests {
 	}
 
 	@BeforeEach
-	void beginWithoutCounts() {
+	void beginWithoutCountsOrASlot() throws SQLException {
+		leaveSlot();
+		dropSlot();
 		jdbc.update("delete from workhorse.activity");
 	}
 
@@ -128,13 +137,123 @@ class VacuumBlockersIntegrationTests {
 		try (Connection report = open(standby.server().jdbcUrl(), SNAPSHOT)) {
 			storeCounts(10);
 			assertThat(awaitBlocker("standby").description()).startsWith("standby with WAL sender ");
-			jdbc.execute("select pg_create_physical_replication_slot('reports')");
-			try (Connection admin = open(standby.server().jdbcUrl(), "alter system set primary_slot_name = reports")) {
-				execute(admin, "select pg_reload_conf()");
-			}
+			useSlot();
 			assertThat(awaitBlocker("slot").description()).isEqualTo("replication slot reports");
 			execute(report, "commit");
 			awaitNoBlocker();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void issueEndsWhenTheSessionFinishesOrIsEnded(boolean finishes) throws SQLException {
+		try (Connection report = open(database.jdbcUrl(), SNAPSHOT)) {
+			holdBackVacuum(NextStep.VACUUM_SESSION);
+			if (finishes) {
+				execute(report, "commit");
+			}
+			else {
+				jdbc.execute("select pg_terminate_backend(%d)".formatted(pid(report)));
+			}
+			assertVacuumWorks();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "commit", "rollback" })
+	void issueEndsWithThePreparedTransaction(String end) throws SQLException {
+		open(database.jdbcUrl(), "begin; prepare transaction 'payment'").close();
+		try {
+			holdBackVacuum(NextStep.VACUUM_PREPARED_TRANSACTION);
+		}
+		finally {
+			jdbc.execute(end + " prepared 'payment'");
+		}
+		assertVacuumWorks();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void issueEndsWithTheQueryOrTheFeedbackOfTheStandby(boolean endsQuery) throws SQLException {
+		try (Connection report = open(standby.server().jdbcUrl(), SNAPSHOT)) {
+			holdBackVacuum(NextStep.VACUUM_STANDBY);
+			if (endsQuery) {
+				execute(report, "commit");
+			}
+			else {
+				setOnStandby("hot_standby_feedback = off");
+			}
+			assertVacuumWorks();
+		}
+		finally {
+			setOnStandby("hot_standby_feedback = on");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void issueEndsWithTheQueryBehindASlotOrWithAnUnusedSlot(boolean inUse) throws SQLException {
+		useSlot();
+		try (Connection report = open(standby.server().jdbcUrl(), SNAPSHOT)) {
+			holdBackVacuum(NextStep.VACUUM_SLOT);
+			if (!inUse) {
+				leaveSlot();
+			}
+			execute(report, "commit");
+			if (!inUse) {
+				Polling.await("the unused slot").until(() -> nextSteps().contains(NextStep.VACUUM_SLOT.text()));
+				dropSlot();
+			}
+			assertVacuumWorks();
+		}
+	}
+
+	/**
+	 * Leave a dead row that the blocker can still see, and wait for the issue.
+	 */
+	private static void holdBackVacuum(NextStep step) {
+		jdbc.execute("drop table if exists waste; create table waste as select 1 as id");
+		jdbc.execute("delete from waste");
+		storeCounts(10);
+		Polling.await("the issue").until(VacuumBlockersIntegrationTests::nextSteps, List.of(step.text())::equals);
+		assertThat(bytesAfterVacuum()).isPositive();
+	}
+
+	private static void assertVacuumWorks() {
+		Polling.await("the end of the issue").until(VacuumBlockersIntegrationTests::nextSteps, List::isEmpty);
+		Polling.await("the vacuum").until(() -> bytesAfterVacuum() == 0);
+	}
+
+	private static List<String> nextSteps() {
+		return jobs.issues().items().stream().map(Issue::nextStep).toList();
+	}
+
+	private static long bytesAfterVacuum() {
+		jdbc.execute("vacuum waste");
+		return jdbc.queryForObject("select pg_relation_size('waste')", Long.class);
+	}
+
+	private static void useSlot() throws SQLException {
+		jdbc.execute("select pg_create_physical_replication_slot('reports')");
+		setOnStandby("primary_slot_name = reports");
+		Polling.await("the slot")
+			.until(() -> jdbc.queryForObject("select xmin is not null from pg_replication_slots", Boolean.class));
+	}
+
+	private static void leaveSlot() throws SQLException {
+		setOnStandby("primary_slot_name = ''");
+		Polling.await("the standby without a slot").until(() -> jdbc.queryForObject("""
+				select not exists (select from pg_replication_slots where active)
+				  and exists (select from pg_stat_replication where backend_xmin is not null)""", Boolean.class));
+	}
+
+	private static void dropSlot() {
+		jdbc.execute("select pg_drop_replication_slot(slot_name) from pg_replication_slots");
+	}
+
+	private static void setOnStandby(String setting) throws SQLException {
+		try (Connection admin = open(standby.server().jdbcUrl(), "alter system set " + setting)) {
+			execute(admin, "select pg_reload_conf()");
 		}
 	}
 

@@ -29,9 +29,19 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 
 	private Browser browser;
 
+	private boolean staysOpen;
+
 	PageFixture(Class<?> application, String... properties) {
 		this.application = application;
 		this.properties = properties;
+	}
+
+	/**
+	 * Keep the page between tests, since loading it costs more than most of them.
+	 */
+	PageFixture stayingOpen() {
+		this.staysOpen = true;
+		return this;
 	}
 
 	@Override
@@ -53,13 +63,16 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 
 	@Override
 	public void afterEach(ExtensionContext test) throws Exception {
-		this.browser.open("about:blank");
+		if (!this.staysOpen) {
+			this.browser.open("about:blank");
+		}
 		assertThat(this.browser.takeComplaints()).isEmpty();
 	}
 
 	@Override
-	public void afterAll(ExtensionContext test) {
+	public void afterAll(ExtensionContext test) throws Exception {
 		if (this.context != null) {
+			this.browser.open("about:blank");
 			this.context.close();
 		}
 		if (this.database != null) {
@@ -69,6 +82,10 @@ final class PageFixture implements BeforeAllCallback, AfterEachCallback, AfterAl
 
 	ConfigurableApplicationContext context() {
 		return this.context;
+	}
+
+	Browser browser() {
+		return this.browser;
 	}
 
 	<T> T bean(Class<T> type) {

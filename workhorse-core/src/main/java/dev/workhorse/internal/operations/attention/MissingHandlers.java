@@ -14,9 +14,6 @@ import dev.workhorse.operations.WorkerNode;
  */
 final class MissingHandlers {
 
-	static final String START_A_WORKER = "No worker reports to the database. If one should be running, its health and its log say why. "
-			+ "Otherwise start a node with workhorse.worker.enabled=true.";
-
 	private final List<WorkerNode> live;
 
 	MissingHandlers(List<WorkerNode> nodes) {
@@ -25,26 +22,24 @@ final class MissingHandlers {
 
 	String nextStep(UnhandledType unhandled) {
 		if (this.live.isEmpty()) {
-			return START_A_WORKER;
+			return NextStep.NO_WORKER.text();
 		}
 		String type = unhandled.type();
 		List<WorkerNode> handling = this.live.stream().filter((node) -> node.types().contains(type)).toList();
 		if (handling.isEmpty()) {
-			return "No running node handles this type. " + suggestion(type, this.live.stream().map(WorkerNode::types))
-				.orElse("Deploy a handler for it, or cancel the jobs.");
+			return suggestion(type, this.live.stream().map(WorkerNode::types)).map(NextStep.MISSPELT_TYPE::text)
+				.orElse(NextStep.NO_HANDLER.text());
 		}
 		String queue = unhandled.queue();
-		return "No node that handles this type works on the queue '%s'. %s".formatted(queue,
-				suggestion(queue, handling.stream().map(WorkerNode::queues)).map((name) -> name + " Otherwise set ")
-					.orElse("Set ")
-						+ "workhorse.worker.queues[%s].concurrency above 0 on such a node.".formatted(queue));
+		return suggestion(queue, handling.stream().map(WorkerNode::queues))
+			.map((similar) -> NextStep.MISSPELT_QUEUE.text(queue, similar))
+			.orElse(NextStep.UNSERVED_QUEUE.text(queue));
 	}
 
 	private static Optional<String> suggestion(String name, Stream<List<String>> known) {
 		return known.flatMap(List::stream)
 			.min(Comparator.comparingInt((other) -> distance(name, other)))
-			.filter((nearest) -> distance(name, nearest) <= (name.length() + 3) / 4)
-			.map("Did you mean '%s'?"::formatted);
+			.filter((nearest) -> distance(name, nearest) <= (name.length() + 3) / 4);
 	}
 
 	/**

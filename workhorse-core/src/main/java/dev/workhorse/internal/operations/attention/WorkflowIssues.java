@@ -37,8 +37,7 @@ final class WorkflowIssues {
 		}
 		String summary = FoundIssue.count(workflows, capped)
 				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
-		FoundIssue issue = FoundIssue
-			.error("stuck-workflows", summary, "Repair, retry or cancel the job that each one waits for.")
+		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.text())
 			.affecting(workflows, capped);
 		return new Excerpt<>(List.of((stuck.onlyEarlyRetries()) ? issue.asWarning() : issue), capped);
 	}

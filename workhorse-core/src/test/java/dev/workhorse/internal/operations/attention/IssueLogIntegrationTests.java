@@ -47,8 +47,7 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 		look(4);
 
 		assertThat(lines()).containsExactly(
-				"WARN Issue: 1 × mail failed (java.lang.IllegalStateException). "
-						+ "Repair the cause, then retry or dismiss the dead letters.",
+				"WARN Issue: 1 × mail failed (java.lang.IllegalStateException). " + NextStep.FAILED.text(),
 				"INFO Issue has ended: 1 × mail failed");
 	}
 
@@ -111,13 +110,9 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 		look(2);
 
 		assertThat(lines()).containsExactly(
-				"WARN Issue: No handler for invoice.captrue. No running node handles this type. "
-						+ "Did you mean 'invoice.capture'?",
-				"WARN Issue: No handler for invoice.capture. No node that handles this type works on the queue "
-						+ "'emial'. Did you mean 'email'? "
-						+ "Otherwise set workhorse.worker.queues[emial].concurrency above 0 on such a node.",
-				"WARN Issue: No handler for report\\n. No running node handles this type. "
-						+ "Deploy a handler for it, or cancel the jobs.");
+				"WARN Issue: No handler for invoice.captrue. " + NextStep.MISSPELT_TYPE.text("invoice.capture"),
+				"WARN Issue: No handler for invoice.capture. " + NextStep.MISSPELT_QUEUE.text("emial", "email"),
+				"WARN Issue: No handler for report\\n. " + NextStep.NO_HANDLER.text());
 	}
 
 	@Test
@@ -142,7 +137,7 @@ class IssueLogIntegrationTests extends AbstractFleetTests {
 			Loops.of(node).advanceAndRun(Duration.ofSeconds(30));
 
 			Polling.await("the log").until(() -> !lines().isEmpty());
-			assertThat(lines()).containsExactly("WARN Issue: No handler for mail. " + MissingHandlers.START_A_WORKER);
+			assertThat(lines()).containsExactly("WARN Issue: No handler for mail. " + NextStep.NO_WORKER.text());
 		}
 		finally {
 			node.stop(Duration.ZERO);

@@ -3,19 +3,12 @@
 import { html } from './preact.js';
 import { Time } from './parts.js';
 
-/** @type {Record<string, string>} */
-const NEXT_STEPS = {
-  session: 'Let it finish, or end it with pg_terminate_backend.',
-  standby: 'End the long query on that standby, or turn off its hot_standby_feedback.',
-  slot: 'End the long query on its standby, or drop the slot if nothing uses it.',
-  'prepared-transaction': 'End it with COMMIT PREPARED or ROLLBACK PREPARED.',
-};
-
 /**
  * Returns the parts of an entry for the overview.
- * @param {{ kind: string, description: string, since: string }} blocker
+ * @param {{ description: string, since: string }} blocker
+ * @param {string} nextStep
  */
-export const vacuumHeldBack = ({ kind, description, since }) => ({
+export const vacuumHeldBack = ({ description, since }, nextStep) => ({
   after: html` since <${Time} at=${since} /> – by ${description}`,
-  details: `The job tables keep their dead rows and grow. ${NEXT_STEPS[kind]}`,
+  details: `The job tables keep their dead rows and grow. ${nextStep}`,
 });

@@ -1,0 +1,31 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link NextStep}.
+ */
+class NextStepTests {
+
+	private static final Path IN_A_BROWSER = Path.of("../workhorse-spring-boot-autoconfigure/src/test/java",
+			"dev/workhorse/autoconfigure/actuate/NextStepsIntegrationTests.java");
+
+	private static final Path ON_OWN_SERVERS = Path
+		.of("src/test/java/dev/workhorse/internal/operations/VacuumBlockersIntegrationTests.java");
+
+	@Test
+	void eachStepIsFollowedByATest() throws IOException {
+		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS);
+		assertThat(NextStep.values()).as("steps that no test follows")
+			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
+			.isEmpty();
+	}
+
+}
