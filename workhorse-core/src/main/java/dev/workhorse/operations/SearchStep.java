@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 public interface SearchStep {
 
 	/**
-	 * The jobs that this step found, newest first. Later steps may find more even if it
-	 * found none.
+	 * The jobs that this step found, in the order of the search. Later steps may find
+	 * more even if it found none.
 	 * @return the jobs
 	 */
 	List<SearchHit> hits();

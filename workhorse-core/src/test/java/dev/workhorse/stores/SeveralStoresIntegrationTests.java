@@ -18,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
@@ -37,6 +38,7 @@ import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
 import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.QueueLimits;
+import dev.workhorse.operations.SearchStep;
 import dev.workhorse.operations.WorkerNode;
 import dev.workhorse.recurring.Recurrence;
 import dev.workhorse.runtime.JobStore;
@@ -124,6 +126,20 @@ class SeveralStoresIntegrationTests {
 		node.inStore("c", () -> node.run(node.queue().enqueue(this.type, "x")));
 		assertThat(List.of("a", "b", "c")).map((store) -> node.inStore(store, () -> catalog.count(search).all().jobs()))
 			.containsExactly(0L, 0L, 1L);
+	}
+
+	@Test
+	void eachStorePagesThroughItsOwnJobsOldestFirst() {
+		Workhorse node = start(this.tenants.builder().manual().handler(this.handler));
+		List<UUID> accepted = Stream.of("a", "b", "a", "b")
+			.map((store) -> node.inStore(store, () -> node.queue().enqueue(this.type, "x")))
+			.toList();
+		JobSearch search = JobSearch.of(JobFilter.all().ofType(this.type)).oldestFirst();
+		SearchStep first = node.inStore("b", () -> node.jobs().search(search, null, 1));
+		SearchStep second = node.inStore("b", () -> node.jobs().search(search, first.next(), 1));
+		assertThat(List.of(first, second)).map((step) -> step.hits().get(0).id())
+			.containsExactly(accepted.get(1), accepted.get(3));
+		assertThat(second.next()).isNull();
 	}
 
 	@Test

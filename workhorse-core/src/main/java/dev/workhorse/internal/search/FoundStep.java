@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one step of a search.
  *
- * @param hits the jobs, newest first
+ * @param hits the jobs, in the order of the search
  * @param lastId the job after which the next step begins, or {@code null} if the search
  * is complete
  * @param scanned the number of scanned jobs

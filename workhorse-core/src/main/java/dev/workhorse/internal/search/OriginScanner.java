@@ -58,7 +58,8 @@ public final class OriginScanner {
 				|| search.isWaitingToRun()
 				|| Stream
 					.of(search.filter().state(), search.error(), search.parentId(), search.groupId(),
-							search.workflowJobId(), search.recurringJob(), search.activeFrom(), search.activeUntil())
+							search.workflowJobId(), search.recurringJob(), search.node(), search.activeFrom(),
+							search.activeUntil())
 					.anyMatch(Objects::nonNull)) {
 			return;
 		}

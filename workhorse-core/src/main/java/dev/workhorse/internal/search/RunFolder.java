@@ -1,6 +1,7 @@
 package dev.workhorse.internal.search;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.SearchHit;
 import dev.workhorse.operations.SearchStep;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +44,22 @@ final class RunFolder {
 		// Most steps are full after their first few matches.
 		int few = Math.min(ids.size(), max + MAX_FOLDS);
 		boolean tookAll = take(ids.subList(0, few), rows) && take(ids.subList(few, ids.size()), rows);
-		return new FoundStep(FoundHit.describe(this.transaction, rows.ids, scan.matches(), rows.runsByNewest()),
-				(tookAll) ? scan.lastId() : rows.last, scan.scanned());
+		return new FoundStep(describe(rows, search, scan), (tookAll) ? scan.lastId() : rows.last, scan.scanned());
+	}
+
+	// A fold has the row of the run that was found first, but shows its newest run.
+	private List<SearchHit> describe(Rows rows, JobSearch search, JobScanner.Scan scan) {
+		List<UUID> shown = new ArrayList<>(rows.ids);
+		Map<UUID, List<UUID>> runsByNewest = new HashMap<>();
+		for (List<UUID> fold : rows.folds.values()) {
+			List<UUID> runs = new ArrayList<>(fold);
+			if (search.isOldestFirst()) {
+				Collections.reverse(runs);
+				shown.set(shown.indexOf(fold.get(0)), runs.get(0));
+			}
+			runsByNewest.put(runs.get(0), runs);
+		}
+		return FoundHit.describe(this.transaction, shown, scan.matches(), runsByNewest);
 	}
 
 	private boolean take(List<UUID> ids, Rows rows) {
@@ -92,12 +108,6 @@ final class RunFolder {
 			}
 			this.last = id;
 			return true;
-		}
-
-		Map<UUID, List<UUID>> runsByNewest() {
-			Map<UUID, List<UUID>> runs = new HashMap<>();
-			this.folds.values().forEach((fold) -> runs.put(fold.get(0), fold));
-			return runs;
 		}
 
 	}

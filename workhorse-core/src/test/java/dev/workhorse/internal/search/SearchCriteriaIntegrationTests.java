@@ -6,6 +6,8 @@ import java.util.UUID;
 
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
+import dev.workhorse.conductor.InvokeOptions;
+import dev.workhorse.handler.RetryLaterException;
 import dev.workhorse.internal.operations.AbstractStoreTests;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobSearch;
@@ -120,6 +122,23 @@ class SearchCriteriaIntegrationTests extends AbstractStoreTests {
 		assertThat(hit(succeeded).startedAt()).isNotNull().isEqualTo(job(succeeded).startedAt());
 		assertThat(hit(run("call", TWICE)).startedAt()).isNull();
 		assertThat(hit(run("nap", NOW)).startedAt()).isNull();
+	}
+
+	@Test
+	void hitHasTheBoundedMessageOfTheErrorThatItNames() {
+		handle("wordy", (payload, job) -> {
+			throw RetryLaterException.withoutAttempt("x".repeat(100_000), HOUR);
+		});
+		UUID letter = run("call", NOW);
+		UUID erased = run("call", NOW);
+		this.jobs.erase(JobSearch.all().among(List.of(erased)), ADA);
+		UUID superseded = invoke("busy", InvokeOptions.latest("stock"));
+		runDue();
+		invoke("busy", InvokeOptions.latest("stock"));
+		assertThat(List.of(letter, run("call", TWICE), superseded, erased, run("work", NOW)))
+			.map((job) -> hit(job).errorMessage())
+			.containsExactly("The provider is down", "The provider is down", "Busy", null, null);
+		assertThat(hit(run("wordy", NOW)).errorMessage()).isEqualTo("x".repeat(2_000) + "…");
 	}
 
 	private SearchHit hit(UUID id) {

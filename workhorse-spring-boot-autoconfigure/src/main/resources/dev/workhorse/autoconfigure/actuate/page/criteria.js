@@ -9,7 +9,7 @@ import { link } from './route.js';
 /** @type {Record<string, string>} */
 const NAMES = {
   q: 'search', errorType: 'error', parent: 'children of', group: 'members of', workflow: 'workflow of', recurringJob: 'runs of',
-  activeFrom: 'active from', activeUntil: 'active until',
+  node: 'on node', activeFrom: 'active from', activeUntil: 'active until',
 };
 
 /** @type {Record<string, string>} */

@@ -10,7 +10,7 @@ import { countByState } from './search.js';
 export function InErrorMessages({ filter }) {
   const [found, setFound] = useState(undefined);
   useEffect(() => {
-    countByState({ ...without(filter, 'after'), onlyInErrors: 'true' }).then(({ all }) => setFound(all), () => setFound({ count: 0, capped: true }));
+    countByState({ ...without(filter, 'after', 'oldestFirst'), onlyInErrors: 'true' }).then(({ all }) => setFound(all), () => setFound({ count: 0, capped: true }));
   }, []);
   if (!found || (found.count === 0 && !found.capped)) {
     return null;

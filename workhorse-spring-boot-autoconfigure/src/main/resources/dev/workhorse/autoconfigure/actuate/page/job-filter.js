@@ -1,6 +1,7 @@
-// The search box and the filters of the job list. They become part of the address.
+// The search box, the filters and the order of the job list. They become part of the address.
 
-import { html, useLayoutEffect, useRef, useState } from './preact.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { get } from './api.js';
 import { Criterion, changed, without } from './criteria.js';
 import { link } from './route.js';
 import { Field, TimeField } from './parts.js';
@@ -36,7 +37,7 @@ function entered(form) {
  * @param {{ filter: Criteria }} props
  */
 function ActiveCriteria({ filter }) {
-  const criteria = Object.entries(without(filter, 'after', ...(selectedState(filter) ? STATE_CRITERIA : [])));
+  const criteria = Object.entries(without(filter, 'after', 'oldestFirst', ...(selectedState(filter) ? STATE_CRITERIA : [])));
   const list = useRef(null);
   // The link is about to go, and would take the focus with it.
   const keepFocus = () => list.current.focus({ preventScroll: true });
@@ -46,9 +47,32 @@ function ActiveCriteria({ filter }) {
         <a key=${name} class="criterion" href=${changed(filter, { [name]: undefined })} title="Remove this filter">
           <span>${['from', 'until'].includes(name) && 'accepted '}<${Criterion} name=${name} value=${value} /></span><span class="unseen">: remove</span>
         </a>`)}
-      ${criteria.length > 0 && html`<a href=${link('jobs')}>Show all</a>`}
+      ${criteria.length > 0 && html`<a href=${link('jobs', null, { oldestFirst: filter.oldestFirst })}>Show all</a>`}
     </div>`;
 }
+
+/**
+ * Offers the names of the known nodes. It takes others, too, because failures outlast their node.
+ * @param {{ filter: Criteria }} props
+ */
+function NodeField({ filter }) {
+  const [nodes, setNodes] = useState([]);
+  useEffect(() => {
+    get('nodes').then(({ items }) => setNodes(items), () => { /* The field works without them. */ });
+  }, []);
+  const names = new Set(nodes.map((/** @type {{ name: string }} */ { name }) => name));
+  return html`
+    <label>Node<input name="node" list="node-names" autocomplete="off" defaultValue=${filter.node} /></label>
+    <datalist id="node-names">${[...names].map((name) => html`<option value=${name} />`)}</datalist>`;
+}
+
+/** @param {{ filter: Criteria }} props */
+export const Order = ({ filter }) => html`
+  <select class="job-order" aria-label="Order" title="By when the jobs were accepted" value=${filter.oldestFirst ?? ''}
+    onChange=${(/** @type {{ target: HTMLSelectElement }} */ { target }) => go(changed(filter, { oldestFirst: target.value }))}>
+    <option value="">Newest first</option>
+    <option value="true">Oldest first</option>
+  </select>`;
 
 /** @param {{ filter: Criteria }} props */
 export function JobFilter({ filter }) {
@@ -92,6 +116,7 @@ export function JobFilter({ filter }) {
           ${Object.entries(SUGGESTED).map(([name, label]) => html`
             <${SuggestingField} name=${name} label=${label} kinds=${[name]} value=${filter[name]} version=${version} choose=${choose(name)} />`)}
           <${Field} name="errorType" label="Error" filter=${filter} />
+          <${NodeField} filter=${filter} />
           <${Field} name="recurringJob" label="Recurring job" filter=${filter} />
           <${Field} name="parent" label="Parent id" filter=${filter} />
           <${Field} name="group" label="Group id" filter=${filter} />

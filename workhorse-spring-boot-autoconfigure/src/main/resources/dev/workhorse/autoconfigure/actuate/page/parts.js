@@ -67,8 +67,8 @@ export function TimeField({ name, label, filter }) {
   return html`<label>${label}<input type="datetime-local" name=${name} defaultValue=${local} /></label>`;
 }
 
-export const Next = ({ view, filter, page }) => html`
+export const Next = ({ view, filter, page, first = 'Latest', next = 'Older' }) => html`
   <p class="pages">
-    ${filter.after && html`<a href=${link(view, null, { ...filter, after: null })}>Latest</a>`}
-    ${page.next && html`<a href=${link(view, null, { ...filter, after: page.next })}>Older</a>`}
+    ${filter.after && html`<a href=${link(view, null, { ...filter, after: null })}>${first}</a>`}
+    ${page.next && html`<a href=${link(view, null, { ...filter, after: page.next })}>${next}</a>`}
   </p>`;

@@ -75,16 +75,18 @@ const foldOf = ({ foldedRuns, recurringJob, state, errorType }) => foldedRuns &&
 /**
  * Adds the rows of a step. Its folds continue those of earlier steps.
  * @param {Hit[]} rows
- * @param {Hit[]} older
+ * @param {Hit[]} found
+ * @param {boolean} oldestFirst
  */
-function append(rows, older) {
+function append(rows, found, oldestFirst) {
   const all = [...rows];
-  for (const hit of older) {
+  for (const hit of found) {
     const index = hit.foldedRuns ? all.findIndex((row) => foldOf(row) === foldOf(hit)) : -1;
     if (index < 0) {
       all.push(hit);
     } else {
-      all[index] = { ...all[index], foldedRuns: countJobs([all[index], hit]), foldedSince: hit.foldedSince };
+      const [older, newer] = oldestFirst ? [all[index], hit] : [hit, all[index]];
+      all[index] = { ...newer, foldedRuns: countJobs([older, newer]), foldedSince: older.foldedSince };
     }
   }
   return all;
@@ -109,7 +111,7 @@ async function step({ q, ...filter }, before) {
   try {
     const fold = !filter.recurringJob && !filter.ids;
     const found = await get('search', { ...filter, fold, after: before.next ?? filter.after, size: freeRows(before.items) }, asHeader(q));
-    const items = append(before.items, found.items);
+    const items = append(before.items, found.items, Boolean(filter.oldestFirst));
     const scanned = before.scanned + found.scanned;
     return { ...found, items, scanned, status: found.next && !isFull(items, scanned) ? 'searching' : 'done' };
   } catch (error) {

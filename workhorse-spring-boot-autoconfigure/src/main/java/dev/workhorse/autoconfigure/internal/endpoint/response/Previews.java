@@ -9,13 +9,16 @@ import dev.workhorse.operations.SearchHit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Previews the payloads that the caller may see, so that rows can be told apart.
+ * Previews the payloads and error messages that the caller may see, so that rows can be
+ * told apart.
  */
 public final class Previews {
 
 	private static final int PREVIEW_VALUES = 4;
 
 	private static final int PREVIEW_LENGTH = 48;
+
+	private static final int MESSAGE_LENGTH = 200;
 
 	private Previews() {
 	}
@@ -26,6 +29,15 @@ public final class Previews {
 			addToPreview(preview, "payload", values.json("payload", hit.payload()), hit.matchedBy());
 		}
 		return preview;
+	}
+
+	/**
+	 * Return the beginning of the error's message. The whole message is masked first,
+	 * because a sanitizer may not recognize a secret that is cut in two.
+	 */
+	public static @Nullable String errorMessage(SearchHit hit, Values values) {
+		Object message = (values.areShown()) ? values.text("error.message", hit.errorMessage()) : null;
+		return (message != null) ? shorten(message.toString(), MESSAGE_LENGTH) : null;
 	}
 
 	// Takes the first few values, and the one that matched.
@@ -40,13 +52,13 @@ public final class Previews {
 			}
 		}
 		else if (value != null && (preview.size() < PREVIEW_VALUES || path.equals(matched))) {
-			preview.put(path, shorten(value.toString()));
+			preview.put(path, shorten(value.toString(), PREVIEW_LENGTH));
 		}
 	}
 
-	private static String shorten(String text) {
-		return (text.codePointCount(0, text.length()) > PREVIEW_LENGTH)
-				? text.substring(0, text.offsetByCodePoints(0, PREVIEW_LENGTH)) + "…" : text;
+	private static String shorten(String text, int max) {
+		return (text.codePointCount(0, text.length()) > max) ? text.substring(0, text.offsetByCodePoints(0, max)) + "…"
+				: text;
 	}
 
 }

@@ -1,0 +1,85 @@
+package dev.workhorse.growth;
+
+import java.util.List;
+
+import dev.workhorse.operations.JobFilter;
+import dev.workhorse.operations.JobSearch;
+import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.SearchStep;
+import dev.workhorse.testsupport.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a step of a search by node, or oldest first, stops at its bounds.
+ */
+@Tag(Kind.COST)
+class SearchGrowthIntegrationTests extends AbstractGrowthTests {
+
+	/** Half of them are live, which is more than a step reads. */
+	private static final int JOBS = 20_100;
+
+	private static final JobSearch RUNNING_ON_NODE = JobSearch.of(JobFilter.all().in(JobState.RUNNING)).onNode("idle");
+
+	private static final List<JobSearch> SEARCHES = List.of(JobSearch.all().onNode("idle"),
+			JobSearch.all().onNode("idle").oldestFirst(), JobSearch.all().oldestFirst(),
+			JobSearch.all().waitingToRun().oldestFirst());
+
+	@Test
+	void readsNoMoreRowsWithMoreJobs() {
+		start((payload, job) -> null);
+		seed(1, JOBS);
+		List<Long> small = SEARCHES.stream().map(this::rowsOfAStep).toList();
+		seed(JOBS + 1, 2 * JOBS);
+		for (int i = 0; i < small.size(); i++) {
+			assertThat(rowsOfAStep(SEARCHES.get(i))).as("rows of search %d", i)
+				.isPositive()
+				.isLessThanOrEqualTo(small.get(i) + 1_000);
+		}
+		assertThat(blocks(() -> assertThat(step(RUNNING_ON_NODE).next()).isNull())).isLessThan(100);
+	}
+
+	// Blocks would hide a scan of a whole index among the lookups.
+	private long rowsOfAStep(JobSearch search) {
+		long before = rowsSoFar();
+		assertThat(step(search).next()).as("the cursor of a step that stopped early").isNotNull();
+		return rowsSoFar() - before;
+	}
+
+	private SearchStep step(JobSearch search) {
+		return this.node.jobs().catalog().searchFolded(search, null, 50);
+	}
+
+	private long rowsSoFar() {
+		this.jdbc.execute("select pg_stat_force_next_flush()");
+		return this.jdbc.queryForObject("""
+				select sum(pg_stat_get_tuples_returned(oid))
+				from pg_class
+				where relnamespace = cast('workhorse' as regnamespace)""", Long.class);
+	}
+
+	// Every job has failed on another node. Half of them are dead letters.
+	private void seed(int from, int to) {
+		sql("""
+				with seeded as (
+				  select cast(lpad(to_hex(n), 32, '0') as uuid) as id, n % 2 = 0 as live from generate_series(?, ?) as n
+				),
+				job as (
+				  insert into workhorse.job (id, queue, type, payload, priority, options, created_at)
+				  select id, 'default', 'work', '1', 0, '{}', now() from seeded
+				),
+				run as (
+				  insert into workhorse.job_run (job_id, queue, type, priority, state, run_at)
+				  select id, 'default', 'work', 0, 'scheduled', now() + interval '1 day' from seeded where live
+				),
+				outcome as (
+				  insert into workhorse.job_outcome (job_id, state, attempt, finished_at)
+				  select id, 'failed', 1, now() from seeded where not live
+				)
+				insert into workhorse.job_event (job_id, at, kind, attempt, details)
+				select id, now(), 'attempt-failed', 1, '{"type": "down", "node": "busy"}' from seeded""", from, to);
+	}
+
+}
