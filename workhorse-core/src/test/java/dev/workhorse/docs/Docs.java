@@ -9,7 +9,7 @@ import java.util.Objects;
 /**
  * The pages of the documentation.
  */
-final class Docs {
+public final class Docs {
 
 	private Docs() {
 	}
@@ -19,7 +19,7 @@ final class Docs {
 	 * @param name its place below {@code docs}
 	 * @return its text
 	 */
-	static String page(String name) {
+	public static String page(String name) {
 		try {
 			return Files.readString(root().resolve("docs").resolve(name));
 		}

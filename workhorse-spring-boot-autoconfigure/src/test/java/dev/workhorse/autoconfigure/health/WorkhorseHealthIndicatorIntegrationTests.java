@@ -101,6 +101,20 @@ class WorkhorseHealthIndicatorIntegrationTests {
 	}
 
 	@Test
+	void overdueRecurringJobIsCalledLateAlsoIfItsLastRunDidNotSucceed() {
+		try (TestDatabase database = TestJobStore.migratedDatabase()) {
+			Workhorse workhorse = workhorse(database.dataSource(), false);
+			workhorse.start();
+			workhorse.recurringJobs().put("report", "some", null, Recurrence.cron("@daily"));
+			new JdbcTemplate(database.dataSource())
+				.update("update workhorse.recurring_job set unsuccessful_since = now(), next_at = '2026-01-01T00:00Z'");
+			assertThat(indicator(workhorse).health().getDetails()).containsEntry("recurringJobs",
+					List.of("report is late; it was due at 2026-01-01T00:00:00Z"));
+			workhorse.stop(Duration.ZERO);
+		}
+	}
+
+	@Test
 	void healthAnswersAtOnceWhileTheDatabaseIsAway() {
 		try (TestDatabase database = TestJobStore.migratedDatabase();
 				TcpProxy proxy = TcpProxy.inFrontOf(database.jdbcUrl());

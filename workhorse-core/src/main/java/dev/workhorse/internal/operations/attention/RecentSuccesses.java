@@ -1,5 +1,6 @@
 package dev.workhorse.internal.operations.attention;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,9 @@ import java.util.function.Function;
 
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
+import dev.workhorse.operations.ErrorGroup;
 
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 
@@ -19,6 +22,17 @@ final class RecentSuccesses {
 
 	private static final SqlStatement FIND_SUCCEEDING_TYPES = SqlStatement.load(RecentSuccesses.class,
 			"find-succeeding-types.sql");
+
+	private static final SqlStatement FIND_NEARBY_SUCCESSES = SqlStatement.load(RecentSuccesses.class,
+			"find-nearby-successes.sql");
+
+	/** Nodes store their history once a minute. */
+	private static final Duration HISTORY_LAG = Duration.ofSeconds(70);
+
+	private static final int MAX_NEARBY = 2_500;
+
+	/** Failures of more types at once are an outage. */
+	private static final int MAX_NEW_GROUPS = 3;
 
 	private final CallerTransaction transaction;
 
@@ -42,6 +56,28 @@ final class RecentSuccesses {
 		missing.removeAll(this.transaction.queryMany(FIND_SUCCEEDING_TYPES, values,
 				(row, index) -> items.get(row.getInt("place") - 1)));
 		return missing;
+	}
+
+	/**
+	 * Return the groups that began to fail too recently for the history, and whose type
+	 * has had enough successes in that time.
+	 */
+	List<ErrorGroup> notStoredYetFor(List<ErrorGroup> groups, int successesForEachJob, Instant now) {
+		Instant since = now.minus(HISTORY_LAG);
+		return groups.stream()
+			.filter((group) -> group.firstAt().isAfter(since) && successesForEachJob * group.jobs() <= MAX_NEARBY)
+			.limit(MAX_NEW_GROUPS)
+			.filter((group) -> hasNearbySuccesses(group, successesForEachJob * group.jobs(), since))
+			.toList();
+	}
+
+	private boolean hasNearbySuccesses(ErrorGroup group, long successes, Instant since) {
+		MapSqlParameterSource values = new MapSqlParameterSource("job_id", group.latestJob())
+			.addValue("type", group.type())
+			.addValue("successes", successes)
+			.addValue("since", SqlValues.utc(since))
+			.addValue("max_scanned", MAX_NEARBY);
+		return !this.transaction.query(FIND_NEARBY_SUCCESSES, values, (row, index) -> true).isEmpty();
 	}
 
 	/**
