@@ -53,6 +53,15 @@ public interface BulkProgress {
 	long applied();
 
 	/**
+	 * How many of the {@linkplain #applied() applied} jobs a cancellation has only asked
+	 * to stop, because they were running. They may still succeed.
+	 * @return the count; 0 for other actions
+	 */
+	default long askedToStop() {
+		return 0;
+	}
+
+	/**
 	 * How many of the selected jobs were left alone, because they were replaced or the
 	 * action no longer applied to them. A purge also counts jobs here that a node had
 	 * claimed ahead, which that node removes unless they have begun.

@@ -51,14 +51,18 @@ final class Results {
 	}
 
 	private static void release(World world, Claim claim) {
-		Job job = claim.job;
+		putBack(world, claim.job);
+		if (claim.purged && claim.job.isLive()) {
+			Operators.purge(world, claim.job);
+		}
+	}
+
+	/** End an attempt without using it. */
+	static void putBack(World world, Job job) {
 		requeue(job);
 		job.attempts -= (job.suspended) ? 0 : 1;
 		if (job.cancelRequested) {
 			Operators.cancel(world, job);
-		}
-		else if (claim.purged) {
-			Operators.purge(world, job);
 		}
 	}
 

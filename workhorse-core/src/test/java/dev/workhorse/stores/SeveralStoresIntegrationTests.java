@@ -1,5 +1,6 @@
 package dev.workhorse.stores;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.example.mail.Provider;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
@@ -33,6 +35,7 @@ import dev.workhorse.internal.setup.SetupWarnings;
 import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.poll.JobPromoter;
 import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobFilter;
 import dev.workhorse.operations.JobHistory;
@@ -105,6 +108,33 @@ class SeveralStoresIntegrationTests {
 				.containsExactly(store);
 		}
 		awaitRuns("a in a", "b in b", "c in c");
+	}
+
+	@Test
+	void releaseInOneStoreFreesTheSlotForAllOfThem() throws IOException {
+		try (Provider provider = new Provider()) {
+			Workhorse node = start(this.tenants.builder()
+				.workOn("default", 1)
+				.handler(HandlerDefinition.of(this.type, String.class, (payload, job) -> {
+					provider.send();
+					return this.ran.add(payload + " in " + job.store());
+				}).maxAttempts(1)));
+			Audit audit = new Audit("ada", "it hangs");
+			UUID hanging = node.inStore("c", () -> node.queue().enqueue(this.type, "first"));
+			Polling.await("the handler").until(() -> provider.waiting() == 1);
+			node.inStore("b", () -> node.queue().enqueue(this.type, "second"));
+			provider.recover();
+
+			Loops loops = node.inStore("c", () -> {
+				JobSearch search = JobSearch.all().among(List.of(hanging));
+				node.jobs().completeBulk(node.jobs().prepareBulk(BulkAction.abort(), search).id(), audit);
+				node.jobs().releaseLingeringHandlers(hanging, audit);
+				return Loops.of(node);
+			});
+			loops.heartbeat();
+
+			awaitRuns("first in c", "second in b");
+		}
 	}
 
 	@Test

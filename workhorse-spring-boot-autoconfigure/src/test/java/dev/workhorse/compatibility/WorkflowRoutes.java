@@ -66,7 +66,7 @@ final class WorkflowRoutes {
 		get("jobs/{dead}");
 		act("jobs/{dead}", "retry", "retried");
 		act("jobs/{done}", "retry", "not-a-dead-letter");
-		for (String action : List.of("cancel", "purge", "run-now", "retry", "dismiss", "erase")) {
+		for (String action : List.of("cancel", "abort", "purge", "run-now", "retry", "dismiss", "erase")) {
 			prepare(Map.of("action", action, "type", "logging"));
 		}
 		act("bulk-actions/{bulk}", "discard", "discarded");

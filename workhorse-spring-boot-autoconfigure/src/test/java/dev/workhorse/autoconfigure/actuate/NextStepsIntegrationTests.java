@@ -665,10 +665,14 @@ class NextStepsIntegrationTests {
 	}
 
 	/**
-	 * Let a mail become late behind a slow one that has only just started.
+	 * Let a mail become late behind a slow one that takes its usual time.
 	 */
 	private void fallBehind(String limit) {
 		repair();
+		this.jdbc.update("""
+				insert into workhorse.longest_run (type, run_ms, noted_at) values ('mail', ?, workhorse.clock())
+				on conflict (type) do update set run_ms = excluded.run_ms, noted_at = excluded.noted_at""",
+				HOUR.toMillis());
 		UUID slow = send("slow", KEYED);
 		this.workers.pass(MINUTE);
 		send("ada", KEYED);

@@ -94,9 +94,14 @@ interface BulkOperation {
 	 *
 	 * @param applied how many of its jobs count as applied, now or with a relative
 	 * @param changed the number for methods such as {@code purge} to return
+	 * @param askedToStop how many of the applied jobs keep running for now
 	 * @param announcement wakes the workers after the commit
 	 */
-	record Changes(int applied, int changed, Runnable announcement) {
+	record Changes(int applied, int changed, int askedToStop, Runnable announcement) {
+
+		Changes(int applied, int changed, Runnable announcement) {
+			this(applied, changed, 0, announcement);
+		}
 
 		Changes(int applied, int changed) {
 			this(applied, changed, () -> {

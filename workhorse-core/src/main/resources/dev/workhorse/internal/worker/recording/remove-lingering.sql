@@ -1,5 +1,5 @@
 -- Removes the lingering handlers that have returned, so that they no longer count for limits. Returns those it removed.
--- Locks: their rows. Skips one that an operator's transaction has locked; if that rolls back, a heartbeat removes it.
+-- Locks: their rows. Skips one that an operator's transaction has locked, which a heartbeat then removes.
 -- Index: lingering_handler_pk.
 delete from workhorse.lingering_handler
 where lingering_handler.ctid = any (array(

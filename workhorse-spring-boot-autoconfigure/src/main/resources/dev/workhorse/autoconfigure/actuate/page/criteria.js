@@ -9,7 +9,7 @@ import { link } from './route.js';
 /** @type {Record<string, string>} */
 const NAMES = {
   q: 'search', errorType: 'error', parent: 'children of', group: 'members of', workflow: 'workflow of', recurringJob: 'runs of',
-  node: 'on node', activeFrom: 'active from', activeUntil: 'active until',
+  node: 'on node', activeFrom: 'active from', activeUntil: 'active until', startedBy: 'started no later than',
 };
 
 /** @type {Record<string, string>} */
@@ -18,7 +18,7 @@ const FLAGS = {
   onlyInErrors: 'in error messages',
 };
 
-const TIMES = ['from', 'until', 'activeFrom', 'activeUntil'];
+const TIMES = ['from', 'until', 'activeFrom', 'activeUntil', 'startedBy'];
 
 /** @param {{ name: string, value: string }} props */
 export function Criterion({ name, value }) {

@@ -21,7 +21,8 @@ import { link } from './route.js';
 const STATES = ['running', 'ready', 'retrying', 'scheduled', 'waiting'];
 
 /** @type {(queue: string, action: string, message: string) => (audit: object) => Promise<string>} */
-const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { action, ...audit }).then(() => message);
+const send = (queue, action, message) => (audit) => post(`queues/${queue}`, { action, ...audit })
+  .then(({ outcome }) => (outcome === 'nothing-to-do' ? 'There was nothing to do.' : message));
 
 /** @param {{ queue: string }} props */
 export const Resume = ({ queue }) => html`

@@ -11,7 +11,7 @@ const SENTENCES = {
   running: ({ attempt }) => `Attempt ${attempt} started`,
   'attempt-failed': ({ attempt, last }) => (last ? `Attempts ${attempt} to ${last} failed the same way`
     : attempt ? `Attempt ${attempt} failed` : 'Could not start'),
-  'attempt-released': ({ attempt }) => `Attempt ${attempt} was released`,
+  'attempt-released': ({ attempt, by }) => `Attempt ${attempt} was ${by ? 'aborted' : 'released'}`,
   postponed: () => 'Postponed without using an attempt',
   'lease-expired': ({ attempt }) => `Attempt ${attempt} lost its node`,
   'run-now': () => 'Asked to run now',
@@ -21,7 +21,7 @@ const SENTENCES = {
   cancelled: () => 'Cancelled',
   retried: () => 'Run again',
   redriven: () => 'Started over as a new job',
-  'handler-released': () => 'Slot of its lingering handler freed',
+  'handler-released': () => 'Its lingering handler was released',
   compensated: () => 'Steps undone by its failure handler',
   dismissed: () => 'Dismissed',
   purged: () => 'Purged',

@@ -4,15 +4,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
+import com.example.mail.Mails;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.Queue;
 import dev.workhorse.RetryPolicy;
 import dev.workhorse.autoconfigure.TestJobStore;
 import dev.workhorse.handler.JobContext;
 import dev.workhorse.handler.JobHandler;
+import dev.workhorse.operations.Audit;
+import dev.workhorse.operations.BulkAction;
 import dev.workhorse.operations.JobDetails;
+import dev.workhorse.operations.JobSearch;
 import dev.workhorse.operations.JobState;
+import dev.workhorse.operations.Jobs;
 import dev.workhorse.testsupport.Kind;
+import dev.workhorse.testsupport.Polling;
 import dev.workhorse.testsupport.TestDatabase;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -115,6 +123,32 @@ class JpaTransactionalHandlerIntegrationTests {
 		}
 	}
 
+	@Test
+	void abortedHandlerLosesItsEntityAndReleasedOneItsConnection() {
+		try (TestDatabase other = TestJobStore.migratedDatabase();
+				ConfigurableApplicationContext context = start(other, "workhorse.worker.lease=3s",
+						"workhorse.worker.queues.default.concurrency=1")) {
+			Mails provider = context.getBean(Counters.class).provider;
+			Jobs jobs = context.getBean(Jobs.class);
+			HikariPoolMXBean pool = context.getBean(HikariDataSource.class).getHikariPoolMXBean();
+			Audit audit = new Audit("ada", "it hangs");
+			UUID job = context.getBean(Queue.class).enqueue("counter.mail", "together");
+			Polling.await("the handler").until(() -> provider.waiting() == 1);
+			provider.recover();
+
+			jobs.completeBulk(jobs.prepareBulk(BulkAction.abort(), JobSearch.all()).id(), audit);
+			jobs.releaseLingeringHandlers(job, audit);
+
+			JobDetails done = TestJobStore.awaitFinished(context, job);
+			assertThat(isOneTransaction(new JdbcTemplate(other.dataSource()), done)).isTrue();
+			Polling.await("the connection").until(() -> pool.getActiveConnections() == 0);
+			provider.close();
+			Polling.await("the handler's return").until(() -> jobs.issues().items().isEmpty());
+			assertThat(new JdbcTemplate(other.dataSource()).queryForList("select value from counter", Integer.class))
+				.containsExactly(1);
+		}
+	}
+
 	private static JobDetails run(String type, String name) {
 		return run(context, type, name);
 	}
@@ -150,6 +184,8 @@ class JpaTransactionalHandlerIntegrationTests {
 
 		private final EntityManager entityManager;
 
+		private final Mails provider = new Mails();
+
 		Counters(EntityManager entityManager) {
 			this.entityManager = entityManager;
 		}
@@ -157,6 +193,13 @@ class JpaTransactionalHandlerIntegrationTests {
 		@JobHandler(value = "counter.add", transactional = true)
 		void add(String name) {
 			this.entityManager.persist(new Counter(name, 1));
+		}
+
+		@JobHandler(value = "counter.mail", transactional = true, maxAttempts = 1)
+		void mail(String name) {
+			this.entityManager.persist(new Counter(name, 1));
+			this.entityManager.flush();
+			this.provider.send(name);
 		}
 
 		@JobHandler(value = "counter.contend", transactional = true)

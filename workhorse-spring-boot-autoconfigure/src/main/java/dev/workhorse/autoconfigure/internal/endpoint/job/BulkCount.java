@@ -16,19 +16,20 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param total the selected jobs
  * @param relatives the other jobs that change with them
  * @param applied the jobs that were changed
+ * @param askedToStop those of them that a cancellation has only asked to stop
  * @param skipped the jobs that were left alone
  * @param ineligible the found jobs that the action does not apply to, if it was just
  * prepared
  * @param done whether no job is left
  * @param consequences what else the action starts or ends, if it was just prepared
  */
-public record BulkCount(UUID id, String action, long total, long relatives, long applied, long skipped, long ineligible,
-		boolean done, List<Effect> consequences) implements OperationResponseBody {
+public record BulkCount(UUID id, String action, long total, long relatives, long applied, long askedToStop,
+		long skipped, long ineligible, boolean done, List<Effect> consequences) implements OperationResponseBody {
 
 	public static BulkCount of(BulkProgress progress) {
 		return new BulkCount(progress.id(), progress.kind().label(), progress.total(), progress.relatives(),
-				progress.applied(), progress.skipped(), progress.ineligible(), progress.isDone(),
-				progress.consequences().stream().map(Effect::of).toList());
+				progress.applied(), progress.askedToStop(), progress.skipped(), progress.ineligible(),
+				progress.isDone(), progress.consequences().stream().map(Effect::of).toList());
 	}
 
 	/**

@@ -1,0 +1,27 @@
+package dev.workhorse.internal.operations.attention;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import dev.workhorse.internal.sql.SqlValues;
+import dev.workhorse.operations.HangingJobs;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Running jobs that show no progress.
+ *
+ * @param jobIds the jobs
+ * @param startedBy when the last of their attempts started
+ */
+record SilentJobs(List<UUID> jobIds, Instant startedBy) implements HangingJobs {
+
+	static @Nullable SilentJobs read(ResultSet row) throws SQLException {
+		Instant startedBy = SqlValues.instantOrNull(row, "started_by");
+		return (startedBy != null) ? new SilentJobs(List.of((UUID[]) row.getArray("job_ids").getArray()), startedBy)
+				: null;
+	}
+
+}

@@ -1,0 +1,44 @@
+-- Takes running jobs from their handlers, as the stop of their node would: each keeps its place, and uses no attempt.
+-- Its handler lingers until it returns. The fence in the event tells the node that the attempt was aborted. Returns the
+-- jobs, with their requests to cancel.
+-- Locks: the runs for update, which waits for a step that is being stored. The caller has locked the jobs.
+-- Indexes: job_run_pk, job_pk.
+with moment as materialized (
+  select workhorse.clock() as at
+),
+putting_back as materialized (
+  select run.*
+  from unnest(cast(:ids as uuid[])) as given (id)
+  cross join lateral (
+    select
+      ctid as row_id, 'released' as reason, run_at, attempt as claimed_attempt, started_at,
+      attempt - case when suspended then 0 else 1 end as attempt
+    from workhorse.job_run
+    where job_id = given.id
+    for update
+  ) as run
+),
+again as (
+  \ir ../../state/put-back.part.sql
+  from putting_back
+  where job_run.ctid = putting_back.row_id
+  returning
+    job_run.job_id, job_run.fence, job_run.queue, job_run.cancel_request, job_run.run_at, putting_back.claimed_attempt,
+    putting_back.started_at
+),
+lingering as (
+  insert into workhorse.lingering_handler
+  select handler.*
+  from again
+  cross join moment
+  cross join workhorse.as_lingering(again.job_id, 'stopped', moment.at) as handler
+),
+event as (
+  insert into workhorse.job_event (job_id, at, kind, attempt, details)
+  select
+    job_id, moment.at, 'attempt-released', claimed_attempt,
+    cast(:details as jsonb) || jsonb_build_object('fence', fence, 'startedAt', started_at, 'dueAt', run_at)
+  from again
+  cross join moment
+)
+select job_id, queue, cancel_request from again
