@@ -15,6 +15,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.workhorse.CoreDatabase;
 import dev.workhorse.EnqueueOptions;
 import dev.workhorse.handler.HandlerDefinition;
+import dev.workhorse.internal.loop.HandlerInterrupts;
 import dev.workhorse.internal.loop.NodeClock;
 import dev.workhorse.operations.Audit;
 import dev.workhorse.operations.JobDetails;
@@ -107,6 +108,18 @@ class GracefulStopIntegrationTests {
 			.returns(1, JobDetails::attempt)
 			.returns(List.of(), JobDetails::errors);
 		assertThat(interrupted).hasValue(0);
+	}
+
+	@Test
+	void poolWatchdogLearnsOfTheInterrupts() {
+		Workhorse node = this.nodes.start((builder) -> builder.workOn("watched", 1)
+			.handler(handler("watched", new CountDownLatch(1), new AtomicInteger())));
+		node.queue().enqueue("watched", "block", EnqueueOptions.defaults().queue("watched"));
+		Polling.await("the handler").until(() -> this.waiting.get() == 1);
+		// so that the interrupts of earlier tests no longer count
+		this.nodes.pass(Duration.ofMinutes(1));
+		node.stop(Duration.ZERO);
+		assertThat(HandlerInterrupts.SHARED.areRecent()).isTrue();
 	}
 
 	@ParameterizedTest
