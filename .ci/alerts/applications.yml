@@ -25,6 +25,7 @@ tests:
             exp_annotations:
               summary: "shop: Jobs fail or have stopped: 2 × failed"
               description: &issues "/actuator/workhorse and the log name each issue and its next step."
+              runbook: "docs/operating/runbook.md#workhorseworkfails"
       - alertname: WorkhorseWorkIsSlow
         eval_time: 5m
         exp_alerts:
@@ -32,6 +33,7 @@ tests:
             exp_annotations:
               summary: "shop: Jobs are late or do not end: 1 × late"
               description: *issues
+              runbook: "docs/operating/runbook.md#workhorseworkisslow"
       - alertname: WorkhorseDatabaseDown
         eval_time: 5m
         exp_alerts:
@@ -39,13 +41,15 @@ tests:
             exp_annotations:
               summary: "shop: web cannot read a job store"
               description: "Check the database and the node's log. Jobs go on when the database is back."
+              runbook: "docs/operating/runbook.md#workhorsedatabasedown"
       - alertname: WorkhorseDeadLetters
         eval_time: 5m
         exp_alerts:
           - exp_labels: {application: shop, type: mail, severity: warning}
             exp_annotations:
               summary: "shop: Jobs of type mail have failed permanently"
-              description: "Repair the cause, then retry or dismiss the dead letters at /actuator/workhorse."
+              description: "Repair the cause, then run the jobs again at /actuator/workhorse. Dismiss only those that you no longer need."
+              runbook: "docs/operating/runbook.md#workhorsedeadletters"
       - alertname: WorkhorseNoWorker
         eval_time: 5m
         exp_alerts: &shop-has-no-worker
@@ -53,6 +57,7 @@ tests:
             exp_annotations:
               summary: "shop: No node runs jobs"
               description: &start "Start a node with workhorse.worker.enabled=true. Jobs are accepted meanwhile and run later."
+              runbook: &no-worker "docs/operating/runbook.md#workhorsenoworker"
       - alertname: WorkhorseVacuumHeldBack
         eval_time: 5m
         exp_alerts:
@@ -60,6 +65,7 @@ tests:
             exp_annotations:
               summary: "shop: Vacuum has been held back for 2h 0m 0s, so the job tables grow"
               description: "/actuator/workhorse names the session, standby or slot. End it, or let it finish."
+              runbook: "docs/operating/runbook.md#workhorsevacuumheldback"
 
   - name: all nodes of one application are gone
     interval: 1m
@@ -87,7 +93,7 @@ tests:
         eval_time: 4m
         exp_alerts: &nobody-has-a-worker
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: No node runs jobs, description: *start}
+            exp_annotations: {summary: No node runs jobs, description: *start, runbook: *no-worker}
 
   - name: an application without the label has no worker, beside one with the label
     interval: 1m

@@ -18,6 +18,7 @@ tests:
             exp_annotations:
               summary: "shop: The number of held dedupe keys has doubled within a day to 300k"
               description: "Each key keeps its job stored. Shorten the ttl, or plan for the space."
+              runbook: "docs/operating/runbook.md#workhorsekeysgrowing"
 
   - name: an application that is gone is remembered for a day
     interval: 1h
