@@ -169,6 +169,8 @@ class ChaosIntegrationTests {
 						  (select max(attempt) from workhorse.job_outcome) as most_attempts,
 						  (select array_agg(queue || ': ' || count) from (select queue, count(*) from counted group by queue) as queues) as counted_handlers,
 						  (select count(*) from workhorse.job_event where kind = 'retried') as retries,
+						  (select count(*) from workhorse.job_event where kind = 'attempt-released' and details -> 'by' is not null) as aborts,
+						  (select count(*) from workhorse.job_event where kind = 'handler-released') as releases,
 						  (select count(*) from workhorse.job_event where kind = 'attempt-failed') as failures,
 						  (select count(*) from workhorse.job_event where kind = 'lease-expired') as expired_leases
 						"""));
