@@ -20,9 +20,15 @@ class NextStepTests {
 	private static final Path ON_OWN_SERVERS = Path
 		.of("src/test/java/dev/workhorse/internal/operations/VacuumBlockersIntegrationTests.java");
 
+	private static final Path HANGING_IN_A_BROWSER = IN_A_BROWSER.resolveSibling("HangingPageIntegrationTests.java");
+
+	private static final Path WITH_RESTARTS = ON_OWN_SERVERS
+		.resolveSibling("attention/HangingProviderIntegrationTests.java");
+
 	@Test
 	void eachStepIsFollowedByATest() throws IOException {
-		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS);
+		String tests = Files.readString(IN_A_BROWSER) + Files.readString(ON_OWN_SERVERS)
+				+ Files.readString(HANGING_IN_A_BROWSER) + Files.readString(WITH_RESTARTS);
 		assertThat(NextStep.values()).as("steps that no test follows")
 			.filteredOn((step) -> !Pattern.compile("(NextStep\\.|, )" + step.name() + "\\b").matcher(tests).find())
 			.isEmpty();
