@@ -1,5 +1,8 @@
 package dev.workhorse.internal.worker.recording;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -97,6 +100,34 @@ class TransactionMarksIntegrationTests extends AbstractStatementTests {
 		Call end = statement("worker/recording/end-transactions").with(new Lease(lease.jobId(), FENCE - 1), running());
 		assertThat(whileLocked("select workhorse.mark_transaction('%s', %d)".formatted(lease.jobId(), FENCE), end::run)
 			.count()).isZero();
+	}
+
+	@Test
+	void sessionWhoseTransactionEndsBeforeItsTurnIsSpared() throws SQLException {
+		this.database.jdbc().execute("""
+				create schema slow;
+				create function slow.pg_terminate_backend(integer) returns void
+				language sql as 'select pg_advisory_xact_lock(7)'""");
+		try (Connection first = this.database.database().newConnection();
+				Connection second = this.database.database().newConnection();
+				Statement one = first.createStatement();
+				Statement other = second.createStatement()) {
+			one.execute("begin; select pg_advisory_xact_lock_shared(41), pg_advisory_lock(7)");
+			other.execute("begin; select pg_advisory_xact_lock_shared(42)");
+			CompletableFuture<Rows> ended = CompletableFuture.supplyAsync(() -> inTransaction(() -> {
+				select("select set_config('search_path', 'slow, pg_catalog', true)");
+				return select("select workhorse.end_transactions('{41, 42}')");
+			}));
+			this.database.awaitLockWaiters(1);
+			other.execute("commit");
+			one.execute("commit; select pg_advisory_unlock(7)");
+			assertThat(ended.join().count()).isOne();
+			assertThat(select("select from pg_locks where locktype = 'advisory' and objid in (41, 42)").count())
+				.isZero();
+		}
+		finally {
+			this.database.jdbc().execute("drop schema slow cascade");
+		}
 	}
 
 	@Test
