@@ -19,7 +19,12 @@ final class WorkflowIssues {
 	private WorkflowIssues() {
 	}
 
-	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues) {
+	/**
+	 * Find them.
+	 * @param retriesFail whether any retries are an error; otherwise waiting for one is
+	 * only a warning
+	 */
+	static Excerpt<Issue> find(OpenWorkflows open, List<Issue> queueIssues, boolean retriesFail) {
 		boolean allReadyServed = queueIssues.stream().allMatch((issue) -> issue.kind().equals("late"));
 		Set<String> outages = queueIssues.stream()
 			.filter(Issue::isError)
@@ -39,7 +44,7 @@ final class WorkflowIssues {
 				+ ((workflows == 1) ? " workflow is stuck" : " workflows are stuck");
 		FoundIssue issue = FoundIssue.error("stuck-workflows", summary, NextStep.STUCK_WORKFLOWS.text())
 			.affecting(workflows, capped);
-		return new Excerpt<>(List.of((stuck.onlyEarlyRetries()) ? issue.asWarning() : issue), capped);
+		return new Excerpt<>(List.of((stuck.onlyRetries() && !retriesFail) ? issue.asWarning() : issue), capped);
 	}
 
 }
