@@ -311,9 +311,11 @@ class JobListPageIntegrationTests {
 		try (Connection blocker = page.bean(DataSource.class).getConnection();
 				Statement statement = blocker.createStatement()) {
 			blocker.setAutoCommit(false);
-			statement.execute("lock table workhorse.job");
-			browser = page.open("jobs?type=census");
-			browser.awaitText("Loading…");
+			statement.execute("lock table workhorse.job_run");
+			// Without a queue, this view has nothing to load before it appears.
+			browser = page.open("jobs?type=census&queue=surveys");
+			browser.awaitText("Workflows");
+			assertThat(browser.text()).contains("Loading…");
 			blocker.rollback();
 		}
 		assertThat(browser.awaitText("All matching jobs")).doesNotContain("Loading…");
