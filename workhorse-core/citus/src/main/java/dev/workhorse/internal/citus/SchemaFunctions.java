@@ -22,9 +22,10 @@ final class SchemaFunctions {
 
 	/**
 	 * Writes and locks, which a move must not leave behind. A setting is neither, and
-	 * reads change settings in read-only transactions.
+	 * reads change settings in read-only transactions. Nor is a session's lock, with
+	 * which end_transactions only probes a mark.
 	 */
-	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_\\w+)\\b";
+	private static final String WRITES = "\\b(insert|update|delete|merge|share|pg_\\w*advisory_xact_\\w+)\\b";
 
 	private static final String FIND_FUNCTIONS = """
 			select proname, prosrc, pg_get_functiondef(oid) as definition, prorettype = to_regtype('trigger') as is_trigger,
