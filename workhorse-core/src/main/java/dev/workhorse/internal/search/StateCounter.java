@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import dev.workhorse.internal.transaction.CallerTransaction;
 import dev.workhorse.operations.JobCatalog;
 import dev.workhorse.operations.JobSearch;
@@ -133,7 +134,7 @@ final class StateCounter {
 
 		static Group read(ResultSet row, int index) throws SQLException {
 			return new Group(row.getString("pool"), row.getString("label"), row.getLong("jobs"),
-					List.of((UUID[]) row.getArray("ids").getArray()));
+					SqlValues.ids(row, "ids"));
 		}
 
 		Group first(int max) {

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,13 @@ public final class SqlValues {
 	public static List<String> texts(ResultSet row, String column) throws SQLException {
 		Array array = row.getArray(column);
 		return (array != null) ? Arrays.asList((String[]) array.getArray()) : List.of();
+	}
+
+	/**
+	 * Read an array of ids that is never null.
+	 */
+	public static List<UUID> ids(ResultSet row, String column) throws SQLException {
+		return List.of((UUID[]) row.getArray(column).getArray());
 	}
 
 }

@@ -20,8 +20,7 @@ record SilentJobs(List<UUID> jobIds, Instant startedBy) implements HangingJobs {
 
 	static @Nullable SilentJobs read(ResultSet row) throws SQLException {
 		Instant startedBy = SqlValues.instantOrNull(row, "started_by");
-		return (startedBy != null) ? new SilentJobs(List.of((UUID[]) row.getArray("job_ids").getArray()), startedBy)
-				: null;
+		return (startedBy != null) ? new SilentJobs(SqlValues.ids(row, "job_ids"), startedBy) : null;
 	}
 
 }

@@ -10,6 +10,7 @@ import dev.workhorse.internal.search.ErasureCriteria;
 import dev.workhorse.internal.sql.SchemaJdbc;
 import dev.workhorse.internal.sql.SqlArrays;
 import dev.workhorse.internal.sql.SqlStatement;
+import dev.workhorse.internal.sql.SqlValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,7 @@ final class ErasedSlice {
 		List<Changed> changed = this.jdbc.query(CHECK_ERASED_JOBS,
 				this.action.values().addValue("ids", SqlArrays.uuid(this.jobIds)),
 				(row, index) -> new Changed(row.getObject("id", UUID.class), row.getBoolean("removed"),
-						row.getString("criteria"), List.of((UUID[]) row.getArray("heirs").getArray())));
+						row.getString("criteria"), SqlValues.ids(row, "heirs")));
 		List<UUID> replaced = changed.stream().filter((job) -> !job.removed()).map(Changed::id).toList();
 		this.removed = changed.size() - replaced.size();
 		String criteria = (replaced.isEmpty()) ? null : changed.get(0).criteria();

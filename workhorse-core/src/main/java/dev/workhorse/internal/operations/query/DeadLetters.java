@@ -112,7 +112,7 @@ public final class DeadLetters {
 	}
 
 	static List<UUID> redrivenAs(ResultSet row) throws SQLException {
-		return List.of((UUID[]) row.getArray("redriven_as").getArray());
+		return SqlValues.ids(row, "redriven_as");
 	}
 
 	private record Row<T>(Optional<T> group, boolean capped) {
