@@ -13,10 +13,10 @@ import dev.workhorse.handler.PermanentFailureException;
  *
  * @param name the name of the child
  * @param queue the ordered queue
- * @param holderId the job that holds the key
- * @param holderWaits whether that job cannot end before the child does
+ * @param keyOwnerId the job that holds the key
+ * @param keyOwnerWaits whether that job cannot end before the child does
  */
-record BlockedChild(String name, String queue, UUID holderId, boolean holderWaits) {
+record BlockedChild(String name, String queue, UUID keyOwnerId, boolean keyOwnerWaits) {
 
 	/** When to check again whether the holder has begun to wait. */
 	static final Duration RECHECK = Duration.ofSeconds(10);
@@ -27,11 +27,11 @@ record BlockedChild(String name, String queue, UUID holderId, boolean holderWait
 	}
 
 	void refuseEndlessWait() {
-		if (this.holderWaits) {
+		if (this.keyOwnerWaits) {
 			throw new PermanentFailureException(("Cannot wait for child '%s': it cannot start until job %s ends, which "
 					+ "holds its concurrency key in the ordered queue '%s'; give the child another key or queue, "
 					+ "or do not wait for it")
-				.formatted(this.name, this.holderId, this.queue));
+				.formatted(this.name, this.keyOwnerId, this.queue));
 		}
 	}
 

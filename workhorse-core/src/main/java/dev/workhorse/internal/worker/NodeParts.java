@@ -9,7 +9,7 @@ import dev.workhorse.internal.wakeup.WakeUps;
 import dev.workhorse.internal.worker.call.AttemptRunner;
 import dev.workhorse.internal.worker.dispatch.QueueDispatcher;
 import dev.workhorse.internal.worker.pause.QueuePauses;
-import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import dev.workhorse.internal.worker.scan.OldSnapshot;
 
 /**
@@ -18,12 +18,13 @@ import dev.workhorse.internal.worker.scan.OldSnapshot;
  * @param loops all loops of the store, whether or not they run
  * @param dispatchers the loops that claim, by queue
  * @param runner runs the attempts of claimed jobs
- * @param held the attempts whose results are not recorded yet
+ * @param owned the attempts whose results are not recorded yet
  * @param pauses the pauses and breakers
  * @param snapshot what polls have learned about an old snapshot
  * @param timer runs the timeouts of handlers
  * @param wakeUps connects requests to the worker
  */
 public record NodeParts(List<Loop> loops, Map<String, QueueDispatcher> dispatchers, AttemptRunner runner,
-		HeldAttempts held, QueuePauses pauses, OldSnapshot snapshot, ScheduledExecutorService timer, WakeUps wakeUps) {
+		OwnedAttempts owned, QueuePauses pauses, OldSnapshot snapshot, ScheduledExecutorService timer,
+		WakeUps wakeUps) {
 }

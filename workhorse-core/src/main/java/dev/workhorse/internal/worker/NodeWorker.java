@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import dev.workhorse.handler.HandlerDefinition;
 import dev.workhorse.internal.loop.SharedThreads;
 import dev.workhorse.internal.worker.dispatch.QueueSlots;
-import dev.workhorse.internal.worker.lease.CrashTurns;
+import dev.workhorse.internal.worker.lease.CrashQuarantine;
 
 /**
  * The part of a worker that all job stores of a node share: handlers, slots and a timer.
@@ -25,7 +25,7 @@ public final class NodeWorker {
 
 	private final Map<String, QueueSlots> slots = new HashMap<>();
 
-	private final CrashTurns crashTurns = new CrashTurns();
+	private final CrashQuarantine crashQuarantine = new CrashQuarantine();
 
 	public NodeWorker(WorkerSettings settings, Map<String, HandlerDefinition> handlers,
 			ScheduledExecutorService timer) {
@@ -50,8 +50,8 @@ public final class NodeWorker {
 		return this.timer;
 	}
 
-	CrashTurns crashTurns() {
-		return this.crashTurns;
+	CrashQuarantine crashQuarantine() {
+		return this.crashQuarantine;
 	}
 
 	QueueSlots slots(String queue) {

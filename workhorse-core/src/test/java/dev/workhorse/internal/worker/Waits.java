@@ -99,7 +99,7 @@ public enum Waits {
 	}
 
 	private static boolean waitsInVain(Loops node) {
-		return !node.parts().held().all().isEmpty() && !node.loop(ResultRecorder.class).isRunning();
+		return !node.parts().owned().all().isEmpty() && !node.loop(ResultRecorder.class).isRunning();
 	}
 
 	private long countThreads() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchRunner {
 
-	private final HandlerInvoker handlerRunner;
+	private final HandlerInvoker invoker;
 
 	private final CallSupervisor calls;
 
@@ -27,8 +27,8 @@ public final class BatchRunner {
 
 	private final Listeners listeners;
 
-	BatchRunner(HandlerInvoker handlerRunner, CallSupervisor calls, ResultRecorder recorder, Listeners listeners) {
-		this.handlerRunner = handlerRunner;
+	BatchRunner(HandlerInvoker invoker, CallSupervisor calls, ResultRecorder recorder, Listeners listeners) {
+		this.invoker = invoker;
 		this.calls = calls;
 		this.recorder = recorder;
 		this.listeners = listeners;
@@ -44,7 +44,7 @@ public final class BatchRunner {
 			BatchResults results = new BatchResults(budget, this.recorder);
 			List<BatchItem> items = begin(attempts, budget, results);
 			if (!items.isEmpty()) {
-				call(this.handlerRunner.newCall(items, results));
+				call(this.invoker.newCall(items, results));
 			}
 			return !items.isEmpty();
 		}
@@ -79,7 +79,7 @@ public final class BatchRunner {
 		AttemptResult failure = HandlerInvoker.refuse(attempt);
 		if (failure == null) {
 			try {
-				this.handlerRunner.fetchPayload(attempt);
+				this.invoker.fetchPayload(attempt);
 				return new BatchItem(attempt, results);
 			}
 			catch (Throwable ex) {

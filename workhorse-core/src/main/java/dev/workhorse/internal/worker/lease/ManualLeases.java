@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 
 import dev.workhorse.internal.loop.Loop;
 import dev.workhorse.internal.worker.attempt.Attempt;
-import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -27,7 +27,7 @@ public final class ManualLeases extends Loop {
 
 	private final PostgresLeases leases;
 
-	private final HeldAttempts held;
+	private final OwnedAttempts owned;
 
 	/** Keeps a renewal from coming between the expiry of a lease and its recovery. */
 	private final Object renewal = new Object();
@@ -37,11 +37,11 @@ public final class ManualLeases extends Loop {
 	/** The runs that are under way; guarded by this object's monitor. */
 	private int runs;
 
-	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, HeldAttempts held) {
+	public ManualLeases(Heartbeat heartbeat, PostgresLeases leases, OwnedAttempts owned) {
 		super("lease-renewer");
 		this.heartbeat = heartbeat;
 		this.leases = leases;
-		this.held = held;
+		this.owned = owned;
 	}
 
 	/**
@@ -92,14 +92,14 @@ public final class ManualLeases extends Loop {
 	 */
 	public boolean recoverCrashed() {
 		boolean runsAgain = false;
-		for (Attempt attempt : this.held.all()) {
+		for (Attempt attempt : this.owned.all()) {
 			if (attempt.hasCrashedOnThisThread()) {
 				attempt.effects().storeDeferred();
 				synchronized (this.renewal) {
 					this.leases.expire(attempt.lease());
 					runsAgain |= !this.leases.recover(List.of(attempt.lease())).isEmpty();
 				}
-				this.held.lost(attempt, false);
+				this.owned.lost(attempt, false);
 			}
 		}
 		return runsAgain;
@@ -142,7 +142,7 @@ public final class ManualLeases extends Loop {
 	}
 
 	private void renew(Duration minAge) {
-		List<Attempt> running = this.held.all()
+		List<Attempt> running = this.owned.all()
 			.stream()
 			.filter((attempt) -> attempt.thread().isEntered() && attempt.sinceClaim().compareTo(minAge) >= 0)
 			.toList();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RetryDecision}, and the {@link Setback} that it finds.
+ * Tests for {@link RetryDecision}, and the {@link TransientFailure} that it finds.
  */
 class RetryDecisionIntegrationTests extends AbstractPartsTests {
 
@@ -24,21 +24,21 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void ordinaryFailureCountsForTheBreakerAndUsesTheAttempt() {
-		assertThat(after(new CompletionException(new IOException()), attempt()).setback())
-			.isEqualTo(new Setback("java.io.IOException", true, null));
+		assertThat(after(new CompletionException(new IOException()), attempt()).transientFailure())
+			.isEqualTo(new TransientFailure("java.io.IOException", true, null));
 	}
 
 	@Test
 	void postponementIsNoFailureAndPausesOnlyIfAsked() {
 		String type = RetryLaterException.class.getName();
 		AttemptResult postponed = after(RetryLaterException.withoutAttempt("429", LATER), attempt());
-		assertThat(postponed.setback()).isEqualTo(new Setback(type, false, LATER));
+		assertThat(postponed.transientFailure()).isEqualTo(new TransientFailure(type, false, LATER));
 		assertThat(postponed.attempt().requestedPause()).isZero();
 		AttemptResult pausing = after(RetryLaterException.pausingQueue("503", LATER), attempt());
-		assertThat(pausing.setback()).isEqualTo(new Setback(type, false, LATER));
+		assertThat(pausing.transientFailure()).isEqualTo(new TransientFailure(type, false, LATER));
 		assertThat(pausing.attempt().requestedPause()).isEqualTo(LATER);
-		assertThat(after(new RetryLaterException("503", LATER), attempt()).setback())
-			.isEqualTo(new Setback(type, true, null));
+		assertThat(after(new RetryLaterException("503", LATER), attempt()).transientFailure())
+			.isEqualTo(new TransientFailure(type, true, null));
 	}
 
 	@Test
@@ -47,7 +47,8 @@ class RetryDecisionIntegrationTests extends AbstractPartsTests {
 		attempts.get(0).cancel();
 		attempts.get(1).loseLease(false);
 		attempts.get(2).markPayloadAsUnreadable();
-		assertThat(attempts).extracting((attempt) -> after(new IOException(), attempt).setback()).containsOnlyNulls();
+		assertThat(attempts).extracting((attempt) -> after(new IOException(), attempt).transientFailure())
+			.containsOnlyNulls();
 	}
 
 	@Test

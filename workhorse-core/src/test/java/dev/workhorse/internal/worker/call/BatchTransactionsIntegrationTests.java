@@ -136,7 +136,7 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 		job("crashes = ?", ClaimedJob.MAX_CRASHES);
 		job();
 		job();
-		List<Attempt> batch = holdAll();
+		List<Attempt> batch = ownAll();
 		batch.get(2).release();
 		assertThat(run(batch)).containsExactly("scheduled 1", "failed 0", "ready 0", "succeeded 1");
 		assertThat(payloads).containsExactly(1);
@@ -164,7 +164,7 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 			this.runner.run(attempt());
 		}
 		assertThat(interrupted).containsExactly(false);
-		assertThat(this.held.all()).isEmpty();
+		assertThat(this.owned.all()).isEmpty();
 	}
 
 	@Test
@@ -221,7 +221,7 @@ class BatchTransactionsIntegrationTests extends AbstractPartsTests {
 	/** Returns the state and the counted attempts of each job. */
 	private List<Object> runBatch(int size) {
 		IntStream.range(0, size).forEach((i) -> job());
-		return run(holdAll());
+		return run(ownAll());
 	}
 
 	private List<Object> run(List<Attempt> batch) {

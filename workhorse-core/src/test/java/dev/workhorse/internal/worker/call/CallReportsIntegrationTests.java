@@ -56,7 +56,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 		})).executionTimeout(Duration.ofMillis(1)));
 		Runnable call = (batch) ? () -> runBatch(2) : () -> this.runner.run(attempt());
 		call.run();
-		assertThat(this.held.all()).isNotEmpty().allMatch((attempt) -> attempt.stage().hasTimedOut());
+		assertThat(this.owned.all()).isNotEmpty().allMatch((attempt) -> attempt.stage().hasTimedOut());
 		assertThat(opens()).isFalse();
 		this.timer.getQueue().clear();
 		call.run();
@@ -81,7 +81,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 			items.get(0).fail(RetryLaterException.pausingQueue("503", Duration.ofSeconds(9)));
 			switch (cut) {
 				case STOP_OF_ANOTHER_ITEM -> ((Attempt) items.get(1).context()).abandon();
-				case STOP -> this.held.all().forEach(Attempt::abandon);
+				case STOP -> this.owned.all().forEach(Attempt::abandon);
 				case TIMEOUT -> fireTimer();
 			}
 			// too late
@@ -248,7 +248,7 @@ class CallReportsIntegrationTests extends AbstractPartsTests {
 
 	private void runBatch(int size) {
 		jobs(size, "priority = 0");
-		this.runner.batches().run(holdAll(), new BatchBudget(1));
+		this.runner.batches().run(ownAll(), new BatchBudget(1));
 	}
 
 	private boolean opens() {

@@ -18,7 +18,7 @@ import dev.workhorse.internal.worker.Logs;
 import dev.workhorse.internal.worker.Nodes;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.recording.HeldAttempts;
+import dev.workhorse.internal.worker.recording.OwnedAttempts;
 import dev.workhorse.internal.worker.recording.ResultRecorder;
 import dev.workhorse.observation.WorkhorseListener;
 import dev.workhorse.operations.JobDetails;
@@ -181,7 +181,7 @@ class PoisonIntegrationTests {
 		};
 		Listeners listeners = new Listeners(List.of(listener));
 		ResultRecorder recorder = new ResultRecorder(Attempts.statements(database),
-				new HeldAttempts(Nodes.LEASE, new WakeUps(), listeners), listeners, (job) -> false);
+				new OwnedAttempts(Nodes.LEASE, new WakeUps(), listeners), listeners, (job) -> false);
 		for (int i = 0; i < 20; i++) {
 			database.queue().enqueue("batch", i, EnqueueOptions.defaults().queue("batch"));
 		}

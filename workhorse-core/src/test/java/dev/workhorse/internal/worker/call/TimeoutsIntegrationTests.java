@@ -70,7 +70,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 	@ValueSource(booleans = { false, true })
 	void timeoutAfterTheStopChangesNothing(boolean batch) {
 		Attempt attempt = call(batch, () -> {
-			this.held.all().forEach(Attempt::abandon);
+			this.owned.all().forEach(Attempt::abandon);
 			fireTimer();
 			this.seen.add(Thread.interrupted());
 		});
@@ -123,7 +123,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void exceptionOfAHandlerThatWasStoppedIsNoFailure() {
 		Attempt attempt = call(false, () -> {
-			this.held.all().forEach(Attempt::abandon);
+			this.owned.all().forEach(Attempt::abandon);
 			throw new IllegalStateException();
 		});
 		assertThat(attempt.error()).isNull();
@@ -148,7 +148,7 @@ class TimeoutsIntegrationTests extends AbstractPartsTests {
 		assertThat(this.seen).containsExactly(true);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 		round.get().run();
-		this.held.lost(attempt(), true);
+		this.owned.lost(attempt(), true);
 		assertThat(this.recorder.overdue().isNegative()).isFalse();
 	}
 

@@ -173,8 +173,8 @@ class ClaimJobsIntegrationTests extends AbstractStatementTests {
 				event = '{"id": "%s", "name": "paid", "emittedAt": "2029-12-31T23:59:50.000000Z"}'""".formatted(NODE));
 		ClaimedJob job = claimAndRead().jobs().get(0);
 		assertThat(job.untilDeadline()).hasSeconds(60);
-		assertThat(job.origin().overdue()).hasSeconds(9);
-		assertThat(job.origin().event()).isEqualTo(new EventMetadata(NODE, "paid", at(-10)));
+		assertThat(job.metadata().overdue()).hasSeconds(9);
+		assertThat(job.metadata().event()).isEqualTo(new EventMetadata(NODE, "paid", at(-10)));
 	}
 
 	@ParameterizedTest

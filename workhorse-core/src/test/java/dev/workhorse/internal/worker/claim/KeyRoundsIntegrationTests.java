@@ -100,7 +100,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	void queueWhoseRateIsUsedUpWaitsForItButNotTooBriefly() {
 		this.limited = limitedBy(QueueSettings.DEFAULTS.withQueueLimits(new Limits(null, new Rate(1, MINUTE))));
 		job();
-		assertThat(claim(5).jobs().get(0).limited().holdsBackOthers()).isFalse();
+		assertThat(claim(5).jobs().get(0).limited().blocksOthers()).isFalse();
 		assertThat(claim(5).untilNext()).isEqualTo(MINUTE.plusMillis(500));
 		this.database.clock().advance(MINUTE.plusMillis(499));
 		assertThat(claim(5).untilNext()).hasMillis(10);
@@ -132,7 +132,7 @@ class KeyRoundsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void jobOfALimitedKeyHoldsBackOthers() {
 		job("concurrency_key = 'a'");
-		assertThat(claim(1).jobs().get(0).limited().holdsBackOthers()).isTrue();
+		assertThat(claim(1).jobs().get(0).limited().blocksOthers()).isTrue();
 	}
 
 	@Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the {@link CrashTurns} of a node learn which jobs are awaited.
+ * Tests that the {@link CrashQuarantine} of a node learn which jobs are awaited.
  */
 class AwaitedAfterCrashesIntegrationTests {
 

@@ -40,7 +40,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		PostgresLeases leases = new PostgresLeases(this.jdbc, LEASE);
 		this.heartbeat = new Heartbeat(
 				new PostgresLeases.Node(NODE, "node", Map.of("q", QueueSettings.DEFAULTS.toJson()), 1, this.handlers),
-				LEASE, leases, this.held, this.attempts);
+				LEASE, leases, this.owned, this.attempts);
 		this.heartbeat.assumeSteady();
 		this.recoverer = new LeaseRecoverer(leases, this.heartbeat, this.listeners);
 	}
@@ -70,16 +70,16 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 		attempt.stage().begin();
 		attempt.stage().end();
 		this.heartbeat.runOnce();
-		assertThat(this.held.all()).containsExactly(attempt);
+		assertThat(this.owned.all()).containsExactly(attempt);
 		Attempt.drop(List.of(attempt), new OutOfMemoryError("Staged"));
 		this.heartbeat.runOnce();
-		assertThat(this.held.all()).isEmpty();
+		assertThat(this.owned.all()).isEmpty();
 	}
 
 	@Test
 	void oldRequestsAreForgotten() {
 		UUID job = job();
-		this.held.onCancelRequested(job, false);
+		this.owned.onCancelRequested(job, false);
 		beatAfter(LEASE);
 		assertThat(attempt(job).isCancelled()).isFalse();
 	}
@@ -179,7 +179,7 @@ class HeartbeatIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void nodeThatStartsIsSteadyUntilAHeartbeatFails() {
-		Heartbeat started = new Heartbeat(null, LEASE, new PostgresLeases(this.jdbc, LEASE), this.held, this.attempts);
+		Heartbeat started = new Heartbeat(null, LEASE, new PostgresLeases(this.jdbc, LEASE), this.owned, this.attempts);
 		AtomicReference<Runnable> round = new AtomicReference<>();
 		started.runOn((next, delay) -> {
 			round.set(next);

@@ -49,7 +49,7 @@ class JobPromoterIntegrationTests extends AbstractDispatcherTests {
 		this.promotions = new PostgresPromotions(this.jdbc, this.handlers.keySet(), this.dispatchers, LEASE,
 				this.snapshot);
 		PostgresLeases leases = new PostgresLeases(this.jdbc, LEASE);
-		Heartbeat heartbeat = new Heartbeat(null, LEASE, leases, this.held, this.attempts);
+		Heartbeat heartbeat = new Heartbeat(null, LEASE, leases, this.owned, this.attempts);
 		heartbeat.assumeSteady();
 		this.promoter = new JobPromoter(this.jdbc, Duration.ofHours(1), this.handlers.keySet(), this.dispatchers,
 				new LeaseRecoverer(leases, heartbeat, this.listeners),

@@ -89,7 +89,7 @@ class KeptLogIntegrationTests extends AbstractPartsTests {
 		// Makes the lines, but not the result, skip the run, as a brief lock would.
 		execute("insert into workhorse.job_progress (job_id, fence) values (?, ?)", attempt.jobId(), Long.MAX_VALUE);
 		this.recorder.runOnce();
-		assertThat(this.held.all()).containsExactly(attempt);
+		assertThat(this.owned.all()).containsExactly(attempt);
 		execute("delete from workhorse.job_progress");
 		this.recorder.runOnce();
 		assertThat(outcome(attempt.jobId(), "state")).containsExactly("succeeded");

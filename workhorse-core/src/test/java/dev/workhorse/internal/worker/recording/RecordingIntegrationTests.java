@@ -79,7 +79,7 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 			.retention(new HandlerRetention(MINUTE, MINUTE.multipliedBy(2), null)));
 		setJob(job(), "payload = '0'");
 		job();
-		holdAll().forEach(this.runner::run);
+		ownAll().forEach(this.runner::run);
 		this.recorder.runOnce();
 		assertThat(select("select keep_until from workhorse.job_outcome order by job_id").column())
 			.containsExactly(at(120), at(60));
@@ -90,7 +90,7 @@ class RecordingIntegrationTests extends AbstractPartsTests {
 		handle(HandlerDefinition.of("work", String.class, (payload, job) -> payload.length()));
 		setJob(job(), "payload = '\"short\"'");
 		setJob(job(), "payload = to_jsonb(repeat('a', 2000))");
-		List<Attempt> claimed = holdAll();
+		List<Attempt> claimed = ownAll();
 		execute("update workhorse.job set payload = to_jsonb(repeat('a', 3000))");
 		claimed.forEach(this.runner::run);
 		this.recorder.runOnce();

@@ -10,7 +10,7 @@ import dev.workhorse.internal.json.HeapShare;
 import dev.workhorse.internal.worker.AbstractPartsTests;
 import dev.workhorse.internal.worker.attempt.Attempt;
 import dev.workhorse.internal.worker.attempt.AttemptResult;
-import dev.workhorse.internal.worker.attempt.Setback;
+import dev.workhorse.internal.worker.attempt.TransientFailure;
 import dev.workhorse.observation.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,13 +56,13 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 	@CsvSource({ "false, 1", "true, 0" })
 	void roundTakesFiveHundredResultsButKeepsPostponementsTogether(boolean postponed, int left) {
 		jobs(501, "priority = 0");
-		for (Attempt attempt : holdAll()) {
+		for (Attempt attempt : ownAll()) {
 			attempt.stage().begin();
 			this.recorder.record(new AttemptResult(attempt, AttemptOutcome.RETRIED, null, "{}", MINUTE, Duration.ZERO,
-					null, (postponed) ? new Setback("429", false, MINUTE) : null));
+					null, (postponed) ? new TransientFailure("429", false, MINUTE) : null));
 		}
 		this.recorder.runOnce();
-		assertThat(this.held.all()).hasSize(left);
+		assertThat(this.owned.all()).hasSize(left);
 	}
 
 	@Test
@@ -94,7 +94,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		Attempt small = attempt();
 		this.runner.run(small);
 		this.recorder.runOnce();
-		assertThat(this.held.all()).containsExactly(small);
+		assertThat(this.owned.all()).containsExactly(small);
 	}
 
 	@Test
@@ -202,7 +202,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 		this.recorder.runOnce();
 		assertThat(attempt).extracting(Attempt::isSuperseded, Attempt::isLeaseLost)
 			.containsExactly(superseded, superseded);
-		assertThat(this.held.all()).isEmpty();
+		assertThat(this.owned.all()).isEmpty();
 	}
 
 	@Test
@@ -212,7 +212,7 @@ class ResultRecorderIntegrationTests extends AbstractPartsTests {
 			this.recorder.last();
 			return null;
 		});
-		assertThat(this.held.all()).hasSize(1);
+		assertThat(this.owned.all()).hasSize(1);
 	}
 
 }

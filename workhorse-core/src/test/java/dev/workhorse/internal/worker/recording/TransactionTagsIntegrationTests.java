@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * How the transactions of attempts are marked, and what their steps lock.
  */
-class TransactionMarksIntegrationTests extends AbstractStatementTests {
+class TransactionTagsIntegrationTests extends AbstractStatementTests {
 
 	private static final String FREE_RUNS = "select job_id from workhorse.job_run for update skip locked";
 

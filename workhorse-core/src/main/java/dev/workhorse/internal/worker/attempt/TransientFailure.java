@@ -14,6 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param postponement how long to postpone the job instead of counting the attempt,
  * {@code null} to count it
  */
-public record Setback(String errorType, boolean isFailure, @Nullable Duration postponement) {
+public record TransientFailure(String errorType, boolean isFailure, @Nullable Duration postponement) {
 
 }

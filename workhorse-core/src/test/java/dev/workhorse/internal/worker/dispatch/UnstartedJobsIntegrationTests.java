@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A job that is claimed ahead and has not begun is a waiting job.
  */
 @Tag(Kind.EXHAUSTIVE)
-class UnbegunJobsIntegrationTests {
+class UnstartedJobsIntegrationTests {
 
 	private static final Audit AUDIT = new Audit("ada", "Wrong jobs");
 

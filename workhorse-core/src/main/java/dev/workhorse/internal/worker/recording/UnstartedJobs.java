@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Releases claimed jobs whose handlers have not begun. They are waiting jobs again, so a
  * cancellation or a purge that came meanwhile takes its usual effect.
  */
-final class UnbegunJobs {
+final class UnstartedJobs {
 
-	private static final SqlStatement RELEASE_UNBEGUN = SqlStatement.load(UnbegunJobs.class, "release-unbegun.sql");
+	private static final SqlStatement RELEASE_UNBEGUN = SqlStatement.load(UnstartedJobs.class, "release-unbegun.sql");
 
 	private final SchemaJdbc jdbc;
 
-	UnbegunJobs(SchemaJdbc jdbc) {
+	UnstartedJobs(SchemaJdbc jdbc) {
 		this.jdbc = jdbc;
 	}
 

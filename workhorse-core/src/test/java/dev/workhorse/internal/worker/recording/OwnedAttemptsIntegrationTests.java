@@ -18,10 +18,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Whom {@link HeldAttempts} wakes when an attempt is over, and how requests reach an
+ * Whom {@link OwnedAttempts} wakes when an attempt is over, and how requests reach an
  * attempt.
  */
-class HeldAttemptsIntegrationTests extends AbstractPartsTests {
+class OwnedAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "succeeded, ", "failed, ", "retried, ready q", "released, ready q", "suspended, scheduled PT0S",
@@ -33,7 +33,7 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 
 	@Test
 	void retryIsAnnouncedWithItsDelay() {
-		this.held.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO));
+		this.owned.recorded(AttemptResult.retried(attempt(), "{}", MINUTE, Duration.ZERO));
 		assertThat(this.told).containsExactly("scheduled PT1M");
 	}
 
@@ -76,8 +76,8 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 	void requestReachesOnlyItsJobEvenBeforeTheClaimIsAnswered() {
 		Attempt other = attempt();
 		UUID job = job();
-		this.held.onCancelRequested(job, false);
-		this.held.forgetOldRequests();
+		this.owned.onCancelRequested(job, false);
+		this.owned.forgetOldRequests();
 		Attempt asked = attempt(job);
 		assertThat(List.of(asked, other)).extracting(Attempt::isCancelled).containsExactly(true, false);
 		assertThat(this.runner.run(asked)).isFalse();
@@ -87,11 +87,11 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 	void lostLeaseIsToldOnceAndNotForASupersededOrErasedJob() {
 		Attempt lost = attempt();
 		Attempt superseded = attempt();
-		this.held.lost(lost, false);
-		this.held.lost(lost, false);
-		this.held.lost(superseded, true);
-		this.held.lost(superseded, false);
-		this.held.erased(attempt());
+		this.owned.lost(lost, false);
+		this.owned.lost(lost, false);
+		this.owned.lost(superseded, true);
+		this.owned.lost(superseded, false);
+		this.owned.erased(attempt());
 		assertThat(this.told).containsExactly("lease lost");
 		assertThat(superseded.isSuperseded()).isTrue();
 		assertThat(this.runner.run(lost)).isFalse();
@@ -103,20 +103,20 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 		attempt.stage().begin();
 		attempt.abandon();
 		this.recorder.runOnce();
-		assertThat(this.held.all()).isEmpty();
-		assertThat(this.held.known()).containsExactly(attempt.lease());
+		assertThat(this.owned.all()).isEmpty();
+		assertThat(this.owned.known()).containsExactly(attempt.lease());
 		assertThat(select("select cause from workhorse.lingering_handler").column()).containsExactly("stopped");
 		this.told.clear();
 		attempt.stage().handlerReturned();
 		this.recorder.runOnce();
-		assertThat(this.held.known()).isEmpty();
+		assertThat(this.owned.known()).isEmpty();
 		assertThat(this.database.count("lingering_handler")).isZero();
 		assertThat(this.told).containsExactly("ready q");
 	}
 
 	@Test
 	void handlerThatNeverCountedFreesNothing() {
-		this.held.lost(attempt(), true);
+		this.owned.lost(attempt(), true);
 		this.recorder.runOnce();
 		assertThat(this.told).isEmpty();
 	}
@@ -126,12 +126,12 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 	void cancellationInterruptsOnlyIfAskedAndOnlyOnce(boolean interrupt) {
 		Attempt attempt = attempt();
 		attempt.stage().begin();
-		this.held.cancel(attempt, interrupt);
+		this.owned.cancel(attempt, interrupt);
 		assertThat(Thread.interrupted()).as("before the handler is on its thread").isFalse();
 		attempt.enterThread(List.of(attempt));
-		this.held.cancel(attempt, interrupt);
+		this.owned.cancel(attempt, interrupt);
 		assertThat(Thread.interrupted()).isEqualTo(interrupt);
-		this.held.cancel(attempt, interrupt);
+		this.owned.cancel(attempt, interrupt);
 		assertThat(Thread.interrupted()).isFalse();
 	}
 
@@ -140,10 +140,10 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 		List<Attempt> batch = List.of(attempt(), attempt());
 		batch.forEach((attempt) -> attempt.stage().begin());
 		batch.forEach((attempt) -> attempt.enterThread(batch));
-		this.held.cancel(batch.get(0), true);
+		this.owned.cancel(batch.get(0), true);
 		assertThat(Thread.interrupted()).isFalse();
 		batch.get(1).stage().end();
-		this.held.cancel(batch.get(0), true);
+		this.owned.cancel(batch.get(0), true);
 		assertThat(Thread.interrupted()).isTrue();
 	}
 
@@ -163,16 +163,16 @@ class HeldAttemptsIntegrationTests extends AbstractPartsTests {
 		Attempt superseded = attempt();
 		Attempt erased = attempt();
 		superseded.stage().begin();
-		this.held.onSuperseded(superseded.jobId());
-		this.held.onErased(erased.jobId());
-		assertThat(this.held.all()).isEmpty();
-		assertThat(this.held.known()).contains(superseded.lease());
+		this.owned.onSuperseded(superseded.jobId());
+		this.owned.onErased(erased.jobId());
+		assertThat(this.owned.all()).isEmpty();
+		assertThat(this.owned.known()).contains(superseded.lease());
 		assertThat(List.of(superseded, erased)).extracting(Attempt::isSuperseded, Attempt::isCancelled, Attempt::isOver)
 			.containsExactly(tuple(true, false, true), tuple(false, true, true));
 	}
 
 	private void record(Attempt attempt, String ending) {
-		this.held.recorded(AttemptResult.released(attempt).recordedAs(ending));
+		this.owned.recorded(AttemptResult.released(attempt).recordedAs(ending));
 	}
 
 }

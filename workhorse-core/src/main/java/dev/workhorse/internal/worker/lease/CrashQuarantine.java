@@ -20,10 +20,10 @@ import dev.workhorse.internal.worker.attempt.ClaimedJob;
  * job does not wait if its deadline is near, or if somebody awaits its result: that may
  * be the handler that has the turn.
  */
-public final class CrashTurns implements WakeUps.Listener {
+public final class CrashQuarantine implements WakeUps.Listener {
 
 	/** A job that has run for so long holds nobody back. */
-	static final Duration MAX_TURN = Duration.ofMinutes(10);
+	static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
 	/** A turn lasts until the result is stored, since a crash would lose it. */
 	private final List<Attempt> running = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class CrashTurns implements WakeUps.Listener {
 		if (!isSuspect(attempt)) {
 			return true;
 		}
-		if (!takeTurn(attempt, awaited)) {
+		if (!tryEnter(attempt, awaited)) {
 			return false;
 		}
 		if (leases.tryBegin(attempt.lease())) {
@@ -59,11 +59,11 @@ public final class CrashTurns implements WakeUps.Listener {
 		return attempt.job().crashes() == ClaimedJob.MAX_CRASHES - 1;
 	}
 
-	private synchronized boolean takeTurn(Attempt attempt, Predicate<UUID> awaited) {
+	private synchronized boolean tryEnter(Attempt attempt, Predicate<UUID> awaited) {
 		forgetEnded();
 		boolean free = (isLastChance(attempt)) ? this.running.isEmpty()
-				: this.running.stream().noneMatch(CrashTurns::isLastChance);
-		if (!free && !attempt.isOverdueIn(MAX_TURN) && !awaited.test(attempt.jobId())) {
+				: this.running.stream().noneMatch(CrashQuarantine::isLastChance);
+		if (!free && !attempt.isOverdueIn(MAX_DURATION) && !awaited.test(attempt.jobId())) {
 			this.waiting.add(attempt);
 			return false;
 		}
@@ -92,7 +92,7 @@ public final class CrashTurns implements WakeUps.Listener {
 	}
 
 	private void forgetEnded() {
-		this.running.removeIf((attempt) -> attempt.isSettled() || attempt.sinceClaim().compareTo(MAX_TURN) > 0);
+		this.running.removeIf((attempt) -> attempt.isSettled() || attempt.sinceClaim().compareTo(MAX_DURATION) > 0);
 		this.waiting.removeIf((attempt) -> attempt.stage().hasEnded());
 	}
 

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CrashTurns}.
+ * Tests for {@link CrashQuarantine}.
  */
-class CrashTurnsIntegrationTests extends AbstractPartsTests {
+class CrashQuarantineIntegrationTests extends AbstractPartsTests {
 
-	private CrashTurns turns;
+	private CrashQuarantine quarantine;
 
 	@BeforeEach
 	void createTurns() {
-		this.turns = new CrashTurns();
+		this.quarantine = new CrashQuarantine();
 	}
 
 	@Test
@@ -55,7 +55,7 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	@Test
 	void longJobHoldsNobodyBack() {
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
-		NodeClock.advance(CrashTurns.MAX_TURN);
+		NodeClock.advance(CrashQuarantine.MAX_DURATION);
 		assertThat(hold(1, "crashes = 2")).allMatch(this::admit);
 	}
 
@@ -63,8 +63,8 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	void jobNearItsDeadlineDoesNotWait() {
 		jobs(2, "crashes = 2");
 		execute("update workhorse.job set options = options || jsonb_build_object('deadline', cast(? as text))",
-				NOW.plus(CrashTurns.MAX_TURN).minusSeconds(1).toString());
-		assertThat(holdAll()).hasSize(2).allMatch(this::admit);
+				NOW.plus(CrashQuarantine.MAX_DURATION).minusSeconds(1).toString());
+		assertThat(ownAll()).hasSize(2).allMatch(this::admit);
 	}
 
 	@Test
@@ -78,7 +78,7 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 	void waitingJobIsReleasedWhenSomebodyAwaitsIt() {
 		List<Attempt> attempts = hold(3, "crashes = 2");
 		assertThat(attempts).map(this::admit).containsExactly(true, false, false);
-		this.turns.onAwaited(attempts.get(2).jobId());
+		this.quarantine.onAwaited(attempts.get(2).jobId());
 		assertThat(attempts).map((attempt) -> attempt.stage().hasEnded()).containsExactly(false, false, true);
 	}
 
@@ -92,13 +92,13 @@ class CrashTurnsIntegrationTests extends AbstractPartsTests {
 
 	private List<Attempt> hold(int count, String assignments) {
 		jobs(count, assignments);
-		List<Attempt> attempts = holdAll();
+		List<Attempt> attempts = ownAll();
 		assertThat(attempts).hasSize(count);
 		return attempts;
 	}
 
 	private boolean admit(Attempt attempt) {
-		return this.turns.admit(attempt, new PostgresLeases(this.jdbc, LEASE), this.awaited::contains);
+		return this.quarantine.admit(attempt, new PostgresLeases(this.jdbc, LEASE), this.awaited::contains);
 	}
 
 }

@@ -7,9 +7,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * {@code Error}, so that no {@code catch (Exception)} takes it for a failure of the
  * effect's call. If the handler catches it all the same, it prevents the commit.
  */
-final class GivingWay extends Error implements TransactionSynchronization {
+final class RollbackAndRerun extends Error implements TransactionSynchronization {
 
-	GivingWay(String what) {
+	RollbackAndRerun(String what) {
 		super("The handler runs again once %s is stored; do not catch this".formatted(what), null, false, false);
 	}
 
