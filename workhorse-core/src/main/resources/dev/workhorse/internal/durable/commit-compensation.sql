@@ -3,7 +3,7 @@
 -- Locks: the run, for key share, and skips it if it is locked; then the link.
 -- Indexes: job_run_pk, job_failure_pk.
 with
-\ir hold-run.part.sql
+\ir lock-run.part.sql
 marked as (
   update workhorse.job_failure
   set compensated_at = workhorse.clock()

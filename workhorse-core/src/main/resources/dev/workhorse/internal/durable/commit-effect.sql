@@ -3,7 +3,7 @@
 -- Locks: the run, for key share; skips it if it is locked.
 -- Indexes: job_run_pk, checkpoint_pk.
 with
-\ir hold-run.part.sql
+\ir lock-run.part.sql
 inserted as (
   \ir insert-checkpoint.part.sql
 )

@@ -48,7 +48,7 @@ holding as materialized (
   union
   select row_id, of_schedule from later
 )
-\ir ../state/hold.part.sql,
+\ir ../state/block.part.sql,
     schedule = holding.of_schedule
 from holding
 where job_run.ctid = holding.row_id

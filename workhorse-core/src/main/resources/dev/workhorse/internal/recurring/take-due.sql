@@ -102,7 +102,7 @@ waiting as materialized (
 ),
 -- An earlier occurrence that was recovered and is in its backoff gives way too: it is held again.
 held as (
-  \ir ../state/hold.part.sql,
+  \ir ../state/block.part.sql,
       holds_key = false
   where job_run.job_id = any (array(
     select run.job_id

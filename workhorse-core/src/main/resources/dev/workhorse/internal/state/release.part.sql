@@ -1,4 +1,4 @@
--- Releases jobs that hold.part.sql holds. Each gets its concurrency key back, and is ready if it is due, or scheduled.
+-- Releases jobs that block.part.sql holds. Each gets its concurrency key back, and is ready if it is due, or scheduled.
 -- Expects releasing (at, concurrency_key): the current time, and the key from the job's row.
 -- The statement continues with further assignments, from releasing, where and returning.
 update workhorse.job_run

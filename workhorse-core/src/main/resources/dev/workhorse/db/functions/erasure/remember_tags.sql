@@ -16,7 +16,7 @@ begin
     array(
       select distinct workhorse.origin_mark(job.id, mark.kind, mark.value)
       from (
-        \ir ../../../internal/removal/tag-marks.part.sql
+        \ir ../../../internal/removal/tag-criteria.part.sql
       ) as mark (kind, value)
       order by 1
     ),

@@ -10,4 +10,4 @@ select queue_control.queue
 from resumed as queue_control
 cross join (select workhorse.clock() as at) as moment
 where
-  \ir ../../worker/pause/pause-holds.part.sql
+  \ir ../../worker/pause/pause-is-active.part.sql

@@ -13,6 +13,6 @@ from workhorse.queue_control
 cross join moment
 cross join lateral (select case when until > moment.at then queue_control.source else 'breaker' end as source) as timed
 where
-  \ir ../../worker/pause/pause-holds.part.sql
+  \ir ../../worker/pause/pause-is-active.part.sql
 order by queue
 limit 1000

@@ -12,7 +12,7 @@ ended as (
     from workhorse.queue_control
     cross join moment
     where not
-      \ir pause-holds.part.sql
+      \ir pause-is-active.part.sql
     order by queue_control.queue
     for update of queue_control skip locked
   ))
