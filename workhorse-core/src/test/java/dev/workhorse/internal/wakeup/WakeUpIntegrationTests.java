@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
@@ -109,7 +110,14 @@ class WakeUpIntegrationTests {
 
 	@Test
 	void hintsAreCoalescedAndNoneFollowsARollback() {
-		StatementCounter counter = StatementCounter.on(database.dataSource());
+		// A node may send a hint every 20 ms, and a slow machine stretches the commit. So
+		// the first hint waits for the commit's end.
+		CompletableFuture<Void> committed = new CompletableFuture<>();
+		StatementCounter counter = StatementCounter.on(database.dataSource(), (sql) -> {
+			if (sql.contains("pg_notify(unnest")) {
+				committed.orTimeout(1, TimeUnit.MINUTES).join();
+			}
+		});
 		Workhorse accepting = accepting(counter.dataSource());
 		// the start has identified the database
 		counter.reset();
@@ -125,9 +133,10 @@ class WakeUpIntegrationTests {
 				jobs.add(accepting.queue().enqueue("many", "x", EnqueueOptions.defaults().queue("many")));
 			}
 		});
+		committed.complete(null);
 		Polling.await("a hint").until(() -> counter.statements() > 0);
 		Loops.of(accepting).step(Notifier.class);
-		assertThat(counter.statements()).isBetween(1, 3);
+		assertThat(counter.statements()).isBetween(1, 2);
 		this.nodes.start((node) -> node.workOn("many", 2).handler(handler("many")));
 		jobs.forEach((job) -> this.nodes.await(job, JobState.SUCCEEDED));
 	}
